@@ -53,7 +53,7 @@ public final class DevCluster: Sendable {
             return try await start(in: home)
         } catch {
             let isRunning = running.withLock { $0 != nil }
-            if isRunning { await shutdown() } else if let home { StoreFile.close(home.lock) }
+            if isRunning { await shutdown() } else if let home { StoreFile.unlock(home.lock) }
             throw error
         }
     }
@@ -126,7 +126,7 @@ public final class DevCluster: Sendable {
         running.api.finishWatches()
         await running.server.shutdown()
         running.log?.close()
-        if let lock = running.lock { StoreFile.close(lock) }
+        if let lock = running.lock { StoreFile.unlock(lock) }
     }
 
     /// A kubeconfig for the account `name`, as YAML.

@@ -99,6 +99,18 @@ struct PersistenceTests {
         try Self.removeFolder(folder)
     }
 
+    @Test("a child process that is starting does not keep the directory locked")
+    func inheritedLock() throws {
+        let folder = try Self.makeFolder()
+        let lock = try ClusterHome(path: folder).lock
+        let inherited = fcntl(lock, F_DUPFD_CLOEXEC, 0)
+        try #require(inherited >= 0)
+        defer { StoreFile.close(inherited) }
+        StoreFile.unlock(lock)
+        StoreFile.unlock(try ClusterHome(path: folder).lock)
+        try Self.removeFolder(folder)
+    }
+
     @Test("a log with an incomplete last line loses only that line")
     func truncatedLog() throws {
         var store = ObjectStore()

@@ -89,6 +89,13 @@ enum StoreFile {
         return descriptor
     }
 
+    /// Ends a lock, and closes its file. Closing alone is not enough: a child process that is starting has a copy of the
+    /// descriptor, which keeps the lock.
+    static func unlock(_ descriptor: Int32) {
+        _ = flock(descriptor, LOCK_UN)
+        systemClose(descriptor)
+    }
+
     private static func error(_ path: String, _ what: String) -> DevClusterError {
         .cannotUse(path, "\(what): \(String(cString: strerror(errno)))")
     }

@@ -8,7 +8,7 @@
 
 /// An open file. It is closed when the last reference ends.
 final class FileDescriptor: Sendable {
-    private let number: Int32
+    let number: Int32
     let path: String
 
     private init(_ number: Int32, _ path: String) {
@@ -16,7 +16,11 @@ final class FileDescriptor: Sendable {
         self.path = path
     }
 
-    deinit { closeFile(number) }
+    deinit {
+        // A child process that is starting has a copy of the descriptor, which would keep a lock.
+        _ = flock(number, LOCK_UN)
+        closeFile(number)
+    }
 
     static func reading(_ path: String) throws(EvidenceError) -> FileDescriptor {
         try opened(path, O_RDONLY | O_CLOEXEC, "cannot be read")
