@@ -6,18 +6,21 @@ BUILD_FOLDER=.build
 # Whoever empties that folder leaves a link to nothing.
 if [ -L .build ] && [ ! -e .build ]; then rm .build; fi
 if [ -n "${INTERLOCK_BUILD_CACHE:-}" ] && [ ! -e .build ]; then
-    key=$({ swift --version 2>/dev/null; cat Package.swift Scripts/lib/build.bash; } | cksum | cut -d ' ' -f 1)
+    key=interlock-build-$({ swift --version 2>/dev/null; cat Package.swift Scripts/lib/build.bash; } | cksum | cut -d ' ' -f 1)
     mkdir -p "$INTERLOCK_BUILD_CACHE/$key"
     touch "$INTERLOCK_BUILD_CACHE/$key"
     ln -s "$(cd "$INTERLOCK_BUILD_CACHE/$key" && pwd -P)" .build
     for module in Sources/* Tests/*; do
         find -L .build -maxdepth 4 -name "$(basename "$module").build" -prune -exec rm -rf {} +
     done
-    # What no clone has used for a month.
-    find "$INTERLOCK_BUILD_CACHE" -mindepth 1 -maxdepth 1 -mtime +30 -exec rm -rf {} +
+    # Builds that no clone has used for a month. The folder may contain other things, too.
+    find "$INTERLOCK_BUILD_CACHE" -mindepth 1 -maxdepth 1 -name 'interlock-build-[0-9]*' -mtime +30 -exec rm -rf {} +
 fi
 # SwiftPM takes a build for another one where its folder has another name.
-if [ -L .build ]; then BUILD_FOLDER=$(cd .build && pwd -P); fi
+if [ -L .build ]; then
+    BUILD_FOLDER=$(cd .build && pwd -P)
+    touch "$BUILD_FOLDER" # Its age is the time since its last use.
+fi
 
 # The index is for editors, which make their own; a build takes a quarter longer with it.
 BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" --disable-index-store --disable-default-traits)
