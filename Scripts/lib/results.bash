@@ -75,6 +75,7 @@ attempt_tests() {
     # Thousands of "started" and "passed" lines hide the few that matter; a dot stands for each test that passed.
     limited_tests --xunit-output "$xunit" "$@" 2>&1 |
         tee "$RESULTS_FOLDER/$name.log" | show_progress || status=$?
+    if [ "$status" -eq 130 ]; then exit 130; fi
     if [ "$status" -eq 124 ]; then
         echo "$name: the tests were still running after $TEST_LIMIT s and were ended" >"$RESULTS_FOLDER/$name.broken"
         unfinished_tests "$RESULTS_FOLDER/$name.log"
@@ -102,8 +103,10 @@ attempt_tests() {
 # The tests with an end: when it has taken TEST_LIMIT seconds (status 124), it is killed with all that it started, so that
 # nothing is left to hold files and ports, or the pipe that is read to its end.
 limited_tests() {
-    local status=0 tests watch late lines processes
+    local status=0 tests watch late lines
     late=$(mktemp)
+    # Ctrl-C does not reach the tests, because they have their own process group.
+    trap 'rm -f "$late"; abort_tests' INT TERM HUP
     # By lines, so that nothing is missing of the log of tests that had to be ended.
     lines=()
     if command -v stdbuf >/dev/null; then lines=(stdbuf -oL); fi
@@ -118,9 +121,7 @@ limited_tests() {
         while [ "$SECONDS" -lt "$end" ]; do sleep 1; done
         echo late >"$late"
         show_threads "$tests"
-        # What runs the tests has a process group of its own, and its children would lose their parent: all are listed first.
-        read -r -d '' -a processes < <(processes_of "$tests") || true
-        kill -KILL "${processes[@]}"
+        kill_tree "$tests"
     ) &
     watch=$!
     wait "$tests" || status=$?
@@ -130,6 +131,21 @@ limited_tests() {
     if [ -s "$late" ]; then status=124; fi
     rm -f "$late"
     return "$status"
+}
+
+abort_tests() {
+    local job
+    # Nobody reads the output any more, so bash would die while it reports the first killed job.
+    exec >/dev/null 2>&1
+    for job in $(jobs -p); do kill_tree "$job"; done
+    exit 130
+}
+
+# Children can have their own process groups, and would lose their parent: all are listed first.
+kill_tree() {
+    local processes
+    read -r -d '' -a processes < <(processes_of "$1") || true
+    kill -KILL "${processes[@]}" 2>/dev/null || true
 }
 
 # A process and all that came of it, the youngest first.
