@@ -15,6 +15,8 @@ struct HostilePlanTests {
     func mutations(name: String) throws {
         let original = try Fixture.json(name)
         let seed = UInt64.random(in: 0...UInt64.max)
+        // A crash reports nothing, so the seed comes first.
+        print("mutations of \(name): seed \(seed)")
         var generator = SeededGenerator(seed: seed)
         var read = 0
         for _ in 0..<60 {
@@ -93,6 +95,21 @@ struct HostilePlanTests {
         }
         json["resource_changes"] = .array(changes)
         #expect(try TerraformPlan.read(json).changes.contains { $0.address == "aws_batch_compute_environment.batch" })
+    }
+
+    @Test("a launch template's version that cannot exist is unknown", arguments: [Int64.min, -1, .max])
+    func impossibleVersion(version: Int64) throws {
+        var json = try Fixture.json("template-change")
+        var changes = json["resource_changes"]?.arrayValue ?? []
+        let index = try #require(changes.firstIndex { $0["name"] == "following" })
+        var template = try #require(changes[index][path: "change", "after", "launch_template"]?[0])
+        template["version"] = .string("\(version)")
+        changes[index]["change"]?["after"]?["launch_template"] = [template]
+        changes[index]["change"]?["after_unknown"] = [:]
+        json["resource_changes"] = .array(changes)
+        let group = try TerraformPlan.read(json).changes.first { $0.address == "aws_autoscaling_group.following" }
+        let reasons = group?.capacity.flatMap { $0.after?.unproven ?? [] } ?? []
+        #expect(reasons.contains { $0.contains("is not the one that the plan shows") })
     }
 
     @Test("circular references end", .timeLimit(.minutes(5)))

@@ -161,7 +161,7 @@ private struct VersionChoice {
         if isNew { return number == 1 ? .shown : .another }
         // Older plans do not contain the version.
         guard let latest = latestBefore else { return .shown }
-        if makesVersion, number - 1 == latest { return .shown }
+        if makesVersion, number > latest, number - 1 == latest { return .shown }
         if number == latest { return makesVersion ? .previous : .shown }
         return .another
     }
