@@ -7,7 +7,7 @@ import Testing
 
 @testable import KubeClient
 
-@Suite("APIClient: impersonation, warnings, conflicts and the end", .timeLimit(.minutes(5)))
+@Suite("APIClient: impersonation, warnings and the end", .timeLimit(.minutes(5)))
 struct ConnectionTests {
     @Test("impersonation sends user, groups, uid and extra fields, with keys escaped as Kubernetes reads them")
     func impersonation() async throws {

@@ -144,4 +144,32 @@ struct LiveCredentialsTests {
         }
         #expect(said.withLock { $0 } == [#"the API server warns: unknown field "nonsense""#])
     }
+
+    @Test("concurrent changes of one object are all kept")
+    func conflicts() async throws {
+        let name = "kc-\(UInt32.random(in: 0...UInt32.max))"
+        try await withClient(try configuration()) { client in
+            _ = try await client.create(
+                .configMap, namespace: "default", object: ["metadata": ["name": .string(name)], "data": ["n": "0"]])
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for _ in 0..<8 {
+                    group.addTask {
+                        _ = try await client.modify(
+                            .configMap, namespace: "default", name: name, policy: ConflictRetry(attempts: 30)
+                        ) { object in
+                            var data = object["data"]?.objectValue ?? JSONObject()
+                            data["n"] = .string(String((Int(data["n"]?.stringValue ?? "") ?? 0) + 1))
+                            var changed = object.objectValue ?? JSONObject()
+                            changed["data"] = .object(data)
+                            return .object(changed)
+                        }
+                    }
+                }
+                try await group.waitForAll()
+            }
+            let end = try await client.get(.configMap, namespace: "default", name: name)
+            #expect(end[path: "data", "n"] == "8")
+            try await client.delete(.configMap, namespace: "default", name: name)
+        }
+    }
 }
