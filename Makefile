@@ -14,8 +14,8 @@ build: bootstrap ## Build the program: .build/debug/interlock
 test: bootstrap-tests ## Build and run every test; needs nothing but this machine
 	@Scripts/test
 
-contract: bootstrap-tests ## Run the contract suite on a real API server (KUBE_TEST_API or INTERLOCK_TEST_KUBECONFIG)
-	@Scripts/contract
+contract: bootstrap-tests ## Run the contract suite on Kubernetes' own API server: make contract KUBERNETES_VERSION=1.30.3
+	@Scripts/contract $(ARGS)
 
 tsan: bootstrap ## Run the tests of what holds threads, locks and sockets under the thread sanitizer
 	Scripts/tsan
