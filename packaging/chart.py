@@ -1,4 +1,4 @@
-"""Writes the Helm chart: packaging/chart, and templates that are made from manifests/.
+"""Writes the Helm chart: packaging/chart, and templates that are made from manifests/ and examples/kueue/.
 
 chart.py FOLDER VERSION     writes the chart
 chart.py --readme           writes the table of values into packaging/chart/README.md
@@ -8,15 +8,13 @@ import pathlib
 import re
 import shutil
 import sys
+import textwrap
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 CHART = ROOT / "packaging/chart"
 MANIFESTS = ROOT / "manifests"
 NAMESPACE = "{{ .Release.Namespace }}"
-MUTATION = """\
-{{- $isServed := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}
-{{- if kindIs "invalid" .Values.mutation | ternary $isServed .Values.mutation }}
-"""
+PREPARE = '{{- include "interlock.prepare" . }}\n'
 
 
 class Changed(Exception):
@@ -66,41 +64,128 @@ def placed(text):
         "['ai-agents']", '{{ include "interlock.agentGroupsInCEL" . }}')
 
 
+def only_if(condition, text):
+    return f"{{{{- if {condition} }}}}\n" + text.rstrip("\n") + "\n{{- end }}\n"
+
+
+def with_more(text, key, indent, definition):
+    """A definition of the chart adds items to a list."""
+    lines = block(text, key, indent)
+    pad = " " * indent
+    return replace(
+        text, lines,
+        f'{lines}{pad}{{{{- with include "{definition}" . | fromYamlArray }}}}\n'
+        f"{pad}{{{{- toYaml . | nindent {indent} }}}}\n{pad}{{{{- end }}}}\n")
+
+
+def with_image(text, account):
+    """The pod of a service account runs the image of the values."""
+    image = re.search(r"        image: \S+\n", text)
+    if not image:
+        raise Changed("a Deployment has no image")
+    text = replace(
+        text, image.group(),
+        '        image: {{ include "interlock.image" . }}\n        imagePullPolicy: {{ .Values.image.pullPolicy }}\n')
+    return after(
+        text, f"      serviceAccountName: {account}\n",
+        optional("imagePullSecrets", 'include "interlock.pullSecrets" . | fromYamlArray', 6))
+
+
+def after(text, line, more):
+    return replace(text, line, line + more)
+
+
+def before(text, line, more):
+    return replace(text, line, more + line)
+
+
 def deployment(text):
-    text = placed(text)
+    text = with_image(placed(text), "interlock")
+    text = before(
+        text, "spec:\n  replicas: 2\n",
+        '  {{- with include "interlock.valueArgs" . | fromYamlArray }}\n'
+        "  annotations:\n    interlock.dev/chart-args: {{ toJson . | quote }}\n  {{- end }}\n")
     text = replace(
         text, "  replicas: 2\n",
         "  {{- if not (kindIs \"invalid\" .Values.replicas) }}\n  replicas: {{ .Values.replicas }}\n"
         "  {{- else if hasKey $kept \"replicas\" }}\n  replicas: {{ $kept.replicas }}\n"
         "  {{- else }}\n  replicas: 2\n  {{- end }}\n")
-    text = replace(
-        text, "    spec:\n      serviceAccountName: interlock\n",
-        optional("annotations", ".Values.podAnnotations", 6) + "    spec:\n      serviceAccountName: interlock\n"
-        + optional("imagePullSecrets", 'include "interlock.pullSecrets" . | fromYamlArray', 6)
-        + optional("nodeSelector", ".Values.nodeSelector", 6)
+    return '{{- $kept := include "interlock.kept" . | fromYaml }}\n' + container(pod(text))
+
+
+def pod(text):
+    start = "    spec:\n      serviceAccountName: interlock\n"
+    text = before(
+        text, start,
+        '        {{- with include "interlock.podLabels" . }}\n        {{ . }}\n        {{- end }}\n'
+        + optional("annotations", 'include "interlock.podAnnotations" . | fromYaml', 6))
+    text = after(
+        text, start,
+        optional("nodeSelector", ".Values.nodeSelector", 6)
         + "      {{- with .Values.priorityClassName }}\n      priorityClassName: {{ . }}\n      {{- end }}\n")
-    text = with_value(text, "affinity", 6)
-    text = with_value(text, "tolerations", 6)
-    text = with_value(text, "resources", 8, "(.Values.resources | default $kept.resources)")
-    image = re.search(r"        image: \S+\n", text)
-    if not image:
-        raise Changed("the Deployment has no image")
-    text = replace(
-        text, image.group(),
-        "        image: {{ include \"interlock.image\" . }}\n        imagePullPolicy: {{ .Values.image.pullPolicy }}\n"
-        + optional("env", ".Values.extraEnv", 8))
-    lines = block(text, "args", 8)
-    arguments = " ".join(f'"{line[10:]}"' for line in lines.split("\n") if line.startswith("        - "))
+    text = after(
+        text, block(text, "securityContext", 6),
+        '        {{- with include "interlock.journalGroup" . }}\n        fsGroup: {{ . }}\n'
+        "        fsGroupChangePolicy: OnRootMismatch\n        {{- end }}\n")
+    lines = block(text, "affinity", 6)
+    affinity = textwrap.dedent(lines.split("\n", 1)[1])
     text = replace(
         text, lines,
-        f"        args:\n          {{{{- include \"interlock.args\" (list . (list {arguments})) | nindent 10 }}}}\n")
-    return '{{- $kept := include "interlock.kept" . | fromYaml }}\n' + text
+        f'      affinity:\n        {{{{- include "interlock.affinity" (list . (fromYaml `\n{affinity}`)) | nindent 8 }}}}\n')
+    text = with_value(text, "tolerations", 6)
+    text = with_more(text, "volumes", 6, "interlock.volumes")
+    source = "        secret: {secretName: interlock-webhook, optional: true}\n"
+    return replace(
+        text, source,
+        "        {{- if and .Stamps.webhook .Values.webhook.existingSecret }}\n"
+        "        secret: {secretName: {{ quote .Values.webhook.existingSecret }}, optional: false}\n"
+        f"        {{{{- else }}}}\n{source}        {{{{- end }}}}\n")
+
+
+def container(text):
+    text = with_value(text, "resources", 8, "(.Values.resources | default $kept.resources)")
+    text = with_more(text, "ports", 8, "interlock.ports")
+    text = with_more(text, "volumeMounts", 8, "interlock.mounts")
+    lines = block(text, "args", 8)
+    arguments = " ".join(f'"{line[10:]}"' for line in lines.split("\n") if line.startswith("        - "))
+    return replace(
+        text, lines,
+        optional("env", 'include "interlock.env" . | fromYamlArray', 8)
+        + f"        args:\n          {{{{- include \"interlock.args\" (list . (list {arguments})) | nindent 10 }}}}\n")
+
+
+def webhook(text):
+    text = before(placed(text), "webhooks:\n", optional("annotations", ".Values.webhook.annotations", 2))
+    text = after(
+        text, "  clientConfig:\n",
+        '    {{- with include "interlock.caBundle" . }}\n    caBundle: {{ b64enc . }}\n    {{- end }}\n')
+    return only_if(".Stamps.webhook", text)
+
+
+def kueue(text):
+    text = with_image(placed(text), "interlock-kueue")
+    text = after(
+        text, "      serviceAccountName: interlock-kueue\n",
+        optional("nodeSelector", ".Values.kueue.nodeSelector", 6) + optional("tolerations", ".Values.kueue.tolerations", 6))
+    text = with_value(text, "resources", 8, ".Values.kueue.resources")
+    text = after(text, block(text, "ingress", 2), optional("from", ".Values.networkPolicy.metricsFrom", 4))
+    policy = [part for part in text.split("---\n") if "\nkind: NetworkPolicy\n" in part]
+    if len(policy) != 1:
+        raise Changed(f"the example for Kueue has {len(policy)} NetworkPolicies, not one; correct packaging/chart.py")
+    text = replace(text, "---\n" + policy[0], only_if(".Values.networkPolicy.enabled", "---\n" + policy[0]))
+    return only_if(".Values.kueue.enabled", text)
+
+
+def defaults():
+    """Templates cannot read values.yaml, so they get a copy."""
+    text = re.sub(r"^ *#.*\n", "", (CHART / "values.yaml").read_text(), flags=re.M)
+    return '{{- define "interlock.defaults" -}}\n' + text + "{{- end -}}\n"
 
 
 def definitions(text):
     """They stay after `helm uninstall`, because every object would go with them."""
     text = text.replace("\nmetadata:\n", "\nmetadata:\n  annotations:\n    helm.sh/resource-policy: keep\n")
-    return "{{- if .Values.crds.install }}\n" + text.rstrip("\n") + "\n{{- end }}\n"
+    return only_if(".Values.crds.install", text)
 
 
 def templates():
@@ -116,7 +201,9 @@ def templates():
         "lease.yaml": placed((MANIFESTS / "deployment/lease.yaml").read_text()),
         "controller.yaml": deployment(controller),
         "validating.yaml": "---\n".join(map(placed, read("admission/validating"))),
-        "mutating.yaml": MUTATION + "---\n".join(map(placed, read("admission/mutating"))).rstrip("\n") + "\n{{- end }}\n",
+        "mutating.yaml": only_if(".Stamps.policy", "---\n".join(map(placed, read("admission/mutating")))),
+        "webhook.yaml": webhook((MANIFESTS / "webhook/webhook.yaml").read_text()),
+        "kueue.yaml": kueue((ROOT / "examples/kueue/controller.yaml").read_text()),
     }
 
 
@@ -147,7 +234,8 @@ def readme():
 def write(folder, version):
     shutil.copytree(CHART, folder)
     for name, text in templates().items():
-        (folder / "templates" / name).write_text(text)
+        (folder / "templates" / name).write_text(PREPARE + text)
+    (folder / "templates/_defaults.tpl").write_text(defaults())
     source = (ROOT / "Sources/KubeCEL/KubernetesVersion.swift").read_text()
     oldest = re.search(r"oldestSupported = KubernetesVersion\(minor: (\d+)\)", source)
     if not oldest:

@@ -1,4 +1,4 @@
-"""Prints everything in manifests/ as one file for `kubectl apply --server-side -f`: install.py IMAGE"""
+"""Prints manifests/ without the webhook as one file for `kubectl apply --server-side -f`: install.py IMAGE"""
 
 import pathlib
 import re
@@ -8,10 +8,13 @@ MANIFESTS = pathlib.Path(__file__).resolve().parent.parent / "manifests"
 # Objects come after what they need, and the controller after the admission policies.
 FIRST = ["crds/interlock.dev.yaml", "deployment/namespace.yaml"]
 LAST = ["deployment/controller.yaml"]
+# The webhook needs a certificate, and a published file cannot contain one.
+LEFT_OUT = "webhook/"
 
 
 def install(image):
     found = [str(path.relative_to(MANIFESTS)) for path in sorted(MANIFESTS.rglob("*.yaml"))]
+    found = [name for name in found if not name.startswith(LEFT_OUT)]
     others = [name for name in found if name not in FIRST + LAST and not name.endswith("kustomization.yaml")]
     texts = [(MANIFESTS / name).read_text().strip("\n") for name in FIRST + others + LAST]
     text, count = re.subn(r"^( +image:) interlock:\S+$", lambda line: f"{line[1]} {image}", "\n---\n".join(texts), flags=re.M)

@@ -1,14 +1,32 @@
-# Adds a journal to the controller's Deployment. Each pod writes to a folder of its own, and copies it to a bucket each minute:
+# Adds a journal to a controller that Helm did not install; for Helm, there is values.yaml. Each pod writes files of its own to one
+# volume, and they are copied to a bucket each minute:
+#   kubectl apply -f examples/journal/claim.yaml
 #   kubectl patch deployment interlock -n interlock-system --type json --patch-file examples/journal/patch.yaml
-- {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal=/journal}
-- {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal-key=/journal-key/key}
+# Names and paths are those of the chart, so that its values can take over later.
+- {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal=/var/lib/interlock/journal}
+- {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal-key=/var/run/interlock/journal-signing-key/key}
 - {op: add, path: /spec/template/spec/containers/0/args/-, value: "--journal-bucket=s3://audit/interlock"}
 - op: add
   path: /spec/template/spec/containers/0/envFrom
   value: [{secretRef: {name: interlock-journal-bucket}}]
 - op: add
-  path: /spec/template/spec/containers/0/volumeMounts
-  value: [{name: journal, mountPath: /journal}, {name: journal-key, mountPath: /journal-key, readOnly: true}]
+  path: /spec/template/spec/containers/0/volumeMounts/-
+  value: {name: journal-claim, mountPath: /var/lib/interlock/journal}
 - op: add
-  path: /spec/template/spec/volumes
-  value: [{name: journal, emptyDir: {sizeLimit: 10Gi}}, {name: journal-key, secret: {secretName: interlock-journal-key}}]
+  path: /spec/template/spec/containers/0/volumeMounts/-
+  value: {name: journal-signing-key, mountPath: /var/run/interlock/journal-signing-key, readOnly: true}
+- op: add
+  path: /spec/template/spec/volumes/-
+  value: {name: journal-claim, persistentVolumeClaim: {claimName: interlock-journal}}
+- op: add
+  path: /spec/template/spec/volumes/-
+  value: {name: journal-signing-key, secret: {secretName: interlock-journal-key}}
+# A new volume belongs to root. Leave this out on OpenShift, which assigns a group.
+- {op: add, path: /spec/template/spec/securityContext/fsGroup, value: 65532}
+# Only one node can mount a ReadWriteOnce volume.
+- {op: add, path: /spec/template/metadata/labels/interlock.dev~1journal, value: one-node}
+- op: add
+  path: /spec/template/spec/affinity/podAffinity
+  value:
+    requiredDuringSchedulingIgnoredDuringExecution:
+    - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {interlock.dev/journal: one-node}}}

@@ -1,11 +1,17 @@
-# Asks for the nodes of workloads that Kueue queues: docs/kueue.md. Install it after Interlock and Kueue.
+# Asks for the nodes of workloads that Kueue queues: docs/kueue.md. Install it after Interlock and Kueue, with your image.
+# The Helm chart installs these objects with kueue.enabled=true.
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: interlock-kueue, namespace: interlock-system}
+metadata:
+  name: interlock-kueue
+  namespace: interlock-system
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: interlock-kueue}
+metadata:
+  name: interlock-kueue
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
 rules:
 - apiGroups: [kueue.x-k8s.io]
   resources: [admissionchecks, workloads]
@@ -28,29 +34,70 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: interlock-kueue}
+metadata:
+  name: interlock-kueue
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: interlock-kueue}
 subjects:
 - {kind: ServiceAccount, name: interlock-kueue, namespace: interlock-system}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: interlock-kueue, namespace: interlock-system}
+metadata:
+  name: interlock-kueue
+  namespace: interlock-system
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
 spec:
+  # It elects no leader, so there is one pod, and a rollout stops it first.
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxUnavailable: 1, maxSurge: 0}
   selector: {matchLabels: {app.kubernetes.io/name: interlock-kueue}}
   template:
-    metadata: {labels: {app.kubernetes.io/name: interlock-kueue}}
+    metadata:
+      labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
     spec:
       serviceAccountName: interlock-kueue
+      enableServiceLinks: false
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: controller
         image: interlock:0.1.0
         args: [kueue, --log-format=json]
-        readinessProbe: {httpGet: {path: /readyz, port: 8080}}
-        livenessProbe: {httpGet: {path: /livez, port: 8080}}
-        resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}
+        ports:
+        - {name: http, containerPort: 8080, protocol: TCP}
+        startupProbe: {httpGet: {path: /livez, port: http}, periodSeconds: 2, failureThreshold: 30}
+        livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
+        readinessProbe: {httpGet: {path: /readyz, port: http}, timeoutSeconds: 5}
+        resources:
+          requests: {cpu: 50m, memory: 64Mi}
+          limits: {memory: 256Mi}
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL]}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: interlock-kueue
+  namespace: interlock-system
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
+spec:
+  selector: {app.kubernetes.io/name: interlock-kueue}
+  ports:
+  - {name: http, port: 8080, targetPort: http, protocol: TCP}
+---
+# Only health and metrics come in.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: interlock-kueue
+  namespace: interlock-system
+  labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
+spec:
+  podSelector: {matchLabels: {app.kubernetes.io/name: interlock-kueue}}
+  policyTypes: [Ingress]
+  ingress:
+  - ports: [{port: 8080, protocol: TCP}]

@@ -1,0 +1,8 @@
+# A journal on a new volume, with a copy in a bucket. docs/journal.md shows how to create the two Secrets.
+#   helm upgrade interlock CHART -n interlock-system --reset-then-reuse-values --values examples/journal/values.yaml
+journal:
+  enabled: true
+  keySecret: interlock-journal-key
+  bucket:
+    url: s3://audit/interlock
+    credentialsSecret: interlock-journal-bucket

@@ -1,0 +1,97 @@
+{{/* What values add to the controller's pod. Each definition gives YAML. */}}
+
+{{/* The Secrets to mount: {name, secret, key, folder, flag}. Without a key, the flag gets the whole folder. */}}
+{{- define "interlock.secrets" -}}
+{{- $values := .Values -}}
+{{- $secrets := list -}}
+{{- range list
+  (list "journal-signing-key" (and $values.journal.enabled $values.journal.keySecret) "key" "--journal-key")
+  (list "prometheus-token" $values.prometheus.tokenSecret "token" "--prometheus-token-file")
+  (list "prometheus-ca" $values.prometheus.caSecret "ca.crt" "--prometheus-ca-file")
+  (list "notification-urls" $values.notifications.urlSecret "" "--escalation-dir")
+  (list "notification-signing" $values.notifications.signingSecret "secret" "--escalation-secret-file")
+  (list "notification-ca" $values.notifications.caSecret "ca.crt" "--escalation-ca-file")
+  (list "span-token" (and $values.spans.enabled $values.spans.tokenSecret) "token" "--otlp-token-file") -}}
+{{- if index . 1 -}}
+{{- $folder := printf "/var/run/interlock/%s" (first .) -}}
+{{- $secrets = append $secrets (dict "name" (first .) "secret" (index . 1) "key" (index . 2) "folder" $folder "flag" (last .)) -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $secrets -}}
+{{- end -}}
+
+{{- define "interlock.volumes" -}}
+{{- $volumes := list -}}
+{{- if include "interlock.journalClaim" . -}}
+{{- $volumes = list (dict "name" "journal-claim" "persistentVolumeClaim" (dict "claimName" (include "interlock.journalClaim" .))) -}}
+{{- else if .Values.journal.enabled -}}
+{{- $volumes = list (dict "name" "journal-scratch" "emptyDir" (dict "sizeLimit" .Values.journal.volume.size)) -}}
+{{- end -}}
+{{- range include "interlock.secrets" . | fromYamlArray -}}
+{{- $source := dict "secretName" .secret -}}
+{{- /* With items, an event of the pod names a missing key. */ -}}
+{{- if .key }}{{ $_ := set $source "items" (list (dict "key" .key "path" .key)) }}{{ end -}}
+{{- $volumes = append $volumes (dict "name" .name "secret" $source) -}}
+{{- end -}}
+{{- toYaml $volumes -}}
+{{- end -}}
+
+{{- define "interlock.mounts" -}}
+{{- $mounts := list -}}
+{{- if .Values.journal.enabled -}}
+{{- $name := .Values.journal.volume.emptyDir | ternary "journal-scratch" "journal-claim" -}}
+{{- $mounts = list (dict "name" $name "mountPath" (include "interlock.journalFolder" .)) -}}
+{{- end -}}
+{{- range include "interlock.secrets" . | fromYamlArray -}}
+{{- $mounts = append $mounts (dict "name" .name "mountPath" .folder "readOnly" true) -}}
+{{- end -}}
+{{- toYaml $mounts -}}
+{{- end -}}
+
+{{- define "interlock.ports" -}}
+{{- .Values.spans.enabled | ternary (list (dict "name" "otlp" "containerPort" 4318 "protocol" "TCP")) list | toYaml -}}
+{{- end -}}
+
+{{- define "interlock.env" -}}
+{{- $sources := dict -}}
+{{- $bucket := .Values.journal.bucket -}}
+{{- if and .Values.journal.enabled $bucket.url $bucket.credentialsSecret -}}
+{{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" "AWS_SESSION_TOKEN" -}}
+{{- $_ := set $sources . (dict "name" $bucket.credentialsSecret "key" . "optional" (eq . "AWS_SESSION_TOKEN")) -}}
+{{- end -}}
+{{- end -}}
+{{- with .Values.traces.headersSecret }}{{ $_ := set $sources "OTEL_EXPORTER_OTLP_HEADERS" (dict "name" . "key" "headers") }}{{ end -}}
+{{- $env := list -}}
+{{- range $name, $source := $sources }}{{ $env = append $env (dict "name" $name "valueFrom" (dict "secretKeyRef" $source)) }}{{ end -}}
+{{- range .Values.extraEnv }}{{ if not (hasKey $sources .name) }}{{ $env = append $env . }}{{ end }}{{ end -}}
+{{- toYaml $env -}}
+{{- end -}}
+
+{{/*
+Called with the root and the affinity of the manifests. Pods that share a claim of one node find each other by a label of their own:
+by their name, they would follow older pods to different nodes.
+*/}}
+{{- define "interlock.affinity" -}}
+{{- $root := index . 0 -}}
+{{- $affinity := $root.Values.affinity | default (index . 1) | deepCopy -}}
+{{- if include "interlock.journalClaimOfOneNode" $root -}}
+{{- $key := "requiredDuringSchedulingIgnoredDuringExecution" -}}
+{{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "interlock.podLabels" $root | fromYaml)) -}}
+{{- $together := $affinity.podAffinity | default dict -}}
+{{- $_ := set $affinity "podAffinity" (set $together $key (append (get $together $key | default list) $term)) -}}
+{{- end -}}
+{{- toYaml $affinity -}}
+{{- end -}}
+
+{{- define "interlock.podLabels" -}}
+{{- if include "interlock.journalClaimOfOneNode" . }}interlock.dev/journal: one-node{{ end -}}
+{{- end -}}
+
+{{/* A new certificate starts new pods, because the kubelet takes a minute to update a mounted Secret. */}}
+{{- define "interlock.podAnnotations" -}}
+{{- $annotations := deepCopy .Values.podAnnotations -}}
+{{- if and .Stamps.webhook (not .Values.webhook.existingSecret) -}}
+{{- $_ := set $annotations "interlock.dev/webhook-certificate" ((include "interlock.certificate" . | fromYaml).cert | sha256sum) -}}
+{{- end -}}
+{{- toYaml $annotations -}}
+{{- end -}}

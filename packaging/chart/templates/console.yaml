@@ -1,0 +1,5 @@
+{{- include "interlock.prepare" . }}
+{{- if .Values.console.enabled }}
+{{- $args := list (printf "--url=%s" (trimSuffix "/" .Values.console.url)) }}
+{{ include "interlock.server" (dict "root" . "command" "console" "port" 8080 "args" $args "from" (list (dict "podSelector" dict))) }}
+{{- end }}

@@ -1,0 +1,25 @@
+{{- include "interlock.prepare" . }}
+{{- $policy := .Values.networkPolicy }}
+{{- /* Only with something to limit: policies add up, so this one would open what your own ones close. */}}
+{{- if and $policy.enabled (or .Values.spans.enabled $policy.metricsFrom) }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "interlock.metadata" (list . "interlock") | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: interlock
+  policyTypes: [Ingress]
+  ingress:
+  # The webhook. No selector finds the API server in every cluster.
+  - ports: [{port: 9443, protocol: TCP}]
+  - ports: [{port: 8080, protocol: TCP}]
+    {{- with $policy.metricsFrom }}
+    from: {{ toJson . }}
+    {{- end }}
+  {{- if .Values.spans.enabled }}
+  - ports: [{port: 4318, protocol: TCP}]
+    from: {{ .Values.spans.from | default (list (dict "namespaceSelector" dict)) | toJson }}
+  {{- end }}
+{{- end }}
