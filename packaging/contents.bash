@@ -1,4 +1,4 @@
-# What is in the packages. Sourced by Scripts/package from the project's folder.
+# What is in the packages. Sourced by Scripts/package and Scripts/e2e, from the project's folder.
 
 # usr_of PROGRAM VERSION FOLDER ZSH_FOLDER: the tree that belongs into /usr or /usr/local.
 usr_of() {
@@ -76,6 +76,31 @@ Description: approval of changes to GPU nodes and AI agents in Kubernetes
 CONTROL
 }
 
+# tar_of FOLDER NAME…: a tar archive that depends only on the files.
+tar_of() {
+    tar --directory "$1" --create --format=gnu --sort=name --owner=0 --group=0 --numeric-owner \
+        --mtime="@$SOURCE_DATE_EPOCH" "${@:2}"
+}
+
+# image_of PROGRAM VERSION COPYRIGHT FOLDER: prints the container image as an archive. It works in FOLDER.
+image_of() {
+    local folder=$4
+    runtime_of "$1" "$folder/runtime"
+    install -D -m 755 "$1" "$folder/program/usr/bin/interlock"
+    install -D -m 644 "$3" "$folder/program/usr/share/doc/interlock/copyright"
+    tar_of "$folder/runtime" . >"$folder/1-runtime.tar"
+    tar_of "$folder/program" . >"$folder/2-program.tar"
+    python3 packaging/image.py "$folder/layout" "$2" "$(dpkg --print-architecture)" "$folder"/*.tar
+    tar_of "$folder/layout" blobs index.json manifest.json oci-layout
+}
+
+# chart_of VERSION FOLDER: prints the Helm chart as an archive. It works in FOLDER.
+chart_of() {
+    mkdir -p "$2"
+    python3 -B packaging/chart.py "$2/interlock" "$1" >&2
+    tar_of "$2" interlock | gzip -n -9
+}
+
 # runtime_of PROGRAM FOLDER: all files besides the program that it needs, and no shell. Time zones are in the program.
 runtime_of() {
     local library packages package
@@ -100,10 +125,10 @@ libraries() {
     ldd "$1" | sed -nE 's|^.* => (/[^ ]+) .*|\1|p; s|^\t(/[^ ]+) \(.*|\1|p' | sort -u
 }
 
-# dpkg knows files by the path before or after the merge of /lib and /usr/lib.
+# dpkg knows files by the path before or after the merge of /lib and /usr/lib. Swift's own libraries have no package.
 package_of() {
-    { dpkg-query --search "$1" 2>/dev/null || dpkg-query --search "/usr$1" 2>/dev/null || dpkg-query --search "${1#/usr}"; } |
-        sed -n '1s/:.*//p'
+    { dpkg-query --search "$1" 2>/dev/null || dpkg-query --search "/usr$1" 2>/dev/null || dpkg-query --search "${1#/usr}" 2>/dev/null; } |
+        sed -n '1s/:.*//p' || true
 }
 
 # krew_manifest VERSION ARCHITECTURE URL TARBALL

@@ -1,4 +1,4 @@
-"""Tests of Scripts/lib, in temporary folders. Nothing is compiled: a script stands in for swift."""
+"""Tests of Scripts/lib, in temporary folders, and those in test_*.py. Nothing is compiled: a script stands in for swift."""
 
 import contextlib
 import os
@@ -100,6 +100,7 @@ class Interruption(ScriptTest):
 
 result = unittest.TestResult()
 unittest.defaultTestLoader.loadTestsFromName("__main__").run(result)
+unittest.defaultTestLoader.discover(os.path.dirname(os.path.abspath(__file__))).run(result)
 problems = result.failures + result.errors
 for test, trace in problems:
     print(test, trace, sep="\n")
