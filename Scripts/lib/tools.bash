@@ -21,6 +21,7 @@ conda_package_of() {
     etcd) echo etcd=3.4.16 ;;
     go) echo go-nocgo=1.26.3 ;;
     helm) echo kubernetes-helm=4.2.0 ;;
+    kind) echo kubernetes-kind=0.31.0 ;;
     kubectl) echo kubernetes-client=1.34.3 ;;
     node) echo nodejs=26.10.0 ;;
     shellcheck) echo shellcheck=0.11.0 ;;

@@ -1,0 +1,97 @@
+"""The checks of an installation on a node, in their order. Scripts/e2e calls this: run.py FOLDER ON_NODE"""
+
+import subprocess
+import sys
+import textwrap
+import time
+import traceback
+
+import operation
+import story
+from cluster import Cluster, Failure
+
+# All later checks need these.
+if operation.EARLIER:
+    INSTALLING = [
+        ("the earlier release installs, and a task waits", operation.install_earlier),
+        ("helm upgrade from the earlier release ends by itself, and the task goes on", operation.upgrade_earlier),
+    ]
+else:
+    INSTALLING = [("helm install, with journal, console and MCP", operation.install)]
+FOUNDATIONS = [("the node has the image, a volume and a key", operation.prepare), *INSTALLING]
+
+# In each group, a check needs the ones before it.
+GROUPS = [
+    [
+        ("story 01 to 04: namespaces, prices, policies and agents are ready", story.foundations),
+        ("story 05: a small pool needs no approval", story.small_pool),
+        ("story 06: a large pool needs two approvals", story.large_pool),
+        ("story 07: a service account's small task succeeds", story.small_change),
+        ("story 08: a bound denies A100", story.forbidden_gpu),
+        ("story 09: tripling a pool waits, with its cost", story.triple_waits),
+        ("story 09: an approval by interlock approve counts", story.approval_by_command),
+        ("story 09: an approval in the console's form counts, and the task succeeds", story.approval_in_console),
+        ("story 10: the budget denies a task", story.over_budget),
+        ('story 11: "Try it yourself" of the README deletes the pool', story.try_it_yourself),
+        ("story 12: a later task scales the same pool", story.two_more),
+        ("an approver reads every page of the console", operation.console_pages),
+    ],
+    [("the agent reads, checks and asks over MCP", operation.over_mcp)],
+    [("the agent withdraws its own task", operation.withdraw)],
+    [("interlock doctor finds no fault", operation.doctor)],
+    [
+        (
+            f"without bookmarks, an approval counts {operation.QUIET_SECONDS} s after the start",
+            operation.after_quiet_time,
+        )
+    ],
+    [("helm upgrade with another agent group ends by itself, and a waiting task goes on", operation.upgrade_groups)],
+    [
+        ("all controllers stop", operation.stop_controllers),
+        ("without controllers, nobody can write another requester's name", operation.no_other_requester),
+        ("without controllers, nobody can write another approver's name", operation.no_other_approver),
+        ("without controllers, interlock halt takes effect", operation.halt),
+    ],
+    [("the journal verifies, and has the approvals from before and after the upgrade", operation.verify_journal)],
+]
+
+
+def passes(cluster, title, check):
+    start = time.monotonic()
+    try:
+        check(cluster)
+    except (Failure, subprocess.TimeoutExpired) as failure:
+        problem = str(failure)
+    except Exception:
+        problem = traceback.format_exc()
+    else:
+        print(f"passed: {title} ({time.monotonic() - start:.0f} s)", flush=True)
+        return True
+    print(f"failed: {title}\n{textwrap.indent(problem.rstrip(), '    ')}", flush=True)
+    return False
+
+
+def run_group(cluster, checks):
+    """The number of checks that passed before the first failure."""
+    for index, (title, check) in enumerate(checks):
+        if not passes(cluster, title, check):
+            print(textwrap.indent(cluster.describe(), "    | "), end="")
+            for later, _ in checks[index + 1 :]:
+                print(f"not run: {later}")
+            return index
+    return len(checks)
+
+
+def main(work, on_node):
+    cluster = Cluster(work, on_node)
+    passed = run_group(cluster, FOUNDATIONS)
+    if passed == len(FOUNDATIONS):
+        passed += sum(run_group(cluster, checks) for checks in GROUPS)
+    # A check that could not run has not passed.
+    failed = len(FOUNDATIONS) + sum(map(len, GROUPS)) - passed
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
