@@ -17,11 +17,15 @@ test: bootstrap-tests ## Build and run every test; needs nothing but this machin
 contract: bootstrap-tests ## Run the contract suite on Kubernetes' own API server: make contract KUBERNETES_VERSION=1.30.3
 	@Scripts/contract $(ARGS)
 
+e2e: bootstrap-tests ## Install the chart and the image on a node, and run the story in pods (Scripts/e2e --help)
+	@Scripts/e2e
+
 tsan: bootstrap ## Run the tests of what holds threads, locks and sockets under the thread sanitizer
 	Scripts/tsan
 
-verify: bootstrap ## Check format, module graph, generated files and house rules
-	Scripts/verify
+verify: ## Check Swift's format, shell scripts, Python, house rules, the image's context and the module graph
+	@Scripts/bootstrap --verify
+	@Scripts/verify
 
 lint: bootstrap ## Check the format of every Swift file
 	swift format lint --strict --parallel --recursive --configuration .swift-format Package.swift Sources Tests Benchmarks
@@ -60,4 +64,4 @@ bootstrap: ## Install the system packages that are missing (apt, dnf or brew)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test contract tsan verify lint format generate bench bench-peer soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test contract e2e tsan verify lint format generate bench bench-peer soak fuzz package image bootstrap bootstrap-tests clean

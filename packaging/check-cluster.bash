@@ -2,10 +2,10 @@
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_cluster() {
-    if [ ! -x "${KUBE_TEST_API:-}/up" ]; then
-        echo "skipped: there is no API server; set KUBE_TEST_API to the folder of a tool that starts one"
-        return
-    fi
+    local status=0
+    install_servers || status=$?
+    if [ "$status" -eq "$SKIPPED" ]; then return; fi
+    [ "$status" -eq 0 ] || exit "$status"
     if [ -z "${INTERLOCK:-}" ]; then
         # `ls` ends with an error if one of them is missing.
         # shellcheck disable=SC2012 # the names are known
@@ -32,15 +32,12 @@ start_server() {
     count=$((${servers:-0} + 1))
     servers=$count
     server=$work/server-$count
-    "$KUBE_TEST_API/up" "$server" --authorization-mode RBAC >/dev/null
-    # shellcheck source=Scripts/lib/server.bash
-    . Scripts/lib/server.bash
-    trust_server "$server"
+    start_api_server "$server" --authorization-mode RBAC
     export KUBECONFIG=$server/kubeconfig
 }
 
 stop_server() {
-    if [ -n "${server:-}" ]; then "$KUBE_TEST_API/down" "$server" --delete; fi
+    if [ -n "${server:-}" ]; then stop_api_servers "$server"; fi
     server=
 }
 

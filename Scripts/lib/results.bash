@@ -1,6 +1,9 @@
 # Runs tests and counts from Swift Testing's own report, because the console also has a line of XCTest's that says
 # "Executed 0 tests" whatever happened. Sourced by the scripts that run tests.
 
+# shellcheck source=Scripts/lib/retry.bash
+. Scripts/lib/retry.bash
+
 # Seconds after which a run of tests is taken for hanging.
 TEST_LIMIT=${TEST_LIMIT:-1800}
 
@@ -15,8 +18,7 @@ begin_results() {
     export RESULTS_FOLDER
 }
 
-# run_tests TITLE [ARGUMENT OF swift test]…: runs, shows the progress, and leaves a count or what broke. With
-# TEST_ATTEMPTS=2 what failed is run once more by itself, and if it passes then, it counts as passed and is named at the end.
+# run_tests TITLE [ARGUMENT OF swift test]…: runs, shows the progress, and leaves a count or what broke.
 run_tests() {
     local title=$1 name=${1//[^A-Za-z0-9]/-} start=$SECONDS last=.build/last-${1//[^A-Za-z0-9]/-}
     shift
@@ -26,45 +28,11 @@ run_tests() {
     if [ -s "$RESULTS_FOLDER/$name.count" ]; then
         echo "$(cut -d ' ' -f 1 "$RESULTS_FOLDER/$name.count") tests in $(duration $((SECONDS - start)))" >"$last"
     fi
-    if [ "${TEST_ATTEMPTS:-1}" -ge 2 ]; then repeat_failures "$name" "$@"; fi
+    repeat_failures "$name"
 }
 
-repeat_failures() {
-    local name=$1 report line failures=() again=$1-again
-    shift
-    if [ -e "$RESULTS_FOLDER/$name.broken" ]; then
-        mv "$RESULTS_FOLDER/$name.broken" "$RESULTS_FOLDER/$name.first"
-        rm -f "$RESULTS_FOLDER/$name.count"
-        echo "once more:"
-        attempt_tests "$name" "$@"
-        sed 's/^/at the first try: /' "$RESULTS_FOLDER/$name.first" >>"$RESULTS_FOLDER/unstable"
-        if [ -e "$RESULTS_FOLDER/$name.broken" ]; then return 0; fi
-    fi
-    report=$RESULTS_FOLDER/$name-swift-testing.xml
-    while IFS= read -r line; do failures+=("$line"); done < <(failed_tests "$report")
-    # A machine that stands still for a minute fails everything with a time limit, but not half of all there is.
-    if [ "${#failures[@]}" -eq 0 ] || [ "${#failures[@]}" -gt 25 ]; then return 0; fi
-    echo "failed tests once more, by themselves:"
-    printf '  %s\n' "${failures[@]}"
-    attempt_tests "$again" --no-parallel --filter "$(IFS='|' && echo "${failures[*]}")"
-    if [ ! -e "$RESULTS_FOLDER/$again.broken" ] && [ "$(cut -d ' ' -f 2 "$RESULTS_FOLDER/$again.count")" -eq 0 ]; then
-        awk -v count="${#failures[@]}" '{ print $1 + count, $2 - count, $3 }' "$RESULTS_FOLDER/$name.count" >"$RESULTS_FOLDER/$name.new"
-        mv "$RESULTS_FOLDER/$name.new" "$RESULTS_FOLDER/$name.count"
-        mv "$RESULTS_FOLDER/$name.log" "$RESULTS_FOLDER/$name.first-log"
-        printf '%s\n' "${failures[@]}" >>"$RESULTS_FOLDER/unstable"
-    fi
-    rm -f "$RESULTS_FOLDER/$again.count" "$RESULTS_FOLDER/$again.broken"
-}
-
-# The failed tests of a report as a filter knows them: Module.Suite/function
-failed_tests() {
-    awk '
-        /<testcase / {
-            match($0, /classname="[^"]*"/); suite = substr($0, RSTART + 11, RLENGTH - 12)
-            match($0, / name="[^"(]*/); test = substr($0, RSTART + 7, RLENGTH - 7)
-        }
-        /<failure/ { print "^" suite "/" test "\\(" }' "$1" | sort -u
-}
+# leave_out REASON: a part cannot run on this machine. It is named at the end.
+leave_out() { echo "$1" >>"$RESULTS_FOLDER/skipped"; }
 
 attempt_tests() {
     local name=$1 status=0 report=$RESULTS_FOLDER/$1-swift-testing.xml xunit total failed skipped
@@ -76,6 +44,7 @@ attempt_tests() {
     limited_tests --xunit-output "$xunit" "$@" 2>&1 |
         tee "$RESULTS_FOLDER/$name.log" | show_progress || status=$?
     if [ "$status" -eq 130 ]; then exit 130; fi
+    if [ "$status" -ne 0 ]; then keep_log "$name"; fi
     if [ "$status" -eq 124 ]; then
         echo "$name: the tests were still running after $TEST_LIMIT s and were ended" >"$RESULTS_FOLDER/$name.broken"
         unfinished_tests "$RESULTS_FOLDER/$name.log"
@@ -98,6 +67,12 @@ attempt_tests() {
         echo "$name: the tests ended with status $status although no test failed" >"$RESULTS_FOLDER/$name.broken"
     fi
     echo "$((total - failed)) $failed $skipped" >"$RESULTS_FOLDER/$name.count"
+}
+
+# keep_log NAME: the seeds are shown, too, because the file may be gone with the machine.
+keep_log() {
+    grep -aiE 'seeds?[ =:]+[0-9]' "$RESULTS_FOLDER/$1.log" | cut -c -200 | tail -n 10 || true
+    if cp "$RESULTS_FOLDER/$1.log" ".build/failed-$1.log" 2>/dev/null; then echo "the whole output is in .build/failed-$1.log"; fi
 }
 
 # The tests with an end: when it has taken TEST_LIMIT seconds (status 124), it is killed with all that it started, so that
@@ -181,17 +156,17 @@ unfinished_tests() {
     comm -23 "$1.began" "$1.ended" | sed 's/^/  /'
 }
 
+# A dot for each test that passed, and what failed with its details. What the tests log stays in their file.
 show_progress() {
     awk '
-        # The arguments of a test may be texts of several lines.
-        within { if (/ started\.$/) within = 0; next }
-        / Test case passing / { within = !/ started\.$/; next }
-        function finish_dots() { if (dots) { printf "\n"; dots = 0 } }
-        / Test (case )?.* started\.$/ || / Suite .* (started|passed)/ || /^Test Suite / || /Executed 0 tests/ { next }
-        / Test run started/ || /^↳ (Testing Library|Target Platform)/ { next }
-        / Test .* passed after / && !/ Test run with / { printf "."; if (++dots % 100 == 0) printf "\n"; fflush(); next }
-        { finish_dots(); print; fflush() }
-        END { finish_dots() }'
+        function show() { if (dots) printf "\n"; dots = 0; print; fflush() }
+        /^(◇|✔|✘|➜|━)/ { details = 0 }
+        /Fatal error|Program crashed/ { details = 80 }
+        /^✘ / && !/known issue/ && !/^✘ Suite / { if (/ recorded an issue/) details = 60; show(); next }
+        /^(Thread |[* ]*thread #|#[0-9]+ | *frame #)/ { show(); next }
+        /^✔ Test .* passed after / && !/ Test run with / { printf "."; if (++dots % 100 == 0) printf "\n"; fflush(); next }
+        details > 0 { details--; show() }
+        END { if (dots) printf "\n" }'
 }
 
 # Prints the closing line; ends with 1 unless at least one test ran and all passed.
@@ -217,10 +192,8 @@ finish_results() {
         echo "failed:"
         grep -hE '^✘ Test .* failed after' "$RESULTS_FOLDER"/*.log | grep -v '^✘ Test run with' | sed 's/^✘ Test /  /' || true
     fi
-    if [ -s "$RESULTS_FOLDER/unstable" ]; then
-        echo "passed only when tried once more:"
-        sed 's/^/  /' "$RESULTS_FOLDER/unstable"
-    fi
+    if [ -s "$RESULTS_FOLDER/unstable" ]; then sed 's/^/passed at the second try: /' "$RESULTS_FOLDER/unstable"; fi
+    if [ -s "$RESULTS_FOLDER/skipped" ]; then sed 's/^/skipped: /' "$RESULTS_FOLDER/skipped"; fi
     if [ "$skipped" -gt 0 ]; then echo "$skipped skipped"; fi
     echo "$passed passed, $failed failed"
     [ "$failed" -eq 0 ]
