@@ -1,4 +1,4 @@
-# The Helm chart without a cluster. Sourced by Scripts/package-check.
+# The Helm chart: check_chart needs no cluster, check_chart_upgrades an empty one. Sourced by Scripts/package-check.
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_chart() {
@@ -8,6 +8,29 @@ check_chart() {
     check "the README lists the values as they are" readme_is_current
     check "every value changes what it says" chart_values
     check "a group that would break the admission policies is refused" chart_refuses_group
+    check "the schema refuses misspelled keys and wrong types" chart_refuses_mistakes
+    check "values that cannot work together are refused with their names" chart_refuses_combinations
+    check "every file that a flag names is mounted" chart_mounts_files
+    check "a flag of a value replaces the old one" chart_replaces_flags
+    check "the journal's volume is a claim that stays, unless values say otherwise" chart_journal_volume
+    check "the example's patch adds the same journal as its values" patch_equals_values
+    check "the webhook is installed where the MutatingAdmissionPolicy is not" chart_webhook_choice
+    check "the webhook's certificate fits its Service, and a new one starts new pods" chart_certificate
+    check "the webhook can use a certificate of the user" chart_own_certificate
+    check "all objects are part of Interlock, and only the controller's pods have its name" chart_labels
+    check "NetworkPolicies let in whom values name, and everybody to the webhook" chart_network
+    check "the chart renders without the defaults that --reuse-values leaves out" chart_without_defaults
+    check "install.yaml has no webhook" install_lacks_webhook
+}
+
+# What the chart does with the objects that it finds in the cluster of $KUBECONFIG.
+check_chart_upgrades() {
+    make_chart
+    check "Pod Security restricted admits the pods of all parts" all_parts_are_admitted
+    check "an upgrade keeps the certificate, and renews it in its last year" certificate_is_renewed
+    check "a certificate of another tool is taken over as it is" certificate_is_adopted
+    check "an upgrade that forgets the journal or its bucket is refused" forgotten_journal
+    check "a journal that was patched in stays, until values take it over" patched_journal
 }
 
 make_chart() {
@@ -78,4 +101,292 @@ VALUES
 chart_refuses_group() {
     if render --set 'agentGroups={a: b}' >/dev/null 2>"$work/error"; then return 1; fi
     grep -q 'agentGroups: "a: b" cannot be the name of a group' "$work/error"
+}
+
+# field TEMPLATE KIND JSONPATH ARGUMENT…: a field of the objects of one kind in a template.
+field() {
+    render --show-only "templates/$1.yaml" "${@:4}" | of_kind "$2" "$3"
+}
+
+# of_kind KIND JSONPATH: the same for the objects on standard input, one line each.
+of_kind() {
+    kubectl patch --local --filename - --type merge --patch '{}' --output "jsonpath={.kind} $2{'\n'}" | sed -n "s/^$1 //p"
+}
+
+# pod JSONPATH ARGUMENT…: a field of the controller's pod.
+pod() { field controller Deployment "{.spec.template.$1}" "${@:2}"; }
+
+# refused TEXT COMMAND…
+refused() {
+    if "${@:2}" >/dev/null 2>"$work/error"; then echo "not refused: ${*:2}"; return 1; fi
+    grep -qF -- "$1" "$work/error" || { echo "the error of ${*:2} lacks $1:"; cat "$work/error"; return 1; }
+}
+
+JOURNAL=journal.enabled=true,journal.keySecret=key
+
+# Prints the name of a file with values that turn everything on.
+all_parts() {
+    cat >"$work/all-parts.yaml" <<'VALUES'
+webhook: {enabled: true}
+journal:
+  enabled: true
+  keySecret: key
+  bucket: {url: "s3://audit/interlock", region: eu-west-1, endpoint: "https://s3.example.com", credentialsSecret: bucket}
+prometheus: {url: "https://prometheus.example.com", tokenSecret: reader, caSecret: prometheus}
+notifications: {urlSecret: urls, signingSecret: signing, caSecret: receivers, allowHTTP: true}
+traces: {endpoint: "https://collector.example.com", headersSecret: collector}
+spans: {enabled: true, tokenSecret: senders}
+console: {enabled: true, url: "https://interlock.example.com"}
+mcp: {enabled: true, namespace: shop}
+kueue: {enabled: true}
+VALUES
+    echo "$work/all-parts.yaml"
+}
+
+chart_refuses_mistakes() {
+    refused agentGroup render --set agentGroup=bots
+    refused enable render --set journal.enable=true
+    refused podselector render --set 'mcp.from[0].podselector.matchLabels.app=agent'
+    refused enabled render --set-string console.enabled=false
+    refused replicas render --set replicas=-1
+    refused url render --set prometheus.url=prometheus:9090
+    refused url render --set console.url=https://example.com/interlock
+    # Forms that users have in their files.
+    render --set image.tag=7 --set-string replicas=3 --set 'image.pullSecrets[0].name=registry' --set resources=null \
+        --set global.team=platform >/dev/null
+}
+
+chart_refuses_combinations() {
+    local expected values
+    while read -r expected values; do refused "$expected" render --set "$values"; done <<CASES
+journal.keySecret journal.enabled=true
+journal.enabled journal.keySecret=key
+journal.volume.emptyDir $JOURNAL,journal.volume.emptyDir=true,journal.volume.existingClaim=mine
+journal.volume.storageClass $JOURNAL,journal.volume.storageClass=fast,journal.volume.existingClaim=mine
+journal.bucket.credentialsSecret $JOURNAL,journal.bucket.url=s3://audit
+journal.bucket.url $JOURNAL,journal.bucket.region=eu-west-1
+https:// prometheus.url=http://prometheus,prometheus.tokenSecret=reader
+traces.endpoint traces.headersSecret=collector
+spans.tokenSecret spans.enabled=true
+spans.enabled extraArgs={--otlp-listen=0.0.0.0:4318},networkPolicy.metricsFrom[0].ipBlock.cidr=192.0.2.0/24
+console.url console.enabled=true
+networkPolicy.enabled mcp.enabled=true,networkPolicy.enabled=false,mcp.from[0].ipBlock.cidr=192.0.2.0/24
+webhook.existingSecret webhook.caBundle=-----BEGIN CERTIFICATE-----
+webhook.caBundle webhook.enabled=true,webhook.existingSecret=mine
+CASES
+}
+
+chart_mounts_files() {
+    local flag secret key file volume
+    render --values "$(all_parts)" --show-only templates/controller.yaml >"$work/controller.yaml"
+    spec() { of_kind Deployment "{.spec.template.spec.$1}" <"$work/controller.yaml"; }
+    while read -r flag secret key; do
+        file=$(spec 'containers[0].args[*]' | tr ' ' '\n' | sed -n "s/^$flag=//p")
+        volume=$(spec "containers[0].volumeMounts[?(@.mountPath=='${file%/"$key"}')].name")
+        same "$flag" "$secret" "$(spec "volumes[?(@.name=='$volume')].secret.secretName")"
+        same "$flag" "$key" "$(spec "volumes[?(@.name=='$volume')].secret.items[*].path")"
+    done <<'FILES'
+--journal-key key key
+--prometheus-token-file reader token
+--prometheus-ca-file prometheus ca.crt
+--escalation-dir urls
+--escalation-secret-file signing secret
+--escalation-ca-file receivers ca.crt
+--otlp-token-file senders token
+FILES
+    same variables "bucket bucket bucket collector" "$(spec 'containers[0].env[*].valueFrom.secretKeyRef.name')"
+}
+
+chart_replaces_flags() {
+    same flags 'controller --listen=[::]:8080 --log-level-listen=127.0.0.1:8081 --prometheus-url=http://new --log-format=text --workers 4 --shards 4' \
+        "$(pod 'spec.containers[0].args[*]' --set prometheus.url=http://new \
+            --set-json 'extraArgs=["--prometheus-url", "http://old", "--log-format=text", "--workers", "4", "--shards", "4"]')"
+}
+
+chart_journal_volume() {
+    local together='spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[*].topologyKey'
+    same claim "keep 10Gi" "$(field journal PersistentVolumeClaim \
+        '{.metadata.annotations.helm\.sh/resource-policy} {.spec.resources.requests.storage}' --set $JOURNAL)"
+    same "one node" kubernetes.io/hostname "$(pod "$together" --set $JOURNAL)"
+    same "many nodes" "" "$(pod "$together" --set $JOURNAL,journal.volume.accessMode=ReadWriteMany)"
+    same group 65532 "$(pod spec.securityContext.fsGroup --set $JOURNAL)"
+    same "group on OpenShift" "" "$(pod spec.securityContext.fsGroup --set $JOURNAL --api-versions security.openshift.io/v1)"
+    same "own group" 1000680000 "$(pod spec.securityContext.fsGroup --set $JOURNAL --set-json journal.volume.fsGroup=1000680000)"
+    same "no group" "" "$(pod spec.securityContext.fsGroup --set $JOURNAL,journal.volume.fsGroup=false)"
+    same "own claim" mine "$(pod 'spec.volumes[*].persistentVolumeClaim.claimName' --set $JOURNAL,journal.volume.existingClaim=mine)"
+    same emptyDir 10Gi "$(pod 'spec.volumes[*].emptyDir.sizeLimit' --set $JOURNAL,journal.volume.emptyDir=true)"
+    refused "could not find template" render --show-only templates/journal.yaml --set $JOURNAL,journal.volume.existingClaim=mine
+}
+
+patch_equals_values() {
+    local path
+    awk '/^---$/ { exit } { print }' manifests/deployment/controller.yaml |
+        kubectl patch --local --filename - --type json --patch-file examples/journal/patch.yaml --output yaml >"$work/patched.yaml"
+    for path in 'spec.containers[0].args[*]' 'spec.containers[0].volumeMounts' 'spec.volumes[*].name' spec.affinity metadata.labels; do
+        same "$path" "$(pod "$path" --values examples/journal/values.yaml | tr ' ' '\n' | sort)" \
+            "$(of_kind Deployment "{.spec.template.$path}" <"$work/patched.yaml" | tr ' ' '\n' | sort)"
+    done
+}
+
+chart_webhook_choice() {
+    local both="MutatingAdmissionPolicy MutatingWebhookConfiguration Secret"
+    kinds() { sed -n 's/^kind: \(MutatingAdmissionPolicy\|MutatingWebhookConfiguration\|Secret\)$/\1/p' | sort -u | xargs; }
+    same 1.34 "${both#* }" "$(helm template interlock "$work/chart" --kube-version 1.34.0 --set crds.install=false | kinds)"
+    same 1.36 MutatingAdmissionPolicy "$(render | kinds)"
+    same "without mutation" "${both#* }" "$(render --set mutation=false | kinds)"
+    same both "$both" "$(render --set webhook.enabled=true | kinds)"
+    same neither "" "$(render --set mutation=false,webhook.enabled=false | kinds)"
+}
+
+chart_certificate() {
+    local day=86400 digest='{.spec.template.metadata.annotations.interlock\.dev/webhook-certificate}' end expires
+    render --namespace guard --set webhook.enabled=true,crds.install=false >"$work/webhook.yaml"
+    of_kind Secret '{.data.tls\.crt}' <"$work/webhook.yaml" | base64 -d >"$work/tls.crt"
+    of_kind Secret '{.data.tls\.key}' <"$work/webhook.yaml" | base64 -d >"$work/tls.key"
+    of_kind MutatingWebhookConfiguration '{.webhooks[0].clientConfig.caBundle}' <"$work/webhook.yaml" | base64 -d >"$work/ca.crt"
+    same ca.crt "$(cat "$work/ca.crt")" "$(of_kind Secret '{.data.ca\.crt}' <"$work/webhook.yaml" | base64 -d)"
+    openssl verify -purpose sslserver -verify_hostname interlock-webhook.guard.svc -CAfile "$work/ca.crt" "$work/tls.crt"
+    same key "$(openssl x509 -in "$work/tls.crt" -noout -pubkey)" "$(openssl pkey -in "$work/tls.key" -pubout)"
+    openssl x509 -in "$work/tls.crt" -noout -checkend $((3649 * day))
+    end=$(date +%s --date "$(openssl x509 -in "$work/tls.crt" -noout -enddate | cut -d = -f 2)")
+    expires=$(date +%s --date "$(of_kind Secret '{.metadata.annotations.interlock\.dev/expires}' <"$work/webhook.yaml")")
+    same "days between the annotation and the certificate's end" 0 $(((end - expires) / day))
+    same digest "$(sha256sum <"$work/tls.crt" | cut -d ' ' -f 1)" "$(of_kind Deployment "$digest" <"$work/webhook.yaml")"
+}
+
+chart_own_certificate() {
+    local own=webhook.enabled=true,webhook.existingSecret=mine pem='-----BEGIN CERTIFICATE-----'
+    local fields='{.metadata.annotations.inject}/{.webhooks[0].clientConfig.caBundle}'
+    same caBundle "/$(printf %s "$pem" | base64)" "$(field webhook MutatingWebhookConfiguration "$fields" --set "$own,webhook.caBundle=$pem")"
+    own=$own,webhook.annotations.inject=issuer
+    same injected issuer/ "$(field webhook MutatingWebhookConfiguration "$fields" --set $own)"
+    same volume mine "$(pod 'spec.volumes[*].secret.secretName' --set $own)"
+    same "two renderings" "$(render --set $own | cksum)" "$(render --set $own | cksum)"
+}
+
+chart_labels() {
+    render --values "$(all_parts)" --set serviceMonitor.enabled=true,crds.install=false >"$work/all.yaml"
+    same part-of interlock "$(of_kind '[A-Za-z]*' '{.metadata.labels.app\.kubernetes\.io/part-of}.' <"$work/all.yaml" | sort -u | sed 's/\.$//')"
+    same pods "interlock interlock-console interlock-kueue interlock-mcp" \
+        "$(of_kind Deployment '{.spec.template.metadata.labels.app\.kubernetes\.io/name}' <"$work/all.yaml" | sort | xargs)"
+    same "accounts with rights" "interlock interlock-kueue" \
+        "$(of_kind '[A-Za-z]*RoleBinding' '{.subjects[*].name}' <"$work/all.yaml" | sort -u | xargs)"
+}
+
+chart_network() {
+    local rules='{range .spec.ingress[*]}{.ports[*].port}={.from};{end}' all
+    local peer='[{"podSelector":{"matchLabels":{"app":"a"}}}]'
+    all=$(all_parts)
+    same defaults '9443=;8080=;4318=[{"namespaceSelector":{}}];' "$(field networkpolicy NetworkPolicy "$rules" --values "$all")"
+    same controller "9443=;8080=$peer;4318=$peer;" \
+        "$(field networkpolicy NetworkPolicy "$rules" --values "$all" --set-json "spans.from=$peer,networkPolicy.metricsFrom=$peer")"
+    same console '8080=[{"podSelector":{}}];' "$(field console NetworkPolicy "$rules" --values "$all")"
+    same mcp "8090=$peer;" "$(field mcp NetworkPolicy "$rules" --values "$all" --set-json "mcp.from=$peer")"
+    same kueue "8080=$peer;" "$(field kueue NetworkPolicy "$rules" --values "$all" --set-json "networkPolicy.metricsFrom=$peer")"
+    same off "" "$(render --values "$all" --set networkPolicy.enabled=false | sed -n '/^kind: NetworkPolicy$/p')"
+}
+
+chart_without_defaults() {
+    local values=(--namespace interlock-system --kube-version 1.34.0 --values "$(all_parts)" --set webhook.enabled=false)
+    cp -r "$work/chart" "$work/bare"
+    : >"$work/bare/values.yaml"
+    helm template interlock "$work/bare" --kube-version 1.34.0 >/dev/null
+    helm template interlock "$work/bare" "${values[@]}" >"$work/bare.yaml"
+    helm template interlock "$work/chart" "${values[@]}" | diff -u - "$work/bare.yaml"
+}
+
+install_lacks_webhook() {
+    python3 -B packaging/install.py interlock:7 >"$work/install.yaml"
+    same webhooks "" "$(sed -n '/^kind: MutatingWebhookConfiguration$/p' "$work/install.yaml")"
+}
+
+# upgrade ARGUMENT…
+upgrade() { helm upgrade --install interlock "$work/chart" --namespace interlock-system "$@" >/dev/null; }
+
+# live OBJECT JSONPATH
+live() { kubectl get "$1" --namespace interlock-system --output "jsonpath=$2"; }
+
+live_flags() { live deployment/interlock '{.spec.template.spec.containers[0].args[*]}' | tr ' ' '\n' | sed -n "/^$1/p" | sort | xargs; }
+
+all_parts_are_admitted() {
+    kubectl create namespace interlock-system
+    kubectl label namespace interlock-system pod-security.kubernetes.io/{enforce,warn}=restricted
+    upgrade --values "$(all_parts)"
+    # The API server warns about a Deployment whose pods it would refuse.
+    helm get manifest interlock --namespace interlock-system | awk -v RS='---\n' -v ORS='---\n' '/\nkind: Deployment\n/' |
+        sed 's/^  name: interlock.*/&-copy/' | kubectl create --dry-run=server --warnings-as-errors --filename - >"$work/admitted"
+    same Deployments 4 "$(wc -l <"$work/admitted")"
+}
+
+certificate_is_renewed() {
+    local before
+    entry() { live secret/interlock-webhook "{.data.$1\\.crt}" | base64 -d; }
+    # With the manager of Helm, as if the time had passed.
+    expire_in() {
+        kubectl get secret interlock-webhook --namespace interlock-system --output yaml |
+            sed "s|\(interlock.dev/expires:\) .*|\1 \"$(date --utc +%FT%TZ --date "$1 days")\"|" |
+            kubectl apply --server-side --field-manager helm --force-conflicts --filename -
+    }
+    entry tls >"$work/first.crt"
+    before=$(live deployment/interlock '{.spec.template}')
+    expire_in 366
+    upgrade
+    same certificate "$(cat "$work/first.crt")" "$(entry tls)"
+    same pods "$before" "$(live deployment/interlock '{.spec.template}')"
+    for _ in 1 2; do
+        entry tls >"$work/old.crt"
+        expire_in 364
+        upgrade
+        entry tls >"$work/new.crt"
+        live mutatingwebhookconfiguration/interlock-stamps '{.webhooks[0].clientConfig.caBundle}' | base64 -d >"$work/ca.crt"
+        same CAs 2 "$(grep -c BEGIN "$work/ca.crt")"
+        openssl verify -CAfile "$work/ca.crt" "$work/old.crt" "$work/new.crt"
+        openssl verify -CAfile <(openssl x509 -in "$work/ca.crt") "$work/new.crt"
+    done
+    refused "verification failed" openssl verify -CAfile "$work/ca.crt" "$work/first.crt"
+    refused "another name" upgrade --reuse-values --set webhook.existingSecret=interlock-webhook
+}
+
+certificate_is_adopted() {
+    local before
+    kubectl delete secret interlock-webhook --namespace interlock-system
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -days 1000 -keyout "$work/other.key" -out "$work/other.crt"
+    kubectl create secret generic interlock-webhook --namespace interlock-system --type kubernetes.io/tls \
+        --from-file "tls.key=$work/other.key" --from-file={tls,ca}".crt=$work/other.crt"
+    kubectl annotate secret interlock-webhook --namespace interlock-system "interlock.dev/expires=$(date --utc +%FT%TZ --date '1000 days')"
+    before=$(live secret/interlock-webhook '{.data}')
+    upgrade --take-ownership
+    same Secret "$before" "$(live secret/interlock-webhook '{.data}')"
+    same caBundle "$(cat "$work/other.crt")" \
+        "$(live mutatingwebhookconfiguration/interlock-stamps '{.webhooks[0].clientConfig.caBundle}' | base64 -d)"
+}
+
+forgotten_journal() {
+    refused journal.enabled=false upgrade --set replicas=3
+    refused 'journal.bucket.url=""' upgrade --set $JOURNAL
+    # Another tool now owns the flags, but the volumes would still go.
+    kubectl patch deployment interlock --namespace interlock-system --type json \
+        --patch '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--workers=8"}]'
+    refused journal.enabled=false upgrade --reset-values --force-conflicts
+    upgrade --set journal.enabled=false --force-conflicts
+    same flags --workers=8 "$(live_flags '--\(journal\|prometheus\|escalation\|otlp\|workers\)')"
+    helm uninstall interlock --namespace interlock-system
+    same "deletion of the claim" "" "$(live persistentvolumeclaim/interlock-journal '{.metadata.deletionTimestamp}')"
+}
+
+patched_journal() {
+    local before
+    upgrade
+    kubectl patch deployment interlock --namespace interlock-system --type json --patch-file examples/journal/patch.yaml
+    before=$(live_flags --journal)
+    upgrade
+    upgrade --force-conflicts --set 'extraArgs={--prometheus-url=http://old}'
+    upgrade --reuse-values --set prometheus.url=http://new
+    same Prometheus --prometheus-url=http://new "$(live_flags --prometheus)"
+    upgrade --reset-values
+    same journal "$before" "$(live_flags --journal)"
+    upgrade --values examples/journal/values.yaml --set journal.volume.existingClaim=interlock-journal
+    same "journal by values" "$before" "$(live_flags --journal)"
+    refused journal.enabled=false upgrade --reset-values
+    helm uninstall interlock --namespace interlock-system
 }

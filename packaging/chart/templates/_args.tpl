@@ -61,10 +61,21 @@ Flags that stay keep their places, because another order would be a conflict wit
 {{- range $wanted }}{{ $replaced = append $replaced .name }}{{ end -}}
 {{- $result := list -}}
 {{- range $flags -}}
-{{- $isOld := or (has .name $replaced) (and (has . $earlier) (not (has (first .words) (index $ 1)))) -}}
-{{- if or (has . $wanted) (eq .name "--agent-group") (not $isOld) }}{{ $result = append $result . }}{{ end -}}
+{{- $name := .name -}}
+{{- if or (has . $wanted) (eq $name "--agent-group") (not (or (has $name $replaced) (has . $earlier))) -}}
+{{- $result = append $result . -}}
+{{- else if not (has $name $replaced) -}}
+{{- /* Its value is gone, so the manifests' own counts again. */ -}}
+{{- range include "interlock.flagsOf" (index $ 1) | fromYamlArray -}}
+{{- if eq .name $name }}{{ $result = append $result . }}{{ end -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 {{- range $wanted }}{{ if not (has . $result) }}{{ $result = append $result . }}{{ end }}{{ end -}}
+{{- /* The same flags in another order would only restart the pods. */ -}}
+{{- $isSame := eq (len $result) (len $live) -}}
+{{- range $result }}{{ $isSame = and $isSame (has . $live) }}{{ end -}}
+{{- if $isSame }}{{ $result = $live }}{{ end -}}
 
 {{- $args := list -}}
 {{- $names := list -}}

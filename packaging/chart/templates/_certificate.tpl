@@ -1,5 +1,6 @@
 {{/*
-The webhook's certificate, as YAML: {cert, key, ca, expires}. It is made once and kept in the root, because three templates need the same.
+The webhook's certificate {cert, key, ca, expires}, as JSON: toYaml would drop the key's last line break.
+It is made once and kept in the root, because several templates need the same.
 The key of the CA is stored nowhere, so nobody can issue another certificate that the API server trusts.
 */}}
 {{- define "interlock.certificate" -}}
@@ -24,7 +25,7 @@ The key of the CA is stored nowhere, so nobody can issue another certificate tha
 {{- $_ := set . "Certificate" (dict "cert" $made.Cert "key" $made.Key "ca" $bundle "expires" $expires) -}}
 {{- end -}}
 {{- end -}}
-{{- toYaml .Certificate -}}
+{{- toJson .Certificate -}}
 {{- end -}}
 
 {{/* The CAs that the API server trusts, as PEM. Nothing if another tool injects them. */}}

@@ -1,4 +1,4 @@
-{{/* What values add to the controller's pod. Each definition gives YAML. */}}
+{{/* What values add to the controller's pod. Each definition gives YAML; in the form of JSON where toYaml could drop a last line break. */}}
 
 {{/* The Secrets to mount: {name, secret, key, folder, flag}. Without a key, the flag gets the whole folder. */}}
 {{- define "interlock.secrets" -}}
@@ -64,7 +64,7 @@
 {{- $env := list -}}
 {{- range $name, $source := $sources }}{{ $env = append $env (dict "name" $name "valueFrom" (dict "secretKeyRef" $source)) }}{{ end -}}
 {{- range .Values.extraEnv }}{{ if not (hasKey $sources .name) }}{{ $env = append $env . }}{{ end }}{{ end -}}
-{{- toYaml $env -}}
+{{- toJson $env -}}
 {{- end -}}
 
 {{/*
@@ -93,5 +93,5 @@ by their name, they would follow older pods to different nodes.
 {{- if and .Stamps.webhook (not .Values.webhook.existingSecret) -}}
 {{- $_ := set $annotations "interlock.dev/webhook-certificate" ((include "interlock.certificate" . | fromYaml).cert | sha256sum) -}}
 {{- end -}}
-{{- toYaml $annotations -}}
+{{- toJson $annotations -}}
 {{- end -}}
