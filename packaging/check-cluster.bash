@@ -24,6 +24,8 @@ check_cluster() {
     check "Interlock works in the namespace of the release, and install finds it there" other_namespace
     start_server
     check "a release can be upgraded from values of its own, and back" helm_values
+    start_server
+    check_chart_upgrades
 }
 
 start_server() {
@@ -41,8 +43,19 @@ stop_server() {
     server=
 }
 
+has_mutation() { kubectl get --raw /apis/admissionregistration.k8s.io/v1 | grep MutatingAdmissionPolicy >/dev/null; }
+
+# The kind of what writes the annotations on this server.
+stamping_kind() {
+    if has_mutation; then echo mutatingadmissionpolicies; else echo mutatingwebhookconfigurations; fi
+}
+
 by_install() { "$INTERLOCK" install --apply; }
-by_kubectl() { kubectl apply --server-side -k manifests; }
+by_kubectl() {
+    local folder=manifests
+    if ! has_mutation; then folder=manifests/without-mutation; fi
+    kubectl apply --server-side -k "$folder"
+}
 by_helm() {
     helm upgrade --install interlock "$work/chart" --namespace interlock-system --take-ownership --force-conflicts
 }
@@ -106,18 +119,22 @@ value_wins() {
 }
 
 helm_uninstall() {
+    local others
     helm uninstall interlock --namespace interlock-system
     same definitions 7 "$(kubectl get customresourcedefinitions --output name | wc -l)"
-    same others "" "$(kubectl get deployments,services,serviceaccounts,roles,rolebindings,leases,validatingadmissionpolicies,mutatingadmissionpolicies \
-        --namespace interlock-system --output name)"
+    # A missing kind must fail, and not pass for an empty list.
+    others=$(kubectl get "deployments,services,roles,rolebindings,leases,validatingadmissionpolicies,$(stamping_kind)" \
+        --namespace interlock-system --output name)
+    same others "" "$others"
+    same "service accounts" "" "$(kubectl get serviceaccounts --namespace interlock-system --output name | grep -v /default$)"
 }
 
 other_namespace() {
     local others
     helm install interlock "$work/chart" --namespace guard --create-namespace --take-ownership --set 'agentGroups={bots}'
     by_install
-    others=$(kubectl get validatingadmissionpolicies,mutatingadmissionpolicies,clusterrolebindings --output yaml |
-        grep -c "interlock-system\|'ai-agents'") || true
+    kubectl get "validatingadmissionpolicies,$(stamping_kind),clusterrolebindings" --output yaml >"$work/objects.yaml"
+    others=$(grep -c "interlock-system\|'ai-agents'" "$work/objects.yaml") || true
     same "mentions of the default namespace or group" 0 "$others"
     if kubectl get deployment interlock --namespace interlock-system; then return 1; fi
     helm upgrade interlock "$work/chart" --namespace guard

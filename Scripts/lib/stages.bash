@@ -25,7 +25,7 @@ stage() {
     count_stage "$title" "$STAGES_FOLDER/log" "$status" $((SECONDS - began))
 }
 
-# stage_beside TITLE COMMAND…: runs while the next stages do, and yields the processors to them. join_stages shows its output.
+# stage_beside TITLE COMMAND…: runs while the next stages do. join_stages shows its output.
 stage_beside() {
     local file=$STAGES_FOLDER/beside-${#background[@]}
     echo "$1" >"$file.title"
@@ -34,7 +34,7 @@ stage_beside() {
     set -m
     (
         began=$SECONDS status=0
-        nice -n 15 "$@" || status=$?
+        "$@" || status=$?
         echo "$status $((SECONDS - began))" >"$file.end"
     ) </dev/null >"$file" 2>&1 &
     set +m

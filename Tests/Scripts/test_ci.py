@@ -30,17 +30,17 @@ class Stages(ProjectTest):
         self.stand_in("make", "[ $1 != test ] || printf 'skipped: CEL\n5 passed, 0 failed\n'")
         status, lines = self.shell(".ci/run", KUBE_TEST_API="missing")
         self.assertEqual(lines[-4], "skipped: make test: CEL")
-        self.assertEqual(lines[-3], "skipped: the story in pods on Kubernetes 1.30: no node")
-        self.assertRegex(lines[-2], "^skipped: the contract suite .* 1.36")
+        self.assertRegex(lines[-3], "^skipped: the contract suite .* 1.36")
+        self.assertEqual(lines[-2], "skipped: the story in pods on Kubernetes 1.30: no node")
         self.assertEqual((status, lines[-1]), (0, "5 passed, 0 failed"))
 
     def test_a_stage_fails_by_its_status_or_its_count(self):
         for script in "exit 1", "exit 77", "echo '0 passed, 1 failed'", "kill -KILL $$":
             with self.subTest(script):
-                self.stand_in("Scripts/library-check", script)
+                self.stand_in("Scripts/e2e", script)
                 status, lines = self.shell(".ci/run")
                 self.assertEqual(
-                    (status, lines[-2:]), (1, ["failed: a controller on the library", "0 passed, 1 failed"])
+                    (status, lines[-2:]), (1, ["failed: the story in pods on Kubernetes 1.30", "0 passed, 1 failed"])
                 )
 
     def test_no_test_runs_after_a_failed_build(self):
