@@ -67,6 +67,12 @@ public struct APIObjectSource: ObjectSource {
         }
     }
 
+    public var metadataSource: (any ObjectSource)? {
+        var source = self
+        source.content = .metadata
+        return source
+    }
+
     private var watchOptions: WatchOptions {
         WatchOptions(
             labelSelector: labelSelector, fieldSelector: fieldSelector, timeout: watchTimeout, content: content,

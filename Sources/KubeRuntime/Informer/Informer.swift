@@ -55,8 +55,8 @@ public final class Informer<Object: Sendable>: Service, Syncing {
         await synced.wait()
     }
 
-    /// How long ago the server last confirmed the cache, by a complete list, an event or a bookmark; `nil` before the
-    /// first. A paged list confirms the time when it began, a streaming list the time when it was complete.
+    /// How long ago the server last confirmed the cache, by a complete list, an event, a bookmark or an answer to
+    /// a question; `nil` before the first. A paged list confirms the time when it began, a streaming list the time when it was complete.
     public var sinceLastContact: Duration? {
         lastContact.withLock { $0 }.map { clock.now - $0 }
     }
@@ -89,7 +89,13 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     }
 
     private func runUntilShutdown(_ source: some ObjectSource) async {
-        await cancelWhenGracefulShutdown { await self.follow(source) }
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                if let metadata = source.metadataSource { group.addTask { await self.confirmWhileQuiet(by: metadata) } }
+                await self.follow(source)
+                group.cancelAll()
+            }
+        }
     }
 
     private func add(_ handler: Handler<Object>) {

@@ -8,6 +8,9 @@ public struct InformerLimits: Sendable {
     public var answerLimit: Duration
     /// How many objects stay decoded. The others are decoded each time they are read.
     public var decodedObjects: Int
+    /// After this time without news, the informer asks the server whether the cache is current. Longer than the minute
+    /// between two bookmarks, so that servers that send them are not asked.
+    public var quietLimit = Duration.seconds(70)
 
     public init(
         backoff: Backoff = .connection, idleLimit: Duration = .seconds(295), answerLimit: Duration = .seconds(65),

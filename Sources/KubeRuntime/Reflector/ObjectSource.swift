@@ -15,10 +15,16 @@ public protocol ObjectSource: Sendable {
     /// as in `events(since:)`. Throws `StreamingListUnavailable` if the server does not support it; its events can
     /// throw that, too, before the bookmark.
     func initialEvents() async throws -> Events
+
+    /// The same collection, with nothing but the metadata of its objects. An informer lists it to confirm a quiet cache;
+    /// with `nil`, only the watch confirms the cache.
+    var metadataSource: (any ObjectSource)? { get }
 }
 
 extension ObjectSource {
     public func initialEvents() async throws -> Events { throw StreamingListUnavailable() }
+
+    public var metadataSource: (any ObjectSource)? { nil }
 }
 
 /// The source cannot list as a stream: list it in pages.
