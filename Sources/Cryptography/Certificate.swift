@@ -1,6 +1,6 @@
 import COpenSSL
 
-/// A self-made X.509 certificate, for a server on this machine.
+/// An X.509 certificate of one of Interlock's own servers.
 public final class Certificate: @unchecked Sendable {
     /// An extension, in the form of OpenSSL's configuration files.
     public struct Extension: Sendable {
@@ -57,6 +57,24 @@ public final class Certificate: @unchecked Sendable {
         guard isExtended, X509_sign(pointer, (issuer?.key ?? key).key.pointer, Algorithm.sha256.pointer) > 0 else {
             throw .failed(to: "make a certificate for \(name)")
         }
+    }
+
+    /// Reads the first certificate of a PEM text.
+    public init(pem: String) throws(CryptographyError) {
+        let read = Array(pem.utf8).withUnsafeBytes { bytes -> OpaquePointer? in
+            guard let file = BIO_new_mem_buf(bytes.baseAddress, Int32(clamping: bytes.count)) else { return nil }
+            defer { BIO_free(file) }
+            return PEM_read_bio_X509(file, nil, nil, nil)
+        }
+        guard let read else { throw .failed(to: "read a certificate") }
+        pointer = read
+    }
+
+    /// The time until it expires, by this machine's clock; negative afterwards, and zero if it cannot be read.
+    public var timeLeft: Duration {
+        var (days, seconds) = (Int32(0), Int32(0))
+        guard ASN1_TIME_diff(&days, &seconds, nil, X509_get0_notAfter(pointer)) == 1 else { return .zero }
+        return .seconds(Int64(days) * 86_400 + Int64(seconds))
     }
 
     deinit { X509_free(pointer) }

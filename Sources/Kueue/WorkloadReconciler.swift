@@ -55,7 +55,9 @@ struct WorkloadReconciler: Reconciler {
         case .rest: return
         case .ask(let nodes):
             do throws(APIError) {
-                _ = try await client.create(AgentTask.kind, namespace: key.namespace, object: tasks.json(nodes: nodes))
+                let user = try await client.authenticatedUser()
+                let manifest = Stamps(user: user.name, groups: user.groups).stamped(new: tasks.json(nodes: nodes))
+                _ = try await client.create(AgentTask.kind, namespace: key.namespace, object: manifest)
             } catch {
                 // The cache may be older than an earlier attempt.
                 guard error.isAlreadyExists else { throw error }

@@ -27,10 +27,11 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [gpunodepools]
   verbs: [get, list, watch]
-# It asks for nodes like everybody else, and changes and deletes only its own tasks.
+# It asks for nodes like everybody else, and changes and deletes only its own tasks. Without the verb update, the
+# admission policies would let it change no spec, and so renew no lease.
 - apiGroups: [interlock.dev]
   resources: [agenttasks]
-  verbs: [create, get, list, watch, patch, delete]
+  verbs: [create, get, list, watch, patch, update, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

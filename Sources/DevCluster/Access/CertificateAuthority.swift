@@ -11,18 +11,9 @@ struct CertificateAuthority: Sendable {
     /// Creates certificates for loopback names that are valid for ten years.
     static func make() throws(DevClusterError) -> CertificateAuthority {
         do throws(CryptographyError) {
-            let (caKey, serverKey) = (try SigningKey(.ecdsa(.p256)), try SigningKey(.ecdsa(.p256)))
-            let ca = try Certificate(
-                named: "dev-cluster-ca", for: caKey, days: days,
-                extensions: [.authority, .signsCertificates, .keyIdentifier])
-            let server = try Certificate(
-                named: "dev-cluster", for: serverKey, days: days,
-                extensions: [
-                    .noAuthority, .signsHandshakes, .server,
-                    .names(hosts: ["localhost"], addresses: ["127.0.0.1", "::1"]),
-                ],
-                issuer: (ca, caKey))
-            return CertificateAuthority(caPEM: ca.pem, serverPEM: server.pem, serverKeyPEM: serverKey.pem)
+            let made = try ServerCertificates(
+                named: "dev-cluster", hosts: ["localhost"], addresses: ["127.0.0.1", "::1"], days: days)
+            return CertificateAuthority(caPEM: made.authority, serverPEM: made.certificate, serverKeyPEM: made.key)
         } catch {
             throw .cannotMakeCertificates("\(error)")
         }

@@ -25,6 +25,7 @@ public struct AdmissionManifests: Sendable, Hashable {
     /// Whether it is an admission policy or a binding.
     public static func isPart(_ document: JSONValue) -> Bool {
         document["apiVersion"]?.stringValue?.hasPrefix(group + "/") == true
+            && document["kind"]?.stringValue?.contains("AdmissionPolicy") == true
     }
 
     /// The policies and bindings for these agents and this controller, in the order of the files.
@@ -33,8 +34,8 @@ public struct AdmissionManifests: Sendable, Hashable {
     ///   - agentGroups: groups whose members are agents. Without a group, no user is an agent.
     ///   - controllerUser: the controller's user name. For a service account, it also defines the controller's
     ///     namespace.
-    ///   - mutation: whether the cluster serves MutatingAdmissionPolicy. Without it, users set the annotations
-    ///     themselves.
+    ///   - mutation: whether the cluster serves MutatingAdmissionPolicy. Without it, the controller's webhook or the
+    ///     user sets the annotations.
     public func rendered(
         agentGroups: [String] = [agentGroup], controllerUser: String = controllerUser, mutation: Bool = true
     ) -> [JSONValue] {
