@@ -160,7 +160,7 @@ enum FullObjects {
           lease: {from: "2026-11-21T10:08:59Z", until: "2026-11-21T16:08:59Z", endedAt: "2026-11-21T16:09:00Z"}
           steps:
           - {name: more-h100, phase: Waiting, attempts: 3, startedAt: "2026-11-21T10:08:59Z", message: not ready,
-             job: {name: j, exitCode: 3, message: m, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
+             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
           checks:
           - name: gpu-guard/errors
             phase: Failing
@@ -179,7 +179,7 @@ enum FullObjects {
             startedAt: "2026-11-21T10:18:59Z"
             steps:
             - {name: more-h100, phase: Failed, attempts: 1, startedAt: "2026-11-21T10:08:59Z", message: changed since,
-             job: {name: j, exitCode: 3, message: m, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
+             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
 
         """
 

@@ -1228,7 +1228,10 @@ spec:
                           type: integer
                           format: int64
                         message:
-                          description: Termination message of this container, or its last lines after an error.
+                          description: Termination message of this container, or its last lines.
+                          type: string
+                        reason:
+                          description: Why the Job's pod does not run or was killed, such as a quota or OOMKilled.
                           type: string
                         startedAt:
                           description: When the Job started.
@@ -1361,7 +1364,10 @@ spec:
                               type: integer
                               format: int64
                             message:
-                              description: Termination message of this container, or its last lines after an error.
+                              description: Termination message of this container, or its last lines.
+                              type: string
+                            reason:
+                              description: Why the Job's pod does not run or was killed, such as a quota or OOMKilled.
                               type: string
                             startedAt:
                               description: When the Job started.

@@ -77,7 +77,11 @@ extension TaskReconciler {
     }
 
     private func applyChange(_ step: inout TaskStep) async throws {
-        let live = try await targets(of: step.task).live(step.change.target, fields: step.change.content)
+        let access = targets(of: step.task)
+        var live = try await access.live(step.change.target, fields: step.change.content)
+        if let written = live, step.status.phase == .waiting {
+            live = try await access.withCause(written, of: step.change.target)
+        }
         let isMarked = live?.isMarked(by: step.task.key, plan: step.admission.digest) ?? false
         let action = StepMachine.action(
             change: step.change, admitted: step.admitted, step: step.status, live: live, isMarked: isMarked,

@@ -55,10 +55,11 @@ extension TaskReconciler {
         for change in agent.isDenied ? [] : ordered {
             targets.append(try await plan(change, of: task, by: agent, requestedBy: provenance))
         }
+        let unreadable = try await unreadableChecks(of: task, requestedBy: provenance)
         return TaskPlanning(
             task: task, requester: provenance.requester, groups: provenance.requesterGroups,
             namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
-            targets: targets, problems: checks.map { $0.problems(of: task.spec) } ?? [])
+            targets: targets, problems: (checks?.problems(of: task.spec) ?? []) + unreadable)
     }
 
     private func agent(of task: AgentTask, requestedBy provenance: Provenance) async throws -> AgentEligibility {

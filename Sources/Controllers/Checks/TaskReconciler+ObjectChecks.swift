@@ -30,6 +30,32 @@ extension TaskReconciler {
         }
     }
 
+    /// The task's own checks that its requester may not make. They would have no value after the change, and so could
+    /// neither pass nor roll it back.
+    func unreadableChecks(of task: AgentTask, requestedBy provenance: Provenance) async throws -> [String] {
+        guard let user = provenance.requester else { return [] }
+        var messages: [String] = []
+        for check in task.spec.changes.flatMap(\.verify) + task.spec.verify {
+            guard let object = check.object,
+                let kind = try await context.client.resourceKind(object.kind, apiVersion: object.apiVersion)
+            else { continue }
+            let key = ObjectKey(namespace: kind.isNamespaced ? task.metadata.namespace : "", name: object.name)
+            guard case .refused(let reason) = await right(toGet: kind, key, of: user, provenance) else { continue }
+            messages.append("check \"\(check.name)\" could never be read: \(reason)")
+        }
+        return messages
+    }
+
+    private func right(
+        toGet kind: ResourceKind, _ key: ObjectKey, of user: String, _ provenance: Provenance
+    ) async -> ApprovalAnnotation.AuthorCheck {
+        let question = AccessReviewer.Question(
+            user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: kind, key: key)
+        return await approvals.reviewer.answer(question) { [context] review in
+            try await context.client.create(AccessReviewer.Question.kind, in: "", review)
+        }.authorCheck
+    }
+
     /// Why the requester of the task may not read the object; nil if it may.
     private func refusal(of kind: ResourceKind, _ key: ObjectKey, to task: AgentTask) async -> String? {
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
@@ -37,12 +63,7 @@ extension TaskReconciler {
             return
                 "Interlock cannot prove who created the task, so it does not know who would read \(kind.kind) \(key.name)"
         }
-        let question = AccessReviewer.Question(
-            user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: kind, key: key)
-        let answer = await approvals.reviewer.answer(question) { [context] review in
-            try await context.client.create(AccessReviewer.Question.kind, in: "", review)
-        }
-        return switch answer.authorCheck {
+        return switch await right(toGet: kind, key, of: user, provenance) {
         case .allowed: nil
         case .refused(let reason), .unknown(let reason), .unproven(let reason): reason
         }

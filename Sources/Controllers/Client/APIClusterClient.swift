@@ -120,6 +120,23 @@ public struct APIClusterClient: ClusterClient {
             isNamespaced: found?["namespaced"]?.boolValue ?? true)
     }
 
+    public func events(regarding uid: String, in namespace: String) async throws -> [JSONValue] {
+        do {
+            let options = ListOptions(fieldSelector: "regarding.uid=\(uid)", limit: 500, dropsManagedFields: true)
+            return try await client.listAll(.event, namespace: namespace, options: options).objects
+        } catch {
+            throw Self.statusOrError(error)
+        }
+    }
+
+    public func lastLines(ofPod pod: ObjectKey, container: String) async throws -> String {
+        do {
+            return try await client.log(ofPod: pod, container: container, lastLines: 20)
+        } catch {
+            throw Self.statusOrError(error)
+        }
+    }
+
     /// Prefers the server's own status, so that callers handle one type of error.
     private static func statusOrError(_ error: APIError) -> any Error { error.status ?? error }
 }

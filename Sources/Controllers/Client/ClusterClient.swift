@@ -39,6 +39,12 @@ public protocol ClusterClient: Sendable {
 
     /// The kind with this name in an API version; nil if the server does not serve it.
     func resourceKind(_ kind: String, apiVersion: String) async throws -> ResourceKind?
+
+    /// The events of `events.k8s.io` that regard the object with this UID.
+    func events(regarding uid: String, in namespace: String) async throws -> [JSONValue]
+
+    /// The last lines that a container has printed.
+    func lastLines(ofPod pod: ObjectKey, container: String) async throws -> String
 }
 
 extension ClusterClient {
@@ -54,6 +60,12 @@ extension ClusterClient {
 
     /// For clients that know no kinds but their own: checks of other objects have no result.
     public func resourceKind(_ kind: String, apiVersion: String) async throws -> ResourceKind? { nil }
+
+    /// For clients that read no events: no cause is known.
+    public func events(regarding uid: String, in namespace: String) async throws -> [JSONValue] { [] }
+
+    /// For clients that read no logs: no output is known.
+    public func lastLines(ofPod pod: ObjectKey, container: String) async throws -> String { "" }
 
     /// Reads the object. Returns nil also if the server does not serve its kind.
     public func find(_ reference: ResourceReference) async throws -> JSONValue? {

@@ -5,6 +5,7 @@ public struct JobResult: SchemaObject {
     public var name = ""
     public var exitCode: Int?
     public var message: String?
+    public var reason: String?
     public var startedAt: Timestamp?
     public var endedAt: Timestamp?
     public var cost: Money?
@@ -17,7 +18,8 @@ public struct JobResult: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the Job."),
         .optional("exitCode", \.exitCode, "Exit code of the container that ended last."),
-        .optional("message", \.message, "Termination message of this container, or its last lines after an error."),
+        .optional("message", \.message, "Termination message of this container, or its last lines."),
+        .optional("reason", \.reason, "Why the Job's pod does not run or was killed, such as a quota or OOMKilled."),
         .optional("startedAt", \.startedAt, "When the Job started."),
         .optional("endedAt", \.endedAt, "When the Job ended."),
         .optional("cost", \.cost, "Cost of the Job's GPUs while it ran, at the prices of its pool."),

@@ -59,7 +59,8 @@ extension WhyReport {
         var facts: [String] = []
         if let code = job.exitCode { facts.append("exit code \(code)") }
         if let start = job.startedAt, let end = job.endedAt {
-            facts.append("ran \(DurationString.seconds((end - start).components.seconds))")
+            let verb = job.exitCode == nil && job.reason != nil ? "waited" : "ran"
+            facts.append("\(verb) \(DurationString.seconds((end - start).components.seconds))")
         }
         if let cost = job.cost { facts.append("GPUs cost \(cost) \(printable(job.currency ?? ""))") }
         let summary =

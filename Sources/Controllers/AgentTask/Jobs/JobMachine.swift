@@ -5,6 +5,7 @@ import KubeCore
 /// A Job of a task as a value: create it once, then wait for its end.
 enum JobMachine {
     /// - Parameters:
+    ///   - step: with what is known of the Job's result.
     ///   - job: the Job; nil if it does not exist.
     ///   - pods: those of the Job.
     static func action(_ title: String, step: StepStatus, job: JSONValue?, pods: [JSONValue], owner uid: String)
@@ -18,63 +19,79 @@ enum JobMachine {
             return .fail("another Job has the name of \(title); delete it, and edit the task to start it again")
         }
         if condition("Complete", of: job) != nil { return .done }
+        let result = result(of: job, pods, step.job ?? JobResult())
         if let failure = condition("Failed", of: job) {
-            let result = result(of: job, pods, JobResult())
+            let reason = result.reason.map { result.exitCode == nil ? "; it never started: \($0)" : "; \($0)" } ?? ""
             let exit = result.exitCode.map { "; exit code \($0)" } ?? ""
             let lines = result.message.map { ": \($0)" } ?? ""
-            return .fail("\(title) failed: \(failure["message"]?.stringValue ?? "")\(exit)\(lines)")
+            return .fail("\(title) failed: \(failure["message"]?.stringValue ?? "")\(reason)\(exit)\(lines)")
         }
-        return .wait("waits for \(title): \(progress(of: job, pods))")
+        if job[path: "spec", "suspend"]?.boolValue == true {
+            return .wait("waits for \(title): it is suspended, as Jobs in a queue are")
+        }
+        // An image that cannot be pulled is no failure of the Job, which would wait for ever.
+        return .wait("waits for \(title): \(result.reason ?? (pods.isEmpty ? "it has no pod yet" : "it is running"))")
     }
 
-    /// The result as far as it is known.
-    static func result(of job: JSONValue, _ pods: [JSONValue], _ earlier: JobResult) -> JobResult {
+    /// The result as far as it is known. Kubernetes deletes the pods of a Job that runs out of time, so what they showed
+    /// earlier stays.
+    ///
+    /// - Parameter events: those of the Job, if it has no pods.
+    static func result(of job: JSONValue, _ pods: [JSONValue], _ earlier: JobResult, events: [JSONValue] = [])
+        -> JobResult
+    {
         var result = earlier
         func time(_ value: JSONValue?) -> Timestamp? { value?.stringValue.flatMap(Timestamp.init(parsing:)) }
         result.startedAt = time(job[path: "status", "startTime"]) ?? earlier.startedAt
         let end = condition("Complete", of: job) ?? condition("Failed", of: job)
         result.endedAt = end.flatMap { time(job[path: "status", "completionTime"]) ?? time($0["lastTransitionTime"]) }
-        let ended = pods.flatMap { containers($0) }.compactMap { $0[path: "state", "terminated"] }
-        guard
-            let last = ended.max(by: { ($0["finishedAt"]?.stringValue ?? "") < ($1["finishedAt"]?.stringValue ?? "") })
-        else { return result }
+        // A pod that is being deleted no longer shows why it did not start.
+        let current = pods.filter { $0[path: "metadata", "deletionTimestamp"] == nil }.map(PodState.init)
+        if !current.isEmpty {
+            result.reason = condition("Complete", of: job) == nil ? current.lazy.compactMap(\.problem).first : nil
+        } else if pods.isEmpty, job[path: "status", "failed"] == nil, let refusal = refusal(in: events) {
+            result.reason = refusal
+        }
+        guard let last = lastContainer(of: pods)?.status[path: "state", "terminated"] else { return result }
         result.exitCode = last["exitCode"]?.integerValue.map { Int(clamping: $0) }
-        let message = last["message"]?.stringValue?.trimmingBlanks ?? ""
-        result.message = message.isEmpty ? nil : String(message.suffix(1_024))
+        result.message = last["message"]?.stringValue.flatMap(lastLines) ?? earlier.message
         return result
+    }
+
+    /// A container that runs, or else the one that ended last; nil if none has started.
+    static func lastContainer(of pods: [JSONValue]) -> (pod: String, status: JSONValue)? {
+        let all = pods.map(PodState.init).flatMap { pod in pod.containers.map { (pod: pod.name, status: $0) } }
+        func end(_ status: JSONValue) -> String { status[path: "state", "terminated", "finishedAt"]?.stringValue ?? "" }
+        // A container that is stopped before it has started gets an invented end.
+        let ended = all.filter {
+            let terminated = $0.status[path: "state", "terminated"]
+            return terminated != nil && terminated?["reason"] != "ContainerStatusUnknown"
+        }
+        return all.first { $0.status[path: "state", "running"] != nil }
+            ?? ended.max { end($0.status) < end($1.status) }
+    }
+
+    /// As much of a text as a status holds; nil if it is blank.
+    static func lastLines(of text: String) -> String? {
+        var text = text[...]
+        while text.last?.isWhitespace == true { text.removeLast() }
+        text = text.drop(while: \.isWhitespace)
+        return text.isEmpty ? nil : String(text.suffix(1_024))
+    }
+
+    /// Why the API server refused the Job's pod, as for a quota. Kubernetes says this only in events.
+    private static func refusal(in events: [JSONValue]) -> String? {
+        func time(_ event: JSONValue) -> String { event[path: "metadata", "creationTimestamp"]?.stringValue ?? "" }
+        let last = events.filter { $0["reason"] == "FailedCreate" }.max { time($0) < time($1) }
+        guard let note = last?["note"]?.stringValue else { return nil }
+        // Each attempt has a pod of another name.
+        let cause = note.firstRange(of: " is forbidden: ").map { note[$0.upperBound...] } ?? note[...]
+        return "its pod is refused: \(cause.prefix(512))"
     }
 
     private static func condition(_ type: String, of job: JSONValue) -> JSONValue? {
         job[path: "status", "conditions"]?.arrayValue?.first {
             $0["type"]?.stringValue == type && $0["status"]?.stringValue == "True"
         }
-    }
-
-    private static func containers(_ pod: JSONValue) -> [JSONValue] {
-        ["initContainerStatuses", "containerStatuses"].flatMap { pod[path: "status", $0]?.arrayValue ?? [] }
-    }
-
-    /// An image that cannot be pulled is no failure of the Job, which would wait for ever.
-    private static func progress(of job: JSONValue, _ pods: [JSONValue]) -> String {
-        if job[path: "spec", "suspend"]?.boolValue == true { return "it is suspended, as Jobs in a queue are" }
-        let waiting = pods.flatMap(containers).compactMap { $0[path: "state", "waiting"] }.first {
-            !["ContainerCreating", "PodInitializing"].contains($0["reason"]?.stringValue ?? "")
-        }
-        if let waiting {
-            return [waiting["reason"]?.stringValue, waiting["message"]?.stringValue].compactMap(\.self)
-                .joined(separator: ": ")
-        }
-        let unscheduled = pods.lazy.flatMap { $0[path: "status", "conditions"]?.arrayValue ?? [] }.first {
-            $0["type"]?.stringValue == "PodScheduled" && $0["status"]?.stringValue == "False"
-        }
-        return unscheduled?["message"]?.stringValue ?? "it is running"
-    }
-}
-
-extension String {
-    fileprivate var trimmingBlanks: String {
-        var text = self[...]
-        while text.last?.isWhitespace == true { text.removeLast() }
-        return String(text.drop(while: \.isWhitespace))
     }
 }

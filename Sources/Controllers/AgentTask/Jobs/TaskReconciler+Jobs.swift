@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Logging
 import Providers
 
 extension TaskReconciler {
@@ -16,7 +17,12 @@ extension TaskReconciler {
         if let job {
             pods = try await context.client.list(
                 .pod, in: reference.key.namespace, labelled: "batch.kubernetes.io/job-name=\(name)")
-            var result = JobMachine.result(of: job, pods, step.status.job ?? JobResult(name: name))
+            var result = JobMachine.result(
+                of: job, pods, step.status.job ?? JobResult(name: name),
+                events: pods.isEmpty ? try await events(of: job, in: reference.key.namespace) : [])
+            if result.message == nil, Self.isEnding(job, result, of: step) {
+                result.message = await lastLines(of: pods, in: reference.key.namespace)
+            }
             price(&result, of: step)
             step.record(result)
         }
@@ -47,6 +53,43 @@ extension TaskReconciler {
             mode: ApplyMode(isForced: true))
         step.record(JobResult(name: name))
         step.wait("waits for \(title): it is created")
+    }
+
+    /// None if the controller's role is older than this version: the Job goes on, and its cause is not known.
+    private func events(of job: JSONValue, in namespace: String) async throws -> [JSONValue] {
+        do {
+            let uid = job[path: "metadata", "uid"]?.stringValue ?? ""
+            return try await context.client.events(regarding: uid, in: namespace)
+        } catch let status as Status where status.code == 403 {
+            return []
+        }
+    }
+
+    /// Whether the Job has ended, or may run out of time before the next look. Its pods are then deleted with their logs.
+    private static func isEnding(_ job: JSONValue, _ result: JobResult, of step: TaskStep) -> Bool {
+        if result.endedAt != nil { return true }
+        let seconds = job[path: "spec", "activeDeadlineSeconds"]?.integerValue.map { min(max(0, $0), 1 << 31) }
+        let ends = [
+            seconds.flatMap { seconds in result.startedAt.map { $0 + .seconds(seconds) } },
+            step.change.timeout.flatMap { limit in step.status.startedAt.map { $0 + limit.duration } },
+        ]
+        return ends.compactMap(\.self).contains { $0 <= step.now + .seconds(7) }
+    }
+
+    /// What the last container printed. A log that cannot be read fails no Job; the text then says why it is missing.
+    private func lastLines(of pods: [JSONValue], in namespace: String) async -> String? {
+        guard let (pod, status) = JobMachine.lastContainer(of: pods), let name = status["name"]?.stringValue else {
+            return nil
+        }
+        do {
+            let key = ObjectKey(namespace: namespace, name: pod)
+            return JobMachine.lastLines(of: try await context.client.lastLines(ofPod: key, container: name))
+        } catch let status as Status where status.code == 403 {
+            return "(the controller needs the verb get on pods/log to show the last lines)"
+        } catch {
+            context.logger.info("the log of a Job cannot be read", metadata: ["pod": "\(pod)", "error": "\(error)"])
+            return nil
+        }
     }
 
     /// The same for each attempt, so that a restarted controller finds the Job instead of running it twice.

@@ -7,7 +7,7 @@ enum ObjectReadiness {
     static func problem(with object: JSONValue, _ kind: String) -> String? {
         let status = object["status"]
         let generation = object[path: "metadata", "generation"]?.integerValue ?? 0
-        let isWorkload = ["Deployment", "StatefulSet", "DaemonSet"].contains(kind)
+        let isWorkload = isWorkload(kind)
         if let seen = status?["observedGeneration"]?.integerValue ?? (isWorkload ? 0 : nil), seen < generation {
             return "its controller has not seen the change yet"
         }
@@ -16,10 +16,24 @@ enum ObjectReadiness {
             let found = conditions.first { $0["type"]?.stringValue == type && $0["status"]?.stringValue == state }
             return found.map { $0["message"]?.stringValue ?? $0["reason"]?.stringValue ?? "\(type) is \(state)" }
         }
-        if isWorkload { return workloadProblem(object, kind) ?? condition("Progressing", "False") }
+        if isWorkload {
+            guard let problem = workloadProblem(object, kind) else { return condition("Progressing", "False") }
+            // A pod that a quota refuses does not exist, so only the workload can name it.
+            return condition("ReplicaFailure", "True").map { "its pods cannot be created: \($0)" } ?? problem
+        }
         if let message = routeProblem(status) { return message }
         return condition("Stalled", "True") ?? condition("Reconciling", "True") ?? condition("Ready", "False")
             ?? condition("Ready", "Unknown")
+    }
+
+    static func isWorkload(_ kind: String) -> Bool { ["Deployment", "StatefulSet", "DaemonSet"].contains(kind) }
+
+    /// Why pods of a workload do not run; nil if none has a known problem.
+    static func cause(in pods: [PodState]) -> String? {
+        let stuck = pods.filter { !$0.isReady && $0.problem != nil }.sorted { $0.name < $1.name }
+        guard let first = stuck.first, let problem = first.problem else { return nil }
+        let others = stuck.count == 1 ? "is" : "and \(stuck.count - 1) more are"
+        return "pod \(first.name) \(others) not ready: \(problem)"
     }
 
     private static func workloadProblem(_ object: JSONValue, _ kind: String) -> String? {

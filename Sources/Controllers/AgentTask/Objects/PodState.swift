@@ -1,0 +1,53 @@
+import JSON
+
+/// What the status of a pod says about why it does not run.
+public struct PodState: Sendable {
+    private let pod: JSONValue
+
+    public init(_ pod: JSONValue) { self.pod = pod }
+
+    public var name: String { pod[path: "metadata", "name"]?.stringValue ?? "" }
+
+    /// The statuses of its containers, init containers first.
+    var containers: [JSONValue] {
+        ["initContainerStatuses", "containerStatuses"].flatMap { pod[path: "status", $0]?.arrayValue ?? [] }
+    }
+
+    /// Why a container cannot start or was killed, or why no node takes the pod; nil if nothing is known to be wrong.
+    public var problem: String? {
+        for container in containers {
+            if let waiting = container[path: "state", "waiting"],
+                !["ContainerCreating", "PodInitializing"].contains(waiting["reason"]?.stringValue ?? "")
+            {
+                // CrashLoopBackOff alone does not say why the container ended.
+                let parts = [Self.text(of: waiting), Self.abnormalEnd(container[path: "lastState", "terminated"])]
+                return parts.compactMap(\.self).joined(separator: "; before that: ")
+            }
+            if let end = Self.abnormalEnd(container[path: "state", "terminated"]) { return end }
+        }
+        // A pod that its node evicted or refused.
+        if let status = pod["status"], status["reason"]?.stringValue != nil { return Self.text(of: status) }
+        return condition("PodScheduled", is: "False")?["message"]?.stringValue
+    }
+
+    var isReady: Bool { condition("Ready", is: "True") != nil }
+
+    private func condition(_ type: String, is status: String) -> JSONValue? {
+        pod[path: "status", "conditions"]?.arrayValue?.first {
+            $0["type"]?.stringValue == type && $0["status"]?.stringValue == status
+        }
+    }
+
+    /// Nil for a program that ended by itself: its exit code says that.
+    private static func abnormalEnd(_ terminated: JSONValue?) -> String? {
+        guard let reason = terminated?["reason"]?.stringValue, !["Completed", "Error"].contains(reason) else {
+            return nil
+        }
+        return reason == "OOMKilled" ? "OOMKilled: it needed more memory than its limit" : reason
+    }
+
+    private static func text(of state: JSONValue) -> String {
+        let parts = [state["reason"]?.stringValue, state["message"]?.stringValue]
+        return String(parts.compactMap(\.self).joined(separator: ": ").prefix(512))
+    }
+}
