@@ -13,10 +13,9 @@ import Synchronization
 /// are missing. Reconcilers do not wait for the journal.
 final class Journal: Service {
     private let files: JournalFiles
-    private let copies: JournalCopies?
+    private let publisher: JournalPublisher
     private let checkpointPeriod: Duration
     private let cluster: ClusterCache
-    private let heads: JournalHeads
     private let clock: any Clock<Duration>
     private let now: @Sendable () -> Timestamp
     private let logger: Logger
@@ -24,6 +23,7 @@ final class Journal: Service {
     private let queue: JournalQueue
     private let collections: [JournaledObjects]
     private let hasReadRecord = Atomic(false)
+    private let isCheckpointDue = Atomic(false)
 
     /// - Parameters:
     ///   - queue: reconcilers add to it, too.
@@ -38,10 +38,11 @@ final class Journal: Service {
         self.queue = queue
         files = JournalFiles(
             folder: settings.folder, writer: JournalWriter(folder: settings.folder, key: settings.key, name: instance))
-        copies = settings.bucket.map { [files] in JournalCopies(bucket: $0, files: files) }
+        publisher = JournalPublisher(
+            files: files, copies: settings.bucket.map { [files] in JournalCopies(bucket: $0, files: files) },
+            heads: JournalHeads(client: client, namespace: namespace), context: context)
         checkpointPeriod = settings.checkpointPeriod
         cluster = context.cluster
-        heads = JournalHeads(client: client, namespace: namespace)
         self.clock = clock
         now = context.now
         logger = context.logger
@@ -58,17 +59,17 @@ final class Journal: Service {
     func run() async {
         await cancelWhenGracefulShutdown { [self] in
             for cache in cluster.caches where await !cache.waitUntilSynced() { return }
+            let checkpoints = AsyncStream.makeStream(of: JournalHead?.self, bufferingPolicy: .bufferingNewest(1))
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.tick() }
-                group.addTask { await self.copy() }
-                await self.write()
+                group.addTask { for await head in checkpoints.stream { await self.publisher.publish(head) } }
+                await self.write(checkpoints: checkpoints.continuation)
                 group.cancelAll()
             }
         }
         queue.end()
         // What happened until now is on record before the process ends.
-        await flush(signed: true)
-        await copyFiles()
+        await publisher.publish(await flush(signed: true), isLast: true)
     }
 
     /// Finds out once which acts of the existing objects are on record. Before that, nothing is written.
@@ -79,39 +80,32 @@ final class Journal: Service {
     }
 
     private func tick() async {
-        while await pause() { queue.wake() }
-    }
-
-    /// False if the service ends.
-    private func pause() async -> Bool {
-        do { try await clock.sleep(for: checkpointPeriod) } catch { return false }
-        return true
-    }
-
-    /// Copies the files after each checkpoint. The bucket can be gone for long, while the folder grows.
-    private func copy() async {
-        while await pause() { await copyFiles() }
-    }
-
-    private func copyFiles() async {
-        do { try await copies?.update() } catch {
-            logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(error)"])
+        while true {
+            do { try await clock.sleep(for: checkpointPeriod) } catch { return }
+            isCheckpointDue.store(true, ordering: .relaxed)
+            queue.wake()
         }
     }
 
-    private func write() async {
-        var lastCheckpoint = now()
+    /// - Parameter checkpoints: gets the result of each attempt to sign. The bucket can be gone for long, so nothing
+    ///   here waits for it.
+    private func write(checkpoints: AsyncStream<JournalHead?>.Continuation) async {
         for await _ in queue.arrivals {
             if queue.takeDropped() { collections.forEach { $0.recordAll() } }
-            let isDue = now() - lastCheckpoint >= checkpointPeriod
-            if await flush(signed: isDue), isDue { lastCheckpoint = now() }
+            let isDue = isCheckpointDue.exchange(false, ordering: .relaxed)
+            let head = await flush(signed: isDue)
+            if isDue {
+                if head == nil { isCheckpointDue.store(true, ordering: .relaxed) }
+                checkpoints.yield(head)
+            }
             if Task.isCancelled { return }
         }
     }
 
     /// Writes all waiting acts. After an error they wait for the next call.
-    @discardableResult
-    private func flush(signed: Bool) async -> Bool {
+    ///
+    /// - Returns: the end of the file; nil if nothing was written.
+    private func flush(signed: Bool) async -> JournalHead? {
         var batch = JournalQueue.Batch()
         defer { metrics.journalWaiting(queue.count) }
         do throws(EvidenceError) {
@@ -119,18 +113,17 @@ final class Journal: Service {
             batch = queue.take()
             guard signed || !batch.isEmpty else {
                 batch.end()
-                return true
+                return nil
             }
             let head = try await files.append(batch.entries, signed: signed, at: now())
             batch.end()
-            if signed, let head { await heads.remember(head, logger) }
-            return true
+            return head
         } catch {
             queue.putBack(batch)
             batch.end(error)
             queue.endWaiting(error)
             logger.error("the journal cannot be written; acts wait in memory", metadata: ["error": "\(error)"])
-            return false
+            return nil
         }
     }
 }

@@ -13,16 +13,18 @@ struct JournalHeads: Sendable {
     let client: any ClusterClient
     let namespace: String
 
-    private var reference: ResourceReference {
+    var reference: ResourceReference {
         ResourceReference(kind: .configMap, key: ObjectKey(namespace: namespace, name: Self.name))
     }
 
     /// Another process may write at the same time. Then the next checkpoint is remembered.
-    func remember(_ head: JournalHead, _ logger: Logger) async {
+    ///
+    /// - Parameter head: nil only creates the ConfigMap, so that readers can tell a young journal from none.
+    func remember(_ head: JournalHead?, _ logger: Logger) async {
         do {
             let existing = try await client.get(reference)
             var data = existing?["data"]?.objectValue ?? [:]
-            data[head.file] = .string(head.text)
+            if let head { data[head.file] = .string(head.text) } else if existing != nil { return }
             for old in data.keys.sorted().dropLast(Self.maximum) { _ = data.removeValue(forKey: old) }
             let manifest: JSONValue = [
                 "apiVersion": "v1", "kind": "ConfigMap",

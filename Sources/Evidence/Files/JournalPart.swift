@@ -3,6 +3,8 @@ public struct JournalPart: Sendable, Hashable {
     /// `20261222T074300Z-1f3a9c2b/0000000041.jsonl`: the number of the first line, so that names sort like lines.
     public var name: String
     public var bytes: [UInt8]
+    /// The number of its first line. All earlier lines of the file are in the bucket.
+    public let firstLine: Int
     let file: String
     let end: Int
 }
@@ -36,7 +38,9 @@ extension JournalFolder {
         }
         let digits = String(line.number)
         let number = String(repeating: "0", count: max(0, 10 - digits.count)) + digits
-        return JournalPart(name: "\(file)/\(number)\(Self.suffix)", bytes: bytes, file: file, end: start + bytes.count)
+        return JournalPart(
+            name: "\(file)/\(number)\(Self.suffix)", bytes: bytes, firstLine: line.number, file: file,
+            end: start + bytes.count)
     }
 
     /// The right to copy, for as long as the result exists; nil if another process has it.

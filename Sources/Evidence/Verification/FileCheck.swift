@@ -90,12 +90,11 @@ struct FileCheck {
         chain.finish()
         for (lines, others) in known.sorted(by: { $0.key < $1.key }) where lines > chain.lines {
             for other in others {
-                chain.report(
-                    nil,
-                    """
+                let message = """
                     ends after line \(chain.lines), and \(other.source) names \(lines) lines: its end was cut off, or this \
                     is an older copy
-                    """)
+                    """
+                notes.append(.missingEnd(of: file, message))
             }
         }
     }

@@ -11,12 +11,22 @@ public struct JournalFinding: Sendable, Hashable {
     public var file: String
     public var line: Int?
     public var message: String
+    /// Whether lines are missing that another place names, as they also are in an older copy.
+    public internal(set) var isMissingEnd = false
 
     init(_ level: Level, _ file: String, line: Int? = nil, _ message: String) {
         self.level = level
         self.file = file
         self.line = line
         self.message = message
+    }
+}
+
+extension JournalFinding {
+    static func missingEnd(of file: String, _ message: String) -> JournalFinding {
+        var finding = JournalFinding(.problem, file, message)
+        finding.isMissingEnd = true
+        return finding
     }
 }
 

@@ -52,8 +52,7 @@ extension JournalFolder {
         for (file, heads) in byFile.sorted(by: { $0.key < $1.key }) where !present.contains(file) && file >= oldest {
             let last = heads.max { $0.head.lines < $1.head.lines }
             result.findings.append(
-                JournalFinding(
-                    .problem, file, "is missing: \(last?.source ?? "") names \(last?.head.lines ?? 0) lines of it"))
+                .missingEnd(of: file, "is missing: \(last?.source ?? "") names \(last?.head.lines ?? 0) lines of it"))
         }
         return result
     }

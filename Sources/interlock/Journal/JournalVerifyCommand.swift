@@ -43,7 +43,8 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         var known = try memory?.heads() ?? []
         if cluster {
             try await connection.withSession { session in
-                known += try await session.journalHeads(in: connection.namespace ?? ElectionOptions.defaultNamespace)
+                known += try await session.journalHeads(
+                    in: connection.namespace == nil ? session.namespaceOfController() : session.namespace)
             }
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
@@ -59,7 +60,11 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         }
         let unsigned = result.unsignedLines > 0 ? ", \(result.unsignedLines) not signed yet" : ""
         terminal.line("Lines: \(result.lines)\(unsigned). Files: \(result.files). Checkpoints: \(result.checkpoints).")
-        guard result.isIntact else { throw CommandExit(code: .error, message: "interlock: the journal was changed") }
+        guard result.isIntact else {
+            let isOnlyShort = cluster && result.findings.allSatisfy { $0.level == .note || $0.isMissingEnd }
+            let other = isOnlyShort ? ", or this copy is older than the cluster's record; copy it again to tell" : ""
+            throw CommandExit.error("the journal was changed" + other)
+        }
         guard result.checkpoints > 0 else {
             throw CommandExit.error("no line is signed yet; the controller signs once a minute")
         }

@@ -1,0 +1,76 @@
+import Evidence
+import KubeCore
+import KubeRuntime
+import Logging
+import Providers
+
+/// Brings signed lines to the places outside the folder: the bucket, and the cluster's record of the file's end.
+///
+/// With a bucket, the cluster names only lines that the bucket had one checkpoint earlier. Otherwise a copy that was
+/// taken a moment ago, or one of a pod that was lost, would look as if its end had been cut off.
+actor JournalPublisher {
+    private let files: JournalFiles
+    private let copies: JournalCopies?
+    private let heads: JournalHeads
+    private let context: ControllerContext
+    /// Checkpoints that are not known to be in the bucket, the oldest first.
+    private var waiting: [JournalHead] = []
+    /// The last checkpoint that was in the bucket at the previous call.
+    private var copied: JournalHead?
+    private var isFailing = false
+
+    /// After an outage of a day, older checkpoints are of no use.
+    private static let maximumWaiting = 1_440
+
+    init(files: JournalFiles, copies: JournalCopies?, heads: JournalHeads, context: ControllerContext) {
+        self.files = files
+        self.copies = copies
+        self.heads = heads
+        self.context = context
+    }
+
+    /// - Parameters:
+    ///   - head: the end of the file after a checkpoint; nil if none could be written.
+    ///   - isLast: whether the process ends. No later call can name the end of its file.
+    func publish(_ head: JournalHead?, isLast: Bool = false) async {
+        guard let copies else {
+            if let head { await heads.remember(head, context.logger) }
+            return
+        }
+        if let head { waiting = waiting.suffix(Self.maximumWaiting) + [head] }
+        let settled = copied
+        var failure: (any Error)?
+        do { try await copies.update() } catch { failure = error }
+        do { try await findCopied() } catch { failure = failure ?? error }
+        // A copy that the shutdown interrupts is made again at once.
+        if Task.isCancelled, !isLast { return }
+        report(failure)
+        await heads.remember(isLast ? copied : settled, context.logger)
+    }
+
+    /// Asks the folder, because another process that shares it may have copied the lines.
+    private func findCopied() async throws(EvidenceError) {
+        guard let newest = waiting.last else { return }
+        let count = try await files.nextPart(of: newest.file).map { $0.firstLine - 1 } ?? newest.lines
+        context.metrics.journalUncopied(max(0, newest.lines - count))
+        guard let index = waiting.lastIndex(where: { $0.file == newest.file && $0.lines <= count }) else { return }
+        copied = waiting[index]
+        waiting.removeSubrange(...index)
+    }
+
+    private func report(_ failure: (any Error)?) {
+        defer { isFailing = failure != nil }
+        if let failure {
+            context.logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(failure)"])
+            record(.warning, "JournalNotCopied", "the journal cannot be copied, and is only in its volume: \(failure)")
+        } else if isFailing {
+            record(.normal, "JournalCopied", "the journal is copied to its bucket again")
+        }
+    }
+
+    private func record(_ kind: ObservedEvent.Kind, _ reason: String, _ note: String) {
+        let key = heads.reference.key
+        let regarding = ObjectReference(apiVersion: "v1", kind: "ConfigMap", namespace: key.namespace, name: key.name)
+        context.events.record(ObservedEvent(kind, reason: reason, action: "Copy", note: note, regarding: regarding))
+    }
+}
