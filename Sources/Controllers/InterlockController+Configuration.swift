@@ -56,7 +56,7 @@ extension InterlockController {
 
         var admissionSettings: AdmissionPolicyMonitor.Settings? {
             guard !trustsUnverifiedApprovals, let expectedAdmission else { return nil }
-            // API servers confirm a watch every minute, so this is two missing confirmations.
+            // A cache is confirmed about once a minute, by a bookmark or by asking, so this is two missing confirmations.
             return AdmissionPolicyMonitor.Settings(
                 expected: expectedAdmission, namespace: namespace, grace: admissionGrace,
                 staleAfter: min(staleAfter, .seconds(150)), probePeriod: admissionProbePeriod)

@@ -133,6 +133,10 @@ public final class InterlockController: Service {
         return reason
     }
 
+    /// Why this process has never found the admission policies of its version; nil once it has. A rollout waits for
+    /// this. It must not wait for `approvalProblem`, which only a leader of the new version can end.
+    public var installationProblem: String? { monitor?.installationProblem }
+
     /// Returns when every cache is complete, or `false` if the task is cancelled before.
     public func waitUntilSynced() async -> Bool {
         for cache in cluster.caches where await !cache.waitUntilSynced() { return false }

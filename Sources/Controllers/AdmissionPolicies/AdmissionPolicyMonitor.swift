@@ -31,6 +31,8 @@ final class AdmissionPolicyMonitor: Sendable {
         /// Why the last probe found that unaltered policies are not enforced.
         var unenforced: PolicyMismatch?
         var trustBasis: TrustBasis?
+        /// Whether this process has ever found its own policies installed. See `installationProblem`.
+        var isInstalled = false
         /// The versions that are in force, and when this process saw them first.
         var firstSeen: (versions: PolicyVersions, at: Duration)?
         var listeners: [@Sendable (TrustBasis) -> Void] = []
@@ -120,6 +122,19 @@ final class AdmissionPolicyMonitor: Sendable {
         .notInForce(PolicyMismatch(message: message))
     }
 
+    /// Why this process has never found its own policies installed; nil once it has.
+    ///
+    /// They count as installed when they are recorded, so that the first task after a new installation has a proven
+    /// requester. In an upgrade, the leader may be of the old version and never record them; it goes only when this
+    /// process is ready. So they also count after `recordLimit` without a record.
+    var installationProblem: String? {
+        guard !state.withLock({ $0.isInstalled }), case .none(let reason) = trustBasis.trust else { return nil }
+        return reason
+    }
+
+    /// How long a leader may take to write the record after the grace.
+    private static let recordLimit = Duration.seconds(10)
+
     /// Whether the last probe found that unaltered policies are not enforced.
     var isUnenforced: Bool { state.withLock { $0.unenforced != nil } }
 
@@ -176,6 +191,8 @@ final class AdmissionPolicyMonitor: Sendable {
             } else {
                 state.firstSeen = nil
             }
+            let isOverdue = state.firstSeen.map { now - $0.at >= settings.grace + Self.recordLimit } ?? false
+            if trustBasis.policies != nil || isOverdue { state.isInstalled = true }
             guard state.trustBasis != trustBasis else { return nil }
             state.trustBasis = trustBasis
             return state.listeners

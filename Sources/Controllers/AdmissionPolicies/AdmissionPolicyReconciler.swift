@@ -23,6 +23,8 @@ struct AdmissionPolicyReconciler: Reconciler {
         }
         let record = EnforcementRecord(namespace: monitor.settings.namespace, versions: versions)
         if monitor.trustBasis.policies == nil {
+            // Without the earlier records, an upgrade would look like a break.
+            guard monitor.records.hasSynced else { return .after(.seconds(1)) }
             // The monitor is comparing these versions now.
             guard let left = monitor.graceLeft(for: versions) else { return .after(.seconds(1)) }
             if left > .zero { return .after(left) }
@@ -30,11 +32,24 @@ struct AdmissionPolicyReconciler: Reconciler {
         guard try await isEnforced() else { return .after(.seconds(1)) }
         if monitor.trustBasis.policies == nil {
             try await versions.confirm(at: context.client)
-            _ = try await context.client.apply(
-                record.reference, record.manifest, as: OwnedObjects.manager, mode: ApplyMode())
+            try await write(record)
         }
         try await deleteRecords(except: record)
         return probe == nil ? .waitForChange : .after(monitor.settings.probePeriod)
+    }
+
+    private func write(_ record: EnforcementRecord) async throws {
+        // The cache may not show it yet, and a record never changes.
+        guard try await context.client.get(record.reference) == nil else { return }
+        var earlier: [PoliciesInForce] = []
+        // Not from the cache, which may still show a record that was deleted after a break.
+        for key in monitor.recordKeys {
+            let found = try await context.client.get(ResourceReference(kind: .configMap, key: key))
+            if let policies = found.flatMap(record.predecessor(in:)) { earlier.append(policies) }
+        }
+        _ = try await context.client.apply(
+            record.reference, record.manifest(continuing: earlier.max { $0.since < $1.since }),
+            as: OwnedObjects.manager, mode: ApplyMode())
     }
 
     private var probe: EnforcementProbe? {

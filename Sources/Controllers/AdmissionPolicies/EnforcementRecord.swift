@@ -21,8 +21,15 @@ struct EnforcementRecord: Sendable, Hashable {
 
     var reference: ResourceReference { ResourceReference(kind: .configMap, key: key) }
 
-    var manifest: JSONValue {
-        [
+    /// - Parameter earlier: the proof of the versions that these replaced without a break. It goes on.
+    func manifest(continuing earlier: PoliciesInForce? = nil) -> JSONValue {
+        var data: JSONObject = [
+            "policies": .string(versions.digest),
+            "versions": .string(versions.all.map(\.line).joined(separator: "\n")),
+        ]
+        data["proof"] = earlier.map { .string($0.digest) }
+        data["since"] = earlier?.since.json
+        return [
             "apiVersion": "v1", "kind": "ConfigMap",
             "metadata": [
                 "name": .string(key.name), "namespace": .string(namespace),
@@ -30,11 +37,7 @@ struct EnforcementRecord: Sendable, Hashable {
                     Self.label: "true", "app.kubernetes.io/name": "interlock", "app.kubernetes.io/part-of": "interlock",
                 ],
             ],
-            "immutable": true,
-            "data": [
-                "policies": .string(versions.digest),
-                "versions": .string(versions.all.map(\.line).joined(separator: "\n")),
-            ],
+            "immutable": true, "data": .object(data),
         ]
     }
 
@@ -42,9 +45,23 @@ struct EnforcementRecord: Sendable, Hashable {
     func policiesInForce(by configMap: JSONValue) -> PoliciesInForce? {
         guard configMap[path: "data", "policies"]?.stringValue == versions.digest,
             configMap["immutable"]?.boolValue == true,
-            let since = configMap[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
+            let created = configMap[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
+                Timestamp.init(parsing:))
         else { return nil }
+        if let digest = configMap[path: "data", "proof"]?.stringValue,
+            let since = configMap[path: "data", "since"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        {
+            return PoliciesInForce(versions: versions, since: since, continuing: digest)
+        }
         return PoliciesInForce(
-            versions: versions, since: since, record: configMap[path: "metadata", "uid"]?.stringValue ?? "")
+            versions: versions, since: created, record: configMap[path: "metadata", "uid"]?.stringValue ?? "")
+    }
+
+    /// The proof in the record of other versions, if these versions replaced them without a break; nil otherwise.
+    func predecessor(in configMap: JSONValue) -> PoliciesInForce? {
+        guard let earlier = configMap[path: "data", "versions"]?.stringValue.flatMap(PolicyVersions.init(lines:)),
+            versions.directlyFollow(earlier)
+        else { return nil }
+        return EnforcementRecord(namespace: namespace, versions: earlier).policiesInForce(by: configMap)
     }
 }

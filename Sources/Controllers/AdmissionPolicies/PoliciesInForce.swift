@@ -7,7 +7,7 @@ struct PoliciesInForce: Sendable, Hashable {
     let versions: PolicyVersions
     /// By the API server's clock. Every API server enforced the policies at this time.
     let since: Timestamp
-    /// Changes with the versions, and after each break.
+    /// Changes after each break. An upgrade that replaces the versions directly is none.
     let digest: String
 
     /// - Parameter record: the UID of the `EnforcementRecord`. After a break there is a new one.
@@ -15,5 +15,12 @@ struct PoliciesInForce: Sendable, Hashable {
         self.versions = versions
         self.since = since
         digest = ContentDigest.sha256([.string(versions.digest), .string(record)])
+    }
+
+    /// - Parameter digest: that of the versions that these replaced without a break.
+    init(versions: PolicyVersions, since: Timestamp, continuing digest: String) {
+        self.versions = versions
+        self.since = since
+        self.digest = digest
     }
 }

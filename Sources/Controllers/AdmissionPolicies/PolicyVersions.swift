@@ -28,6 +28,31 @@ struct PolicyVersion: Sendable, Hashable {
             ?? "version \(object[path: "metadata", "resourceVersion"]?.stringValue ?? "")"
     }
 
+    /// Reads `line`.
+    init?(line: Substring) {
+        let words = line.split(separator: " ", maxSplits: 3).map(String.init)
+        guard words.count == 4, let kind = ResourceKind.admissionKinds.first(where: { $0.kind == words[0] }) else {
+            return nil
+        }
+        self.kind = kind
+        name = words[1]
+        uid = words[2]
+        version = words[3]
+    }
+
+    /// Whether this is `earlier`, or the very next spec of the same object.
+    func directlyFollows(_ earlier: PolicyVersion) -> Bool {
+        guard kind == earlier.kind, name == earlier.name, uid == earlier.uid else { return false }
+        if version == earlier.version { return true }
+        guard let generation, let before = earlier.generation else { return false }
+        return generation > 0 && generation - 1 == before
+    }
+
+    private var generation: Int64? {
+        let words = version.split(separator: " ")
+        return words.count == 2 && words[0] == "generation" ? Int64(words[1]) : nil
+    }
+
     /// Whether an object of the same name has this version and is not being deleted.
     func matches(_ object: JSONValue) -> Bool {
         object[path: "metadata", "deletionTimestamp"] == nil && PolicyVersion(kind, name, object) == self
@@ -46,5 +71,22 @@ struct PolicyVersions: Sendable, Hashable {
     init(_ versions: [PolicyVersion]) {
         all = versions.sorted { $0.line < $1.line }
         digest = ContentDigest.sha256(.array(all.map { .string($0.line) }))
+    }
+
+    /// Reads the `line` of each version.
+    init?(lines text: String) {
+        let lines = text.split(separator: "\n")
+        let versions = lines.compactMap(PolicyVersion.init(line:))
+        guard versions.count == lines.count else { return nil }
+        self.init(versions)
+    }
+
+    /// Whether each validating policy and binding of `earlier` had, at every moment since, its spec of then or its spec
+    /// of now. If both sets are right, nobody could write a false name in between.
+    ///
+    /// Mutating policies prove nothing, and added validating ones only refuse more.
+    func directlyFollow(_ earlier: PolicyVersions) -> Bool {
+        let validating = earlier.all.filter { !$0.kind.isMutating }
+        return !validating.isEmpty && validating.allSatisfy { old in all.contains { $0.directlyFollows(old) } }
     }
 }

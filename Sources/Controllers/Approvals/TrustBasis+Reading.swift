@@ -1,3 +1,4 @@
+import Gate
 import JSON
 import KubeCore
 import Providers
@@ -32,4 +33,15 @@ extension TrustBasis {
 
     static let withoutPolicies = TrustBasis.none(
         reason: "no admission policies are configured that prove who wrote them")
+}
+
+extension ExpectedAdmission {
+    /// Why approvals do not count in a cluster now; nil if they do.
+    ///
+    /// - Parameter namespace: the controller's.
+    public func problem(in namespace: String, at client: any ClusterClient) async -> String? {
+        guard case .none(let reason) = await TrustBasis.now(expected: self, namespace: namespace, at: client).trust
+        else { return nil }
+        return reason
+    }
 }

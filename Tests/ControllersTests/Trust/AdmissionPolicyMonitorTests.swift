@@ -18,7 +18,7 @@ struct AdmissionPolicyMonitorTests {
 
     static var record: JSONValue {
         let versions = PolicyFixture.versions()
-        var manifest = EnforcementRecord(namespace: "interlock-system", versions: versions).manifest
+        var manifest = EnforcementRecord(namespace: "interlock-system", versions: versions).manifest()
         manifest["metadata"]?["creationTimestamp"] = "2026-11-21T10:00:00Z"
         manifest["metadata"]?["uid"] = "r1"
         manifest["metadata"]?["resourceVersion"] = "9"
@@ -83,6 +83,25 @@ struct AdmissionPolicyMonitorTests {
             #expect(monitor.graceLeft(for: PolicyFixture.versions(2)) == nil)
             clock.advance(by: .seconds(3))
             #expect(monitor.graceLeft(for: versions) == .zero)
+        }
+    }
+
+    @Test("a new pod waits for the record of its policies, but not for ever: the leader may be of the old version")
+    func installed() async throws {
+        try await withMonitor(Self.served, until: { Self.reason($0).contains("just come into force") }) {
+            monitor, clock in
+            #expect(monitor.installationProblem?.contains("just come into force") == true)
+            clock.advance(by: .seconds(15))
+            monitor.update()
+            #expect(monitor.installationProblem == nil)
+            // It serves the webhook also while approvals do not count.
+            clock.advance(by: .seconds(150))
+            #expect(monitor.installationProblem == nil && Self.reason(monitor.trustBasis).contains("has not confirmed"))
+        }
+        try await withMonitor([:], until: { Self.reason($0).contains("is missing") }) { monitor, clock in
+            clock.advance(by: .seconds(15))
+            monitor.update()
+            #expect(monitor.installationProblem?.contains("test-approvals is missing") == true)
         }
     }
 
