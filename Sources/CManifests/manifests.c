@@ -76,6 +76,9 @@ static const char manifests_admission_validating_requester[] = {
 static const char manifests_admission_validating_system[] = {
 #embed "../../manifests/admission/validating/system.yaml"
 };
+static const char manifests_admission_validating_withdrawal[] = {
+#embed "../../manifests/admission/validating/withdrawal.yaml"
+};
 static const char manifests_deployment_controller[] = {
 #embed "../../manifests/deployment/controller.yaml"
 };
@@ -93,6 +96,9 @@ static const char manifests_rbac_controller[] = {
 };
 static const char manifests_rbac_people[] = {
 #embed "../../manifests/rbac/people.yaml"
+};
+static const char manifests_webhook_webhook[] = {
+#embed "../../manifests/webhook/webhook.yaml"
 };
 
 #define CARRIED(path, text) {path, text, sizeof text}
@@ -122,12 +128,14 @@ static const il_file files[] = {
     CARRIED("manifests/admission/validating/kinds.yaml", manifests_admission_validating_kinds),
     CARRIED("manifests/admission/validating/requester.yaml", manifests_admission_validating_requester),
     CARRIED("manifests/admission/validating/system.yaml", manifests_admission_validating_system),
+    CARRIED("manifests/admission/validating/withdrawal.yaml", manifests_admission_validating_withdrawal),
     CARRIED("manifests/deployment/controller.yaml", manifests_deployment_controller),
     CARRIED("manifests/deployment/lease.yaml", manifests_deployment_lease),
     CARRIED("manifests/deployment/namespace.yaml", manifests_deployment_namespace),
     CARRIED("manifests/rbac/agents.yaml", manifests_rbac_agents),
     CARRIED("manifests/rbac/controller.yaml", manifests_rbac_controller),
     CARRIED("manifests/rbac/people.yaml", manifests_rbac_people),
+    CARRIED("manifests/webhook/webhook.yaml", manifests_webhook_webhook),
 };
 
 const il_file *il_carried_files(void) { return files; }

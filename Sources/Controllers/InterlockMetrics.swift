@@ -5,7 +5,7 @@ public struct InterlockMetrics: Sendable {
     /// The help text of each metric, by name, for a `PrometheusRegistry`.
     public static let help = [
         taskHelp, admissionHelp, driftHelp, idlenessHelp, escalationHelp, admissionPolicyHelp, journalHelp,
-        SpendMetrics.help,
+        webhookHelp, SpendMetrics.help,
     ].reduce(into: [:]) { help, next in help.merge(next) { first, _ in first } }
 
     let factory: any MetricsFactory

@@ -33,8 +33,8 @@ struct Interlock: AsyncParsableCommand {
             CommandGroup(
                 name: "Operate",
                 subcommands: [
-                    InstallCommand.self, UninstallCommand.self, ControllerCommand.self, KueueCommand.self,
-                    VersionCommand.self,
+                    InstallCommand.self, DoctorCommand.self, UninstallCommand.self, ControllerCommand.self,
+                    KueueCommand.self, VersionCommand.self,
                 ]),
         ])
 

@@ -101,3 +101,43 @@ struct UninstallTests {
         }
     }
 }
+
+@Suite("What uninstall announces")
+struct RemovalTests {
+    private func text(_ removal: Removal) -> String {
+        removal.lines(Terminal(isColoured: false, isInteractive: false) { _ in }).joined(separator: "\n")
+    }
+
+    @Test("a shared namespace stays, and so does its Helm release until helm uninstall")
+    func shared() {
+        var removal = Removal()
+        removal.namespace = "platform"
+        removal.release = "gate"
+        #expect(text(removal).contains("keep      namespace platform"))
+        #expect(text(removal).contains("helm uninstall gate -n platform"))
+    }
+
+    @Test("its own namespace goes, unless it has a volume such as the journal's")
+    func volume() {
+        var removal = Removal()
+        #expect(removal.deletesNamespace)
+        removal.volumes = ["interlock-journal"]
+        #expect(
+            !removal.deletesNamespace && text(removal).contains("keep      PersistentVolumeClaim interlock-journal"))
+    }
+
+    @Test("it names the Jobs that it stops")
+    func jobs() {
+        var removal = Removal()
+        removal.runningJobs = Removal.runningJobs(of: [
+            "metadata": ["namespace": "shop"],
+            "status": [
+                "steps": [
+                    ["phase": "Done", "job": ["name": "done", "endedAt": "2026-12-01T10:00:00Z"]],
+                    ["phase": "Waiting", "job": ["name": "evaluation"]], ["phase": "Waiting"],
+                ]
+            ],
+        ])
+        #expect(text(removal).contains("stop      1 running Job of tasks: shop/evaluation"))
+    }
+}

@@ -1,6 +1,6 @@
 # A task with an objective and no changes, and a Job in which its agent has a model work them out: docs/mcp.md. The Job creates the
 # task faster-checkout-proposal, and faster-checkout ends as that one does. The service account needs the ClusterRoles
-# interlock-agent and interlock-viewer.
+# interlock-agent and interlock-reader: docs/admission.md.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
 metadata: {name: faster-checkout, namespace: checkout-dev}

@@ -10,7 +10,7 @@ spec:
   owner:
     team: checkout
     onCall: checkout-oncall@example.com
-  users: [agent-bot]
+  users: [agent-bot, "system:serviceaccount:agents:agent-bot"]
   riskClass: ChangeMaking
   model: example/assistant-large-2026-09
   prompt:
@@ -28,7 +28,7 @@ spec:
   owner:
     team: checkout
     onCall: checkout-oncall@example.com
-  users: [agent-bot]
+  users: [agent-bot, "system:serviceaccount:agents:agent-bot"]
   riskClass: ChangeMaking
   model: example/assistant-large-2026-09
   prompt:

@@ -64,6 +64,17 @@ spec:
         - name: http
           containerPort: 8080
           protocol: TCP
+        - name: webhook
+          containerPort: 9443
+          protocol: TCP
+        volumeMounts:
+        - name: webhook
+          mountPath: /var/run/interlock/webhook
+          readOnly: true
+        # The API server calls the webhook of a stopping pod until the Service has dropped it.
+        lifecycle:
+          preStop:
+            sleep: {seconds: 3}
         startupProbe:
           httpGet: {path: /livez, port: http}
           periodSeconds: 2
@@ -73,8 +84,9 @@ spec:
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 6
+        # A pod whose admission policies an upgrade has replaced stays ready: it serves the webhook until a new pod does.
         readinessProbe:
-          httpGet: {path: /readyz, port: http}
+          httpGet: {path: "/readyz?exclude=admission-policies", port: http}
           periodSeconds: 5
           timeoutSeconds: 5
         resources:
@@ -85,6 +97,10 @@ spec:
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
+      volumes:
+      # Only clusters without MutatingAdmissionPolicy have this Secret.
+      - name: webhook
+        secret: {secretName: interlock-webhook, optional: true}
 ---
 apiVersion: v1
 kind: Service

@@ -1,5 +1,6 @@
-# An agent may only create and read tasks. It cannot change or delete them, so each request stays on record. Bind this role in the
-# namespaces of the agent. Agents use `kubectl create` or client-side apply, because server-side apply needs the verb patch.
+# What an agent needs in a namespace: it asks with tasks, and sees the pools and agents that it asks about. The admission policies let
+# it change and delete only its own tasks, to renew or withdraw them. The verb withdraw is Interlock's own: by it, they recognise a
+# user who has this role and is in no group of agents.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -10,4 +11,7 @@ metadata:
 rules:
 - apiGroups: [interlock.dev]
   resources: [agenttasks]
-  verbs: [create, get, list, watch]
+  verbs: [create, get, list, watch, patch, delete, withdraw]
+- apiGroups: [interlock.dev]
+  resources: [gpunodepools, agentconfigs]
+  verbs: [get, list, watch]

@@ -84,9 +84,10 @@ rules:
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [list]
+# Its own events. It lists those of a Job without pods, because nothing else says why it has none.
 - apiGroups: [events.k8s.io]
   resources: [events]
-  verbs: [create, patch]
+  verbs: [create, patch, list]
 # To check that the admission policies are in force and unchanged; they prove who wrote what.
 - apiGroups: [admissionregistration.k8s.io]
   resources:

@@ -14,6 +14,26 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [agenttasks, gpunodepools, agentconfigs, guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get, list, watch]
+---
+# Reads what belongs to no namespace, which a RoleBinding cannot grant: policies, prices, budgets, and the labels by which policies
+# select namespaces. Bind it with a ClusterRoleBinding to everybody who has another of these roles in a namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: interlock-reader
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [interlock.dev]
+  resources: [guardpolicies, pricebooks, spendledgers]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get, list, watch]
 ---
 # Writes tasks, pools and agents, which all need an admission. Only cluster admins write policies and prices.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -48,7 +68,7 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, approve]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks]
+  resources: [guardpolicies, pricebooks, spendledgers]
   verbs: [get, list, watch]
 ---
 # For emergencies: `interlock approve --break-glass` needs the verb breakglass instead of approve, and a policy whose breakGlass
@@ -65,5 +85,5 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, breakglass]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks]
+  resources: [guardpolicies, pricebooks, spendledgers]
   verbs: [get, list, watch]

@@ -1,4 +1,4 @@
-# For clusters without MutatingAdmissionPolicy. Users set the annotations of interlock.dev themselves; errors show the values.
+# For clusters without MutatingAdmissionPolicy. Add the webhook afterwards: interlock install --apply --webhook
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -24,6 +24,12 @@ final class ClusterCache: Sendable {
 
     let registered: [RegisteredCache]
 
+    /// The kinds of `registered`.
+    static let kinds = [
+        GuardPolicy.kind, PriceBook.kind, SpendLedger.kind, .namespace, AgentTask.kind, GPUNodePool.kind,
+        AgentConfig.kind, .configMap,
+    ]
+
     /// If the API server has not confirmed a cache for this long, nothing is admitted.
     let staleAfter: Duration
     // Mutexes: informers write these values, and decisions read them.

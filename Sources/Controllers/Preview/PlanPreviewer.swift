@@ -15,6 +15,9 @@ public struct PlanPreviewer: Sendable {
     private let admission: AdmissionService
     private let tasks: TaskReconciler
     private let requester: Requester
+    private let client: APIClient
+    /// What a verdict may miss, because the user may not read all namespaces; nil if nothing.
+    public let caveat: String?
 
     /// Who asks for the changes.
     public enum Requester: Sendable {
@@ -24,7 +27,9 @@ public struct PlanPreviewer: Sendable {
         case other(String, groups: [String])
     }
 
-    private init(_ services: ControllerServices, requester: Requester) {
+    private init(_ services: ControllerServices, requester: Requester, client: APIClient, caveat: String?) {
+        self.client = client
+        self.caveat = caveat
         context = services.context
         approvals = services.approvals
         admission = services.admission
@@ -38,18 +43,16 @@ public struct PlanPreviewer: Sendable {
     /// - Parameters:
     ///   - expected: the admission policies without which no approval counts.
     ///   - namespace: the controller's.
+    ///   - subject: the namespace of all objects to plan. With it, a role in that namespace is enough to read them.
     public static func run<Result: Sendable>(
         client: APIClient, requester: Requester, expected: ExpectedAdmission? = nil,
-        namespace: String = "interlock-system", _ body: @Sendable (PlanPreviewer) async throws -> Result
+        namespace: String = "interlock-system", within subject: String? = nil,
+        _ body: @Sendable (PlanPreviewer) async throws -> Result
     ) async throws -> Result {
         var logger = Logger(label: "interlock.plan")
         logger.logLevel = .error
-        let cluster = ClusterCache(
-            sources: APIClientInformers(client, logger: logger), staleAfter: .seconds(330), namespace: namespace)
-        // Caches retry forever, but a user must see missing rights at once.
-        for kind in Set(cluster.registered.map(\.kind)) {
-            _ = try await client.list(kind, options: ListOptions(limit: 1))
-        }
+        let sources = try await ReadableInformers(client, kinds: ClusterCache.kinds, namespace: subject, logger: logger)
+        let cluster = ClusterCache(sources: sources, staleAfter: .seconds(330), namespace: namespace)
         let clusterClient = APIClusterClient(client)
         let trust = await TrustBasis.now(expected: expected, namespace: namespace, at: clusterClient)
         let events = EventRecorder(
@@ -62,7 +65,12 @@ public struct PlanPreviewer: Sendable {
             context: context, lock: AdmissionLock(cluster: cluster), trust: { trust },
             reviewer: AccessReviewer(clock: ContinuousClock()))
         services.agentGroups = expected?.agentGroups ?? []
-        let previewer = PlanPreviewer(services, requester: requester)
+        let caveat = """
+            you may read only the pools and tasks of namespace \(subject ?? ""), so limits that it shares with other \
+            namespaces can have less room than this shows
+            """
+        let previewer = PlanPreviewer(
+            services, requester: requester, client: client, caveat: sources.isLimited ? caveat : nil)
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await cluster.run() }
             defer { group.cancelAll() }
@@ -138,14 +146,28 @@ public struct PlanPreviewer: Sendable {
         _ kind: ResourceKind, _ key: ObjectKey, _ object: JSONValue
     ) async throws -> (json: JSONValue, exists: Bool) {
         let address = ResourceReference(kind: kind, key: key)
-        let exists = try await context.client.get(address) != nil
+        let stored = try await context.client.get(address)
         var manifest = object
         manifest["status"] = nil
         manifest["metadata"] = Self.applied(object["metadata"])
-        // Forced, because only the real write can have a conflict of field owners.
-        let json = try await context.client.apply(
-            address, manifest, as: "interlock-plan", mode: ApplyMode(isForced: true, isDryRun: true))
-        return (json, exists)
+        func apply(_ manifest: JSONValue) async throws -> JSONValue {
+            // Forced, because only the real write can have a conflict of field owners.
+            try await context.client.apply(
+                address, manifest, as: "interlock-plan", mode: ApplyMode(isForced: true, isDryRun: true))
+        }
+        do {
+            return (try await apply(manifest), stored != nil)
+        } catch let status as Status where status.code == 403 {
+            // The cluster may add no annotations. They cannot be sent at first: only the API server knows whether a
+            // manifest changes the spec, and they must not change without it.
+            let user = try await client.authenticatedUser()
+            let changes = Stamps(user: user.name, groups: user.groups)
+                .changes(to: (stored ?? [:]).merging(patch: manifest), replacing: stored)
+            guard !changes.isEmpty else { throw status }
+            // An apply cannot remove an annotation that it does not own, and an empty one means the same.
+            let annotations = JSONValue.object(changes.mapValues { $0.isNull ? "" : $0 })
+            return (try await apply(manifest.merging(patch: ["metadata": ["annotations": annotations]])), stored != nil)
+        }
     }
 
     /// Removes metadata that an applied object cannot contain.

@@ -55,6 +55,7 @@ struct ControllerCommand: AsyncParsableCommand {
     @OptionGroup(title: "Journal Options") var journal: JournalOptions
     @OptionGroup(title: "Telemetry Options") var telemetryOptions: TelemetryOptions
     @OptionGroup(title: "Telemetry Options") var spans: SpanOptions
+    @OptionGroup(title: "Webhook Options") var webhook: WebhookOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
@@ -77,13 +78,18 @@ struct ControllerCommand: AsyncParsableCommand {
             "starting", metadata: ["server": "\(configuration.server)", "version": "\(InterlockVersion.text)"])
         let levels: [any Service] = try telemetryOptions.levelServer(telemetry).map { [$0] } ?? []
         let receivers = [controller.spanReceiver].compactMap(\.self)
-        // The controller records its events itself, so this recorder has none.
+        // The controller records its events itself, so this recorder has only those of the webhook.
         let recorder = EventRecorder(
             sink: APIEventSink(client), controller: "interlock.dev/controller", instance: Self.hostName,
             logger: logger, metrics: telemetry.registry)
+        let stamps = try webhook.webhook(
+            isInPod: connection.isInPod, namespace: namespace(of: configuration), events: recorder,
+            metrics: telemetry.registry)
+        if let stamps { health.readiness.add("webhook") { stamps.problem.map { .failing($0) } ?? .healthy } }
+        let webhooks: [any Service] = stamps.map { [$0] } ?? []
         // Services stop in the opposite order: the lease is released after the controller has stopped.
         let runtime = Runtime(
-            health: health, recorder: recorder, controllers: levels + receivers + campaigns + [controller])
+            health: health, recorder: recorder, controllers: webhooks + levels + receivers + campaigns + [controller])
         do {
             // A pod has 30 seconds between SIGTERM and SIGKILL.
             try await runtime.serviceGroup(shutdownLimit: .seconds(25), logger: logger).run()
@@ -97,6 +103,10 @@ struct ControllerCommand: AsyncParsableCommand {
 
     private static var hostName: String { ConnectionOptions.environment["HOSTNAME"] ?? "interlock" }
 
+    private func namespace(of configuration: APIClient.Configuration) -> String {
+        connection.isInPod ? configuration.namespace : ElectionOptions.defaultNamespace
+    }
+
     private static func addChecks(
         of controller: InterlockController, _ campaigns: [ControllerElection], to health: HealthServer
     ) {
@@ -105,6 +115,7 @@ struct ControllerCommand: AsyncParsableCommand {
         health.readiness.add("admission-policies") {
             controller.approvalProblem.map { .failing("approvals do not count: \($0)") } ?? .healthy
         }
+        health.readiness.add("installation") { controller.installationProblem.map { .failing($0) } ?? .healthy }
         for (shard, campaign) in campaigns.enumerated() {
             let name = shard == 0 ? "leader-election" : "leader-election-\(shard)"
             health.liveness.add(name) { campaign.elector.health() }
@@ -116,7 +127,7 @@ struct ControllerCommand: AsyncParsableCommand {
         _ configuration: APIClient.Configuration, _ client: APIClient, _ logger: Logger, _ registry: PrometheusRegistry
     ) throws -> (InterlockController, [ControllerElection]) {
         let isInPod = connection.isInPod
-        let namespace = isInPod ? configuration.namespace : ElectionOptions.defaultNamespace
+        let namespace = namespace(of: configuration)
         var controllerConfiguration = InterlockController.Configuration(
             trustsUnverifiedApprovals: trustUnverifiedApprovals, workers: workers, instance: Self.hostName,
             expectedAdmission: try agents.expectedAdmission(in: namespace), namespace: namespace,

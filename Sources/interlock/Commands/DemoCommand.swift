@@ -88,10 +88,10 @@ extension DemoStory {
             "kubectl get agenttasks,gpunodepools,agentconfigs,guardpolicies -A",
             "kubectl -n checkout-prod describe agenttask triple-h100",
             "kubectl explain guardpolicy.spec.bounds",
-            "kubectl apply -f examples/story/11-task-delete-pool.yaml      # Destructive: needs two approvals",
+            "KUBECONFIG=$KUBECONFIG-agent-bot kubectl create -f examples/story/11-task-delete-pool.yaml   # needs two approvals",
             "interlock why agenttask/retire-h100 -n checkout-prod",
             "KUBECONFIG=$KUBECONFIG-alice interlock approve agenttask/retire-h100 -n checkout-prod -m \"CHG-902\"",
-            "kubectl -n checkout-prod scale gpunodepool h100-inference --replicas 7   # a direct edit needs them, too",
+            #"kubectl -n checkout-prod patch gpool h100-inference --type merge -p '{"spec":{"replicas":7}}'   # waits, too"#,
         ] { terminal.line("  " + terminal.styled(command, .cyan)) }
         terminal.line(
             "The same folder has kubeconfigs for alice, bob, agent-bot and the controller. Press Ctrl-C to stop.")

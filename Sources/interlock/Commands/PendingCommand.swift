@@ -57,7 +57,15 @@ struct PendingCommand: AsyncParsableCommand {
     /// Prints the list. Returns how many objects wait.
     func show(_ session: Session, _ terminal: Terminal, now: Timestamp = .systemNow()) async throws -> Int {
         var list = PendingList()
-        for kind in PendingList.kinds { list.apply(try await session.list(kind).update, of: kind) }
+        var places = [session.namespace]
+        var scope: String?
+        if session.namespace.isEmpty, case .only(let names) = try await session.readableNamespaces(), !names.isEmpty {
+            places = names
+            let place = "in \(printable(names.joined(separator: ", ")))"
+            Terminal.writeError("interlock: note: you may list only what waits \(place)")
+            scope = place
+        }
+        for kind in PendingList.kinds { list.apply(try await session.list(kind, in: places), of: kind) }
         try reportUnreadable(list)
         var context = PendingContext(policies: try await session.policies())
         if mine || output != .text { context.caller = try await session.caller() }
@@ -66,7 +74,8 @@ struct PendingCommand: AsyncParsableCommand {
         switch output {
         case .json: terminal.line(DocumentText.of(["kind": "PendingList", "items": .array(items.map(\.json))]))
         case .text, .wide:
-            lines(items, list, context, namespace: session.namespace, now: now).forEach { terminal.line($0) }
+            lines(items, list, context, namespace: session.namespace, scope: scope, now: now)
+                .forEach { terminal.line($0) }
         }
         return items.count
     }
@@ -75,10 +84,12 @@ struct PendingCommand: AsyncParsableCommand {
         sort.sorted(list.waiting.compactMap(context.item).filter { !mine || $0.isForCaller })
     }
 
+    /// - Parameter scope: where the list is from, if the user asked for all namespaces and may read only some.
     func lines(
-        _ items: [PendingItem], _ list: PendingList, _ context: PendingContext, namespace: String, now: Timestamp
+        _ items: [PendingItem], _ list: PendingList, _ context: PendingContext, namespace: String,
+        scope: String? = nil, now: Timestamp
     ) -> [String] {
-        let place = namespace.isEmpty ? "in the cluster" : "in namespace \(printable(namespace))"
+        let place = scope ?? (namespace.isEmpty ? "in the cluster" : "in namespace \(printable(namespace))")
         var lines: [String] = []
         if items.isEmpty {
             let elsewhere = namespace.isEmpty ? "" : "; \(Invocation.command("pending -A")) lists all namespaces"

@@ -14,8 +14,8 @@ struct PlanCommand: AsyncParsableCommand {
 
               interlock plan -f examples/story/09-task-triple-h100.yaml --as-user agent-bot --as-group ai-agents
 
-            You need the ClusterRoles interlock-viewer and view for the whole cluster, and the right to write the objects. Agents \
-            have neither, but can use interlock check --kubeconfig.
+            You need the ClusterRoles interlock-viewer and interlock-editor in the namespace, and interlock-reader for the cluster. \
+            Agents may not write pools, but can use interlock check --kubeconfig.
 
             Exit codes: 0 admitted without approval, 1 error, 2 approval needed, 3 denied or held. For several objects, the \
             highest.
@@ -50,8 +50,11 @@ struct PlanCommand: AsyncParsableCommand {
             let controller = try await session.namespaceOfController()
             let previews = try await PlanPreviewer.run(
                 client: session.client, requester: requester, expected: try agents.expectedAdmission(in: controller),
-                namespace: controller
+                namespace: controller,
+                within: session.onlyNamespace(
+                    among: objects.map { $0.value[path: "metadata", "namespace"]?.stringValue ?? namespace })
             ) { previewer in
+                if let caveat = previewer.caveat { Terminal.writeError("interlock: warning: \(caveat)") }
                 var previews: [PlanPreview] = []
                 for object in objects {
                     previews.append(try await Self.preview(object, by: previewer, defaultNamespace: namespace))

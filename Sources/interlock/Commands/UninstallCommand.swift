@@ -29,7 +29,10 @@ struct UninstallCommand: AsyncParsableCommand {
                 throw CommandExit.error("nothing was removed; --yes removes Interlock without a question")
             }
             try await session.uninstall(removal) { terminal.line($0) }
-            terminal.line("Interlock is removed. \(Invocation.command("install --apply")) installs it again.")
+            let next =
+                removal.helmCommand.map { "Run \($0), or Helm cannot install it again." }
+                ?? "\(Invocation.command("install --apply")) installs it again."
+            terminal.line("Interlock is removed. \(next)")
         }
     }
 }

@@ -14,8 +14,9 @@ struct ConsolePage: Sendable {
     var content: [HTML]
     /// Shown on every page, because it changes what all others mean.
     var halted: [String] = []
+    var status = 200
 
-    func response(status: Int = 200) -> HTTPServer.Response {
+    func response() -> HTTPServer.Response {
         let links = Self.sections.map { path, name in
             HTML("li", [:], HTML("a", ["href": path, "aria-current": path == section ? "page" : nil], HTML(name)))
         }
@@ -47,7 +48,13 @@ struct ConsolePage: Sendable {
 
     static func error(_ status: Int, _ message: String) -> HTTPServer.Response {
         let text = HTML("p", ["role": "alert"], HTML(message))
-        return ConsolePage(title: "This did not work", section: "", content: [text]).response(status: status)
+        return ConsolePage(title: "This did not work", section: "", content: [text], status: status).response()
+    }
+
+    /// In place of a list that the user may not read.
+    static func refusal(in section: String, _ message: String) -> ConsolePage {
+        let text = HTML("p", ["role": "alert"], HTML(message))
+        return ConsolePage(title: "You may not read this", section: section, content: [text], status: 403)
     }
 
     /// The content policy lets a page load only this console's own files, and no other page show it in a frame.

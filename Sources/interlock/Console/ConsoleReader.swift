@@ -12,16 +12,16 @@ struct ConsoleReader: Sendable {
     var journal: JournalFolder?
 
     /// Nil if there is no such page.
-    func page(_ request: HTTPServer.Request) async throws -> ConsolePage? {
+    func page(_ request: HTTPServer.Request, in choice: NamespaceChoice) async throws -> ConsolePage? {
         let parts = request.path.split(separator: "/").map(String.init)
         let rules = try await session.policies()
         var page: ConsolePage
         switch parts.first {
-        case nil: page = try await approvals(request, rules)
-        case "tasks"? where parts.count == 1: page = try await tasks()
-        case "pools"? where parts.count == 1: page = try await pools()
+        case nil: page = try await list("/", in: choice) { try await approvals(request, rules, in: $0) }
+        case "tasks"? where parts.count == 1: page = try await list("/tasks", in: choice, tasks)
+        case "pools"? where parts.count == 1: page = try await list("/pools", in: choice, pools)
         case "money"? where parts.count == 1: page = try await money()
-        case "agents"? where parts.count == 1: page = try await agents()
+        case "agents"? where parts.count == 1: page = try await list("/agents", in: choice, agents)
         case "policies"? where parts.count == 1: page = try await policies()
         case "halt"? where parts.count == 1: page = HaltPage.page(try await session.haltStates())
         case let kind? where parts.count == 3:
@@ -34,19 +34,47 @@ struct ConsoleReader: Sendable {
         return page
     }
 
-    /// All namespaces, or that of the kubeconfig if the user may not read all.
-    private func objects(_ kind: ResourceKind) async throws -> [GuardedObject] {
-        for place in [session.inNamespace(""), session] {
-            if case .listed(let objects) = try await place.list(kind).update { return objects }
+    /// A page of objects from the namespaces that the user chose or may read. A refusal never looks like an empty list.
+    private func list(
+        _ section: String, in choice: NamespaceChoice, _ read: ([String]) async throws -> ConsolePage
+    ) async throws -> ConsolePage {
+        let shown =
+            if let name = choice.name { ReadableNamespaces.only([name]) } else {
+                try await session.readableNamespaces()
+            }
+        var page: ConsolePage
+        if shown.names.isEmpty {
+            page = .refusal(
+                in: section, "You may not list the whole cluster, and no namespace was found that you may list.")
+        } else {
+            do {
+                page = try await read(shown.names)
+            } catch let error as APIError where error.isForbidden {
+                page = .refusal(in: section, (CommandExit.explaining(error) as? CommandExit)?.message ?? "\(error)")
+            }
         }
-        return []
+        page.content += choice.form(showing: shown, at: section)
+        return page
+    }
+
+    private func all(_ kind: ResourceKind, in namespaces: [String]) async throws -> [JSONValue] {
+        var all: [JSONValue] = []
+        for namespace in namespaces {
+            let options = ListOptions(limit: 500, dropsManagedFields: true)
+            all += try await session.client.listAll(kind, namespace: namespace, options: options).objects
+        }
+        return all
+    }
+
+    private func objects(_ kind: ResourceKind, in namespaces: [String]) async throws -> [GuardedObject] {
+        GuardedObject.decodable(among: try await all(kind, in: namespaces), kind: kind)
     }
 
     private func approvals(
-        _ request: HTTPServer.Request, _ rules: [String: GuardPolicySpec]?
+        _ request: HTTPServer.Request, _ rules: [String: GuardPolicySpec]?, in namespaces: [String]
     ) async throws -> ConsolePage {
         var list = PendingList()
-        for kind in PendingList.kinds { list.apply(.listed(try await objects(kind)), of: kind) }
+        for kind in PendingList.kinds { list.apply(.listed(try await objects(kind, in: namespaces)), of: kind) }
         var context = PendingContext(policies: rules, caller: try await session.caller())
         try await session.readPermissions(for: list.waiting, &context)
         let order = PendingOrder(rawValue: request.query("order") ?? "") ?? .age
@@ -67,21 +95,17 @@ struct ConsoleReader: Sendable {
         ).page
     }
 
-    private func tasks() async throws -> ConsolePage {
-        ListPages.tasks(try await objects(AgentTask.kind), .systemNow())
+    private func tasks(in namespaces: [String]) async throws -> ConsolePage {
+        ListPages.tasks(try await objects(AgentTask.kind, in: namespaces), .systemNow())
     }
 
-    private func agents() async throws -> ConsolePage { ListPages.agents(try await objects(AgentConfig.kind)) }
+    private func agents(in namespaces: [String]) async throws -> ConsolePage {
+        ListPages.agents(try await objects(AgentConfig.kind, in: namespaces))
+    }
 
-    private func pools() async throws -> ConsolePage {
-        let list: ObjectList
-        do throws(APIError) {
-            list = try await session.client.listAll(GPUNodePool.kind, options: ListOptions(limit: 500))
-        } catch {
-            guard error.isForbidden else { throw error }
-            list = try await session.client.listAll(GPUNodePool.kind, namespace: session.namespace)
-        }
-        return ListPages.pools(try list.objects.map { json in try GPUNodePool(json: json) }, .systemNow())
+    private func pools(in namespaces: [String]) async throws -> ConsolePage {
+        let pools = try await all(GPUNodePool.kind, in: namespaces).map { json in try GPUNodePool(json: json) }
+        return ListPages.pools(pools, .systemNow())
     }
 
     private func money() async throws -> ConsolePage {

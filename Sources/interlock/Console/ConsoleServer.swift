@@ -10,6 +10,7 @@ struct ConsoleServer: Sendable {
     var journal: JournalFolder?
 
     func answer(_ request: HTTPServer.Request) async -> HTTPServer.Response {
+        if let answer = request.probeAnswer { return answer }
         let form = request.method == "POST" ? FormData.fields(of: request.body) : [:]
         if request.method == "POST", request.path == "/sign-in", let access = visitors as? ConsoleAccess {
             return signIn(access, request, form)
@@ -27,15 +28,24 @@ struct ConsoleServer: Sendable {
             }
         } catch {
             let exit = CommandExit.explaining(error) as? CommandExit
-            return ConsolePage.error(409, exit?.message ?? "\(error)")
+            return ConsolePage.error(Self.status(of: error), exit?.message ?? "\(error)")
         }
     }
 
+    /// A proxy signs the visitor in again after 401.
+    private static func status(of error: any Error) -> Int {
+        guard let error = error as? APIError else { return 409 }
+        return error.isUnauthorized ? 401 : error.isForbidden ? 403 : error.status == nil ? 502 : 409
+    }
+
     private func page(_ request: HTTPServer.Request, _ session: Session) async throws -> HTTPServer.Response {
+        guard let choice = NamespaceChoice(request) else { return ConsolePage.error(400, NamespaceName.problem) }
         let page = try await ConsoleForm.$token.withValue(visitors.formToken(for: request)) {
-            try await ConsoleReader(session: session, journal: journal).page(request)
+            try await ConsoleReader(session: session, journal: journal).page(request, in: choice)
         }
-        return page?.response() ?? ConsolePage.error(404, "There is no such page.")
+        guard var response = page?.response() else { return ConsolePage.error(404, "There is no such page.") }
+        if let cookie = choice.header { response.headers["Set-Cookie"] = .init(cookie) }
+        return response
     }
 
     /// Only pages of this console.

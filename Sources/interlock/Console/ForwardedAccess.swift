@@ -11,7 +11,6 @@ struct ForwardedAccess: ConsoleVisitors {
     /// As in `https://interlock.example.com`, which the browser shows.
     let origin: String
     private let connection: APIClient.Configuration
-    private let secret = Array(ConsoleAccess.secret().utf8)
 
     init(origin: String, connection: APIClient.Configuration) throws {
         guard origin.hasPrefix("https://") || origin.hasPrefix("http://"), !origin.dropFirst(8).contains("/") else {
@@ -23,8 +22,10 @@ struct ForwardedAccess: ConsoleVisitors {
 
     private var host: Substring { origin.drop { $0 != ":" }.dropFirst(3) }
 
+    /// The visitor's token is the secret: no other site knows it, and every replica of the console does.
     func formToken(for request: HTTPServer.Request) -> String {
-        Hexadecimal.text(AuthenticationCode.sha256(Array((Self.token(in: request) ?? "").utf8), secret: secret))
+        let secret = Array((Self.token(in: request) ?? "").utf8)
+        return Hexadecimal.text(AuthenticationCode.sha256(Array("form of \(origin)".utf8), secret: secret))
     }
 
     func problem(with request: HTTPServer.Request, _ form: [String: String]) -> (status: Int, message: String)? {

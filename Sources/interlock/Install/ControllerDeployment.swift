@@ -34,6 +34,13 @@ struct ControllerDeployment: Sendable, Hashable {
         }
     }
 
+    /// Whether users mount a certificate of their own for the webhook, as one of cert-manager. They then renew it, too.
+    var hasOwnCertificate: Bool {
+        (object[path: "spec", "template", "spec", "volumes"]?.arrayValue ?? []).contains {
+            $0["name"] == "webhook" && $0[path: "secret", "secretName"] != .string(WebhookManifests.secretName)
+        }
+    }
+
     /// Takes over what users set in the installed Deployment, so that a new installation does not reset it.
     ///
     /// The image of the manifests is updated.

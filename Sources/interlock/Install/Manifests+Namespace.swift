@@ -19,7 +19,7 @@ extension Manifests {
 
 extension JSONValue {
     /// A copy in which `new` replaces every value that is equal to `old`.
-    fileprivate func replacing(_ old: JSONValue, with new: JSONValue) -> JSONValue {
+    func replacing(_ old: JSONValue, with new: JSONValue) -> JSONValue {
         switch self {
         case old: new
         case .array(let elements): .array(elements.map { $0.replacing(old, with: new) })

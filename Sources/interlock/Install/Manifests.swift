@@ -35,8 +35,10 @@ enum Manifests {
         }
     }
 
-    private static func documents() throws -> [JSONValue] {
-        try EmbeddedFiles.all.filter { $0.path.hasPrefix("manifests/") }
+    /// - Parameter ofWebhook: whether to return the files of the webhook, or all others.
+    static func documents(ofWebhook: Bool = false) throws -> [JSONValue] {
+        try EmbeddedFiles.all
+            .filter { $0.path.hasPrefix("manifests/") && $0.path.hasPrefix("manifests/webhook/") == ofWebhook }
             .flatMap { try YAMLParser.documents(in: $0.text, source: $0.path).map(\.value) }
     }
 

@@ -5,29 +5,23 @@ import KubeClient
 import KubeCore
 
 extension Session {
-    /// Throws if the cluster does not serve the kinds of the admission policies.
-    func requireAdmission(mutation: Bool) async throws {
-        let group = "/apis/admissionregistration.k8s.io/v1"
-        let served: JSONValue
+    /// Whether the cluster serves MutatingAdmissionPolicy. Throws if it is too old for the validating policies.
+    func servesMutatingPolicies() async throws -> Bool {
+        var kinds: [String] = []
         do throws(APIError) {
-            served = try await client.raw("GET", group)
+            let served = try await client.raw("GET", "/apis/admissionregistration.k8s.io/v1")
+            kinds = (served["resources"]?.arrayValue ?? []).compactMap { $0["kind"]?.stringValue }
         } catch {
             guard error.isNotFound else { throw error }
-            throw CommandExit.error(Self.unserved("ValidatingAdmissionPolicy", Self.oldest))
         }
-        let kinds = (served["resources"]?.arrayValue ?? []).compactMap { $0["kind"]?.stringValue }
-        if !kinds.contains("ValidatingAdmissionPolicy") {
-            throw CommandExit.error(Self.unserved("ValidatingAdmissionPolicy", Self.oldest))
+        guard kinds.contains("ValidatingAdmissionPolicy") else {
+            throw CommandExit.error(
+                """
+                the cluster does not serve ValidatingAdmissionPolicy of admissionregistration.k8s.io/v1; use Kubernetes \
+                \(KubernetesVersion.oldestSupported) or later
+                """)
         }
-        if mutation, !kinds.contains("MutatingAdmissionPolicy") {
-            throw CommandExit.error(Self.unserved("MutatingAdmissionPolicy", "install with --without-mutation"))
-        }
-    }
-
-    private static let oldest = "use Kubernetes \(KubernetesVersion.oldestSupported) or later"
-
-    private static func unserved(_ kind: String, _ advice: String) -> String {
-        "the cluster does not serve \(kind) of admissionregistration.k8s.io/v1; \(advice)"
+        return kinds.contains("MutatingAdmissionPolicy")
     }
 
     /// Waits until the API server enforces the admission policies.
@@ -72,14 +66,19 @@ struct AdmissionProbe: Sendable {
             guard status.message.contains("interlock-") else {
                 return error.isForbidden ? .cannotTell : .notYet("\(error)")
             }
-            guard mutation else { return .holds }
         }
+        return mutation ? await stamps() : .holds
+    }
+
+    /// Whether the cluster records the requester of a task that names none.
+    func stamps() async -> Answer {
         do throws(APIError) {
             let made = try await create(annotations: [:])
             return made[path: "metadata", "annotations", InterlockKey.requestedBy] == nil
                 ? .notYet("it did not record the requester of a task") : .holds
         } catch {
-            return .notYet("\(error)")
+            let lacksRole = error.isForbidden && APIErrorMessage.admissionDenial(in: error.status?.message ?? "") == nil
+            return lacksRole ? .cannotTell : .notYet("\(error)")
         }
     }
 

@@ -68,10 +68,7 @@ extension Session {
 
     /// The namespace of the installed controller; nil if there is none.
     func controllerNamespace() async throws -> String? {
-        let kind = ResourceKind(
-            group: "rbac.authorization.k8s.io", version: "v1", kind: "ClusterRoleBinding",
-            plural: "clusterrolebindings", isNamespaced: false)
-        let binding = try await find(kind, namespace: nil, name: "interlock-controller")
+        let binding = try await find(ManifestKind.clusterRoleBinding, namespace: nil, name: "interlock-controller")
         return binding?["subjects"]?[0]?["namespace"]?.stringValue
     }
 

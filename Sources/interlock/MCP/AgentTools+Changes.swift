@@ -21,6 +21,7 @@ extension AgentTools {
         answer["cost"] = change.plan?.cost?.json
         if !change.approvals.needed.isEmpty { answer["approvers"] = change.approvals.needed.json }
         if change.answer != .allowed { answer["wouldPass"] = check.alternatives(to: task) }
+        answer["caveat"] = check.caveat?.json
         return answer
     }
 
@@ -40,9 +41,7 @@ extension AgentTools {
 
     /// Creates the task, and returns the name that the API server gave it.
     func create(_ task: RequestedTask) async throws -> String {
-        let created = try await session.client.create(
-            AgentTask.kind, namespace: session.namespace, object: task.json, fieldManager: "mcp",
-            fieldValidation: .strict)
+        let created = try await session.create(task.json, fieldManager: "mcp")
         return created[path: "metadata", "name"]?.stringValue ?? ""
     }
 

@@ -58,9 +58,6 @@ struct AgentTools: Sendable {
         "name": ["type": "string", "description": "The name that request_change returned."]
     ]
 
-    /// For everything but asking for changes.
-    private static let role = "interlock-viewer"
-
     private func answer(_ body: () async throws -> JSONObject) async -> MCPTool.Answer {
         do {
             return .result(try await body())
@@ -68,11 +65,19 @@ struct AgentTools: Sendable {
             let exit = CommandExit.explaining(error) as? CommandExit
             let text = exit?.message ?? "\(error)"
             let message = text.hasPrefix("interlock: ") ? String(text.dropFirst("interlock: ".count)) : text
-            // An admission policy says itself what to do.
-            let lacksRole = (error as? APIError)?.isForbidden == true && !message.contains("denied request")
-            return .failure(
-                message + (lacksRole ? "; a cluster admin can bind the ClusterRole \(Self.role) to this agent" : ""))
+            return .failure(roleAdvice(after: error) ?? message)
         }
+    }
+
+    /// Nil unless a role is missing in the namespace. An admission policy says itself what to do.
+    private func roleAdvice(after error: any Error) -> String? {
+        guard let error = error as? APIError, error.isForbidden, !error.operation.namespace.isEmpty,
+            APIErrorMessage.admissionDenial(in: error.status?.message ?? "") == nil
+        else { return nil }
+        return """
+            \(printable("\(error)")); a cluster admin can bind the ClusterRole interlock-agent to this agent in namespace \
+            \(session.namespace), or the agent's client can name another namespace
+            """
     }
 
     private func objects<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {

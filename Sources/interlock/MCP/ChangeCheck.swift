@@ -17,6 +17,9 @@ struct ChangeCheck {
             allowsNoPrices: false)
     }
 
+    /// What a verdict may miss, because the agent may not read all namespaces.
+    var caveat: String? { live.caveat }
+
     private func report(on task: RequestedTask) -> CheckReport {
         var json = task.json
         json["metadata"]?["name"] = "change"

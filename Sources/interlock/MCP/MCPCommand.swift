@@ -13,7 +13,8 @@ struct MCPCommand: AsyncParsableCommand {
               interlock mcp --kubeconfig agent.kubeconfig --agent slo-keeper -n checkout
               interlock mcp --listen 127.0.0.1:8090
 
-            With --listen, each client sends its own Kubernetes token as Authorization: Bearer TOKEN.
+            With --listen, each client sends its own Kubernetes token as Authorization: Bearer TOKEN, and names its \
+            namespace in the address: /mcp?namespace=checkout.
             """)
 
     @Option(help: ArgumentHelp("The AgentConfig of the agent. Otherwise, each request names it.", valueName: "name"))

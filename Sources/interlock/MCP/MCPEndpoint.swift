@@ -21,6 +21,7 @@ struct MCPEndpoint: Sendable {
     }
 
     func answer(_ request: HTTPServer.Request) async -> HTTPServer.Response {
+        if let answer = request.probeAnswer { return answer }
         // Agents are no web pages. A page that somebody opens must not reach this server.
         guard request.headers["Origin"] == nil else { return .text(403, "Web pages cannot use this server.\n") }
         guard request.path == "/mcp" else { return .text(404, "The only path is /mcp.\n") }
@@ -30,6 +31,8 @@ struct MCPEndpoint: Sendable {
             response.headers["WWW-Authenticate"] = "Bearer"
             return response
         }
+        let namespace = request.query("namespace") ?? connection.namespace
+        guard NamespaceName.isValid(namespace) else { return .text(400, NamespaceName.problem + "\n") }
         let message: JSONValue
         do throws(JSONError) {
             message = try JSONValue(parsing: request.body)
@@ -40,9 +43,8 @@ struct MCPEndpoint: Sendable {
         if let problem = MCPHeaders.problem({ request.headers[$0] }, of: message) {
             return Self.response(400, MCPServer.message(message["id"] ?? .null, error: problem))
         }
-        let configuration = connection.acting(with: token)
-        let client = APIClient(configuration: configuration)
-        let tools = AgentTools(session: Session(client: client, namespace: configuration.namespace), agent: agent)
+        let client = APIClient(configuration: connection.acting(with: token))
+        let tools = AgentTools(session: Session(client: client, namespace: namespace), agent: agent)
         let answer = await tools.server.answer(message)
         await client.shutdown()
         guard let answer else { return HTTPServer.Response(status: 202) }

@@ -58,6 +58,8 @@ enum APIErrorMessage {
     /// What helps after an error of a command that reads; nil if the error contains all.
     static func nextStep(after error: APIError) -> String? {
         guard isReading(error), error.isForbidden else { return nil }
+        let ofCluster = [GuardPolicy.kind, PriceBook.kind, SpendLedger.kind, .namespace].map(\.qualifiedPlural)
+        if ofCluster.contains(error.operation.resource) { return grant("interlock-reader", to: nil, in: "") }
         return grant(isOurs(error) ? "interlock-viewer" : "view", to: nil, in: error.operation.namespace)
     }
 

@@ -19,10 +19,15 @@ struct AgentGroupOptions: ParsableArguments {
     ///
     /// - Parameter namespace: of the controller.
     func expectedAdmission(in namespace: String = ElectionOptions.defaultNamespace) throws -> ExpectedAdmission {
-        let groups = agentGroup.isEmpty ? [AdmissionManifests.agentGroup] : agentGroup
-        return ExpectedAdmission(
-            variants: try Manifests.admissionVariants(
-                agentGroups: groups, controllerUser: Manifests.controllerUser(in: namespace)),
-            probedPolicy: AdmissionManifests.probedPolicy, agentGroups: groups)
+        try Manifests.expectedAdmission(
+            agentGroups: agentGroup.isEmpty ? [AdmissionManifests.agentGroup] : agentGroup, namespace: namespace)
+    }
+}
+
+extension Manifests {
+    static func expectedAdmission(agentGroups: [String], namespace: String) throws -> ExpectedAdmission {
+        ExpectedAdmission(
+            variants: try admissionVariants(agentGroups: agentGroups, controllerUser: controllerUser(in: namespace)),
+            probedPolicy: AdmissionManifests.probedPolicy, agentGroups: agentGroups)
     }
 }

@@ -7,6 +7,9 @@ import KubeCore
 struct Caller: Sendable, Hashable {
     var user: String
     var groups: [String] = []
+
+    /// Commands write these annotations themselves, so that they need neither a mutating policy nor the webhook.
+    var stamps: Stamps { Stamps(user: user, groups: groups) }
 }
 
 /// Whether RBAC allows the caller an action.
@@ -20,14 +23,12 @@ enum Permission: Sendable, Hashable {
 extension Session {
     /// Asks the API server for the user's name and groups, by a SelfSubjectReview.
     func caller() async throws -> Caller {
-        let review: JSONValue = ["apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"]
-        let answer = try await client.create(Self.review("SelfSubjectReview", "authentication.k8s.io"), object: review)
-        let info = answer[path: "status", "userInfo"]
-        guard let name = info?["username"]?.stringValue, !name.isEmpty else {
+        let user = try await client.authenticatedUser()
+        guard !user.name.isEmpty else {
             throw CommandExit.error(
                 "the API server did not return your user name; check the credentials in the kubeconfig")
         }
-        return Caller(user: name, groups: (info?["groups"]?.arrayValue ?? []).compactMap(\.stringValue))
+        return Caller(user: user.name, groups: user.groups)
     }
 
     /// Whether the caller has the RBAC verb on objects of `kind`, by a SelfSubjectAccessReview.
@@ -48,8 +49,7 @@ extension Session {
             "spec": ["resourceAttributes": .object(attributes)],
         ]
         do throws(APIError) {
-            let answer = try await client.create(
-                Self.review("SelfSubjectAccessReview", "authorization.k8s.io"), object: review)
+            let answer = try await client.create(Self.accessReview, object: review)
             return answer[path: "status", "allowed"] == true ? .allowed : .denied
         } catch {
             guard error.status != nil else { throw error }
@@ -57,7 +57,7 @@ extension Session {
         }
     }
 
-    private static func review(_ kind: String, _ group: String) -> ResourceKind {
-        ResourceKind(group: group, version: "v1", kind: kind, plural: "\(kind.lowercased())s", isNamespaced: false)
-    }
+    private static let accessReview = ResourceKind(
+        group: "authorization.k8s.io", version: "v1", kind: "SelfSubjectAccessReview",
+        plural: "selfsubjectaccessreviews", isNamespaced: false)
 }

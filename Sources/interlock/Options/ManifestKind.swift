@@ -4,23 +4,25 @@ import KubeCore
 
 /// The kinds that commands write.
 enum ManifestKind {
+    static let clusterRole = rbac("ClusterRole", "clusterroles", isNamespaced: false)
+    static let clusterRoleBinding = rbac("ClusterRoleBinding", "clusterrolebindings", isNamespaced: false)
+    static let roleBinding = rbac("RoleBinding", "rolebindings", isNamespaced: true)
+
     private static let known: [ResourceKind] = [
         AgentTask.kind, GuardPolicy.kind, GPUNodePool.kind, AgentConfig.kind, PriceBook.kind, SpendLedger.kind,
         ScheduledTask.kind,
-        .namespace, .configMap, .customResourceDefinition, .lease,
+        .namespace, .configMap, .customResourceDefinition, .lease, .secret, WebhookManifests.configurationKind,
         ResourceKind(group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts"),
         ResourceKind(group: "", version: "v1", kind: "Service", plural: "services"),
         ResourceKind(group: "apps", version: "v1", kind: "Deployment", plural: "deployments"),
-        rbac("ClusterRole", "clusterroles", isNamespaced: false),
-        rbac("ClusterRoleBinding", "clusterrolebindings", isNamespaced: false),
-        rbac("Role", "roles", isNamespaced: true), rbac("RoleBinding", "rolebindings", isNamespaced: true),
+        clusterRole, clusterRoleBinding, rbac("Role", "roles", isNamespaced: true), roleBinding,
         admission("ValidatingAdmissionPolicy", "validatingadmissionpolicies"),
         admission("ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings"),
         admission("MutatingAdmissionPolicy", "mutatingadmissionpolicies"),
         admission("MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings"),
     ]
 
-    private static func admission(_ kind: String, _ plural: String) -> ResourceKind {
+    static func admission(_ kind: String, _ plural: String) -> ResourceKind {
         ResourceKind(
             group: "admissionregistration.k8s.io", version: "v1", kind: kind, plural: plural, isNamespaced: false)
     }

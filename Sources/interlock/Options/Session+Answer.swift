@@ -50,7 +50,9 @@ extension Session {
 
     func write(_ draft: AnswerDraft) async throws -> GivenAnswer {
         let (kind, key) = (draft.object.kind, draft.object.metadata.key)
-        let patch: JSONValue = ["metadata": ["annotations": draft.annotations.json]]
+        let patch = draft.caller.stamps.stamped(
+            patch: ["metadata": ["annotations": draft.annotations.json]],
+            of: ["kind": .string(kind.kind), "metadata": draft.object.metadata.json])
         let written: JSONValue
         do throws(APIError) {
             written = try await client.mergePatch(kind, namespace: key.namespace, name: key.name, patch: patch)

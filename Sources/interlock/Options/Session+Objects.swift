@@ -27,13 +27,14 @@ extension Session {
             kind, namespace: place, name: name, object: object, fieldManager: "kubectl", fieldValidation: .strict)
     }
 
-    /// Creates the object with the field manager of a user's kubectl.
+    /// Creates the object, by default with the field manager of a user's kubectl. A task gets its requester.
     @discardableResult
-    func create(_ object: JSONValue) async throws -> JSONValue {
+    func create(_ object: JSONValue, fieldManager: String = "kubectl-create") async throws -> JSONValue {
         let kind = try ManifestKind.kind(of: object)
+        let object = kind == AgentTask.kind ? try await caller().stamps.stamped(new: object) : object
         return try await client.create(
             kind, namespace: kind.isNamespaced && object[path: "metadata", "namespace"] == nil ? namespace : "",
-            object: object, fieldManager: "kubectl-create", fieldValidation: .strict)
+            object: object, fieldManager: fieldManager, fieldValidation: .strict)
     }
 
     /// Applies one of Interlock's manifests, and waits until a CustomResourceDefinition is served.

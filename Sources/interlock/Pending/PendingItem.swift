@@ -43,7 +43,7 @@ struct PendingItem: Sendable {
 
     var needs: String { object.approvals?.shortNeeds ?? "" }
 
-    var asker: String { object.agent ?? object.requester ?? "" }
+    var asker: String { object.agent ?? object.requester ?? (object.hasUnknownEditor ? "unknown" : "") }
 
     var cost: String {
         guard let delta = plan.cost?.hourlyDelta else { return "?" }

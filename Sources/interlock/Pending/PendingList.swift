@@ -54,13 +54,12 @@ struct PendingList: Sendable {
 }
 
 extension Session {
-    /// Lists one kind. Objects that cannot be decoded are left out: the controller reports them.
+    /// Lists one kind.
     func list(_ kind: ResourceKind) async throws -> (update: PendingList.Update, version: String) {
         do throws(APIError) {
             let list = try await client.listAll(
                 kind, namespace: namespace, options: ListOptions(limit: 500, dropsManagedFields: true))
-            let objects = list.objects.compactMap { try? GuardedObject(json: $0, kind: kind) }
-            return (.listed(objects), list.resourceVersion)
+            return (.listed(GuardedObject.decodable(among: list.objects, kind: kind)), list.resourceVersion)
         } catch {
             guard error.isForbidden || error.isNotFound else { throw error }
             let reason =
@@ -69,6 +68,17 @@ extension Session {
                 : "\(error)"
             return (.unreadable(printable(reason)), "")
         }
+    }
+
+    /// Lists one kind in several namespaces. If one of them refuses, the kind is unreadable.
+    func list(_ kind: ResourceKind, in namespaces: [String]) async throws -> PendingList.Update {
+        var all: [GuardedObject] = []
+        for namespace in namespaces {
+            let update = try await inNamespace(namespace).list(kind).update
+            guard case .listed(let objects) = update else { return update }
+            all += objects
+        }
+        return .listed(all)
     }
 
     /// Watches one kind until the task is cancelled. After a lost connection, it lists again.

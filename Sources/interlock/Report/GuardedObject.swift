@@ -76,6 +76,11 @@ struct GuardedObject: Sendable {
         }
     }
 
+    /// Objects that cannot be decoded are left out: the controller reports them.
+    static func decodable(among objects: [JSONValue], kind: ResourceKind) -> [GuardedObject] {
+        objects.compactMap { try? GuardedObject(json: $0, kind: kind) }
+    }
+
     init(_ task: AgentTask) {
         kind = AgentTask.kind
         metadata = task.metadata
@@ -159,6 +164,18 @@ struct GuardedObject: Sendable {
     }
 
     private static func requester(of metadata: ObjectMeta) -> String? {
-        metadata.annotations[InterlockKey.changedBy] ?? metadata.annotations[InterlockKey.requestedBy]
+        guard !isChangedByUnknown(metadata) else { return nil }
+        return metadata.annotations[InterlockKey.changedBy] ?? metadata.annotations[InterlockKey.requestedBy]
+    }
+
+    /// Whether the annotations name the editor of an earlier generation, as after `kubectl scale`.
+    private static func isChangedByUnknown(_ metadata: ObjectMeta) -> Bool {
+        metadata.annotations[InterlockKey.changedGeneration].map { $0 != String(metadata.generation) } ?? false
+    }
+
+    /// Whether it waits with an edit whose author nobody knows. Where duties are separated, no approval counts then.
+    var hasUnknownEditor: Bool {
+        isWaiting && kind != AgentTask.kind && !metadata.isBeingDeleted
+            && (Self.isChangedByUnknown(metadata) || coEditors.contains("*"))
     }
 }

@@ -66,6 +66,10 @@ extension WhyReport {
 
     /// What the object waits for, and the commands that work for the reader.
     func next(for object: GuardedObject) -> [String] {
+        if object.hasUnknownEditor, case .no? = reader?.approval {
+            let next = "undo the write that names nobody, and edit the spec itself: an approver could have made it"
+            return [label("next") + next] + answers(to: object)
+        }
         if object.isWaiting { return missingApprovals(of: object) + answers(to: object) }
         if object.unreviewed != nil {
             return [label("next") + "another approver must review the emergency approval"] + review(of: object)

@@ -48,6 +48,8 @@ struct WhyReport {
                 "  asked by  \(printable(requester))" + (object.agent.map { " through agent \(printable($0))" } ?? ""))
         } else if let agent = object.agent {
             lines.append("  asked by  agent \(printable(agent))")
+        } else if object.hasUnknownEditor {
+            lines.append("  asked by  unknown: writes such as kubectl scale name nobody")
         }
         if let objective = object.objective { lines.append("  for       \(printable(objective))") }
         if let justification = object.justification { lines.append("  because   \(printable(justification))") }

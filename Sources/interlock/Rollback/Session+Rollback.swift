@@ -46,14 +46,18 @@ extension Session {
         case .delete:
             try await client.delete(step.kind, namespace: namespace, name: step.name, preconditions: step.version)
         case .restore(let spec):
+            var patch: JSONValue = [
+                "metadata": ["resourceVersion": step.version.resourceVersion.map(JSONValue.string) ?? .null],
+                step.field: .object(spec),
+            ]
+            if step.kind.group == InterlockGroup.name {
+                let stored = try await client.get(step.kind, namespace: namespace, name: step.name)
+                patch = try await caller().stamps.stamped(patch: patch, of: stored)
+            }
             // Tasks can take over the fields of kubectl later.
             _ = try await client.mergePatch(
-                step.kind, namespace: namespace, name: step.name,
-                patch: [
-                    "metadata": ["resourceVersion": step.version.resourceVersion.map(JSONValue.string) ?? .null],
-                    step.field: .object(spec),
-                ],
-                fieldManager: "kubectl-interlock", fieldValidation: .strict)
+                step.kind, namespace: namespace, name: step.name, patch: patch, fieldManager: "kubectl-interlock",
+                fieldValidation: .strict)
         }
     }
 }

@@ -21,21 +21,50 @@ struct Removal: Sendable {
     var keepsObjects = false
     /// The controller's.
     var namespace = ElectionOptions.defaultNamespace
+    /// Jobs of tasks that have not ended. They go with their tasks.
+    var runningJobs: [ObjectKey] = []
+    /// Names of the PersistentVolumeClaims in the namespace, such as the journal's.
+    var volumes: [String] = []
+    /// The name of the Helm release that installed the controller.
+    var release: String?
 
     init() {}
 
+    /// Another namespace than the default is not Interlock's, and deleting a namespace would delete its volumes.
+    var deletesNamespace: Bool { namespace == ElectionOptions.defaultNamespace && volumes.isEmpty }
+
+    /// What is left to do after the removal; nil if nothing. Helm keeps its release in the namespace.
+    var helmCommand: String? {
+        guard let release, !deletesNamespace else { return nil }
+        return "helm uninstall \(printable(release)) -n \(printable(namespace))"
+    }
+
     func lines(_ terminal: Terminal) -> [String] {
         var lines = [terminal.styled("Uninstall Interlock", .bold)]
-        lines.append(
-            "  delete    the controller, its roles, the admission policies, and namespace \(printable(namespace)) with its"
-        )
-        lines.append("            objects; afterwards, only RBAC limits what agents and users can change")
+        let place = "namespace \(printable(namespace))"
+        if deletesNamespace {
+            lines.append("  delete    the controller, its roles, the admission policies, and \(place) with its")
+            lines.append("            objects; afterwards, only RBAC limits what agents and users can change")
+            if let release { lines.append("  delete    the Helm release \(printable(release)), with the namespace") }
+        } else {
+            lines.append(
+                "  delete    the controller, its roles and the admission policies; afterwards, only RBAC limits")
+            lines.append("            what agents and users can change")
+            lines.append("  keep      \(place)")
+        }
+        lines += volumes.map { "  keep      PersistentVolumeClaim \(printable($0))" }
+        if let helmCommand { lines.append("  keep      the Helm release and its other objects, until \(helmCommand)") }
         let counts = objects.map { "\($0.kind) (\($0.count))" }.joined(separator: ", ")
         if !counts.isEmpty {
             lines.append("  \(keepsObjects ? "keep  " : "delete")    every \(counts)")
             if !keepsObjects {
                 lines.append("            (--keep-objects keeps them for the next installation)")
             }
+        }
+        if !runningJobs.isEmpty {
+            let noun = runningJobs.count == 1 ? "1 running Job" : "\(runningJobs.count) running Jobs"
+            let names = printable(runningJobs.map(\.description).joined(separator: ", "))
+            lines.append("  \(keepsObjects ? "keep  " : "stop  ")    \(noun) of tasks: \(names)")
         }
         for pool in pools {
             let nodes = pool.nodes == 1 ? "1 node" : "\(pool.nodes) nodes"
@@ -62,5 +91,20 @@ extension Removal.Pool {
             key: ObjectKey(
                 namespace: metadata?["namespace"]?.stringValue ?? "", name: metadata?["name"]?.stringValue ?? ""),
             nodes: nodes, providerObject: words.isEmpty ? nil : words.joined(separator: " "))
+    }
+}
+
+extension Removal {
+    /// The Jobs of a task that have not ended.
+    static func runningJobs(of task: JSONValue) -> [ObjectKey] {
+        let namespace = task[path: "metadata", "namespace"]?.stringValue ?? ""
+        // A task that failed has deleted its Jobs.
+        return (task[path: "status", "steps"]?.arrayValue ?? []).filter { $0["phase"] == "Waiting" }.compactMap {
+            step in
+            guard step[path: "job", "endedAt"] == nil, let name = step[path: "job", "name"]?.stringValue else {
+                return nil
+            }
+            return ObjectKey(namespace: namespace, name: name)
+        }
     }
 }

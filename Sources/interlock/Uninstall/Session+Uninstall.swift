@@ -15,7 +15,14 @@ extension Session {
             let objects = try await all(kind)
             if !objects.isEmpty { removal.objects.append((kind.kind, objects.count)) }
             if kind == GPUNodePool.kind { removal.pools = objects.compactMap { Removal.Pool($0) } }
+            if kind == AgentTask.kind { removal.runningJobs = objects.flatMap(Removal.runningJobs) }
         }
+        let claim = ResourceKind(
+            group: "", version: "v1", kind: "PersistentVolumeClaim", plural: "persistentvolumeclaims")
+        removal.volumes = try await client.listAll(claim, namespace: removal.namespace).objects
+            .map { ObjectKey(of: $0).name }
+        let deployment = try await controllerDeployment(in: removal.namespace)
+        removal.release = deployment?.object[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue
         removal.delivered = try await delivered()
         return removal
     }
@@ -30,11 +37,14 @@ extension Session {
     /// - Parameter report: is called after each step.
     func uninstall(_ removal: Removal, report: (String) -> Void) async throws {
         let namespace = removal.namespace
-        let shipped = try Manifests.all(namespace: namespace) + Manifests.all(mutation: false, namespace: namespace)
+        let shipped = try Manifests.all(namespace: namespace)
         func isDeployment(_ object: JSONValue) -> Bool { object["kind"] == "Deployment" }
         func isKept(_ object: JSONValue) -> Bool {
             object["kind"] == "CustomResourceDefinition" && removal.keepsObjects
+                || object["kind"] == "Namespace" && !removal.deletesNamespace
         }
+        // First, so that no write waits for a webhook that is gone.
+        try await remove(try WebhookManifests(namespace: namespace).all.reversed(), report)
         try await remove(shipped.filter(isDeployment), report)
         try await waitUntilStopped(in: namespace, report)
         // Bindings are installed after their policies, so the reverse order deletes them first.
@@ -43,7 +53,12 @@ extension Session {
         // Listed again, because the controller may have delivered more. A kept AgentConfig keeps its ConfigMaps.
         if !removal.keepsObjects { for key in try await delivered() { try await removeOwner(of: key) } }
         let others = shipped.filter { !isDeployment($0) && !AdmissionManifests.isPart($0) && !isKept($0) }
-        try await remove(others.reversed(), report)
+        try await remove((removal.deletesNamespace ? Self.kueueRoles : []) + others.reversed(), report)
+    }
+
+    /// What `interlock kueue` has outside of the namespace.
+    private static let kueueRoles: [JSONValue] = [ManifestKind.clusterRoleBinding, ManifestKind.clusterRole].map {
+        ["apiVersion": .string($0.apiVersion), "kind": .string($0.kind), "metadata": ["name": "interlock-kueue"]]
     }
 
     private func all(_ kind: ResourceKind) async throws -> [JSONValue] {
@@ -65,7 +80,8 @@ extension Session {
             group: group, version: version, kind: kind, plural: plural, isNamespaced: spec?["scope"] == "Namespaced")
     }
 
-    private func remove(_ objects: [JSONValue], _ report: (String) -> Void) async throws {
+    /// Deletes those of the objects that exist.
+    func remove(_ objects: [JSONValue], _ report: (String) -> Void) async throws {
         for object in objects {
             let kind = try ManifestKind.kind(of: object)
             let key = ObjectKey(of: object)

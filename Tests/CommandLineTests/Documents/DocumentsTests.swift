@@ -73,7 +73,7 @@ struct DocumentsTests {
         "--objects", "--once", "--only", "--quick", "--runs", "--tasks", "--write", "--patch-file", "--type",
         "--from-literal", "--check", "--ignore-missing", "--pass-access-token",
         "--archive", "--create-namespace", "--force-conflicts", "--manifest", "--set", "--strip-components",
-        "--take-ownership",
+        "--take-ownership", "--reset-then-reuse-values", "--values",
     ]
 
     @Test("every flag that a document names is one of some command")

@@ -68,8 +68,11 @@ struct Rights: Sendable, CustomTestStringConvertible {
         Rights("controller", mayNot: ["impersonate"], [users]),
         Rights("controller", mayNot: ["create"], [.serviceAccount], "token"),
         Rights("controller", mayNot: ["create", "patch", "delete"], [.namespace, .customResourceDefinition]),
-        Rights("agent-bot", may: ["create", "get", "list", "watch"], [AgentTask.kind]),
-        Rights("agent-bot", mayNot: ["update", "patch", "delete", "approve"], [AgentTask.kind]),
+        Rights("controller", mayNot: ["create", "update", "patch", "delete"], [.mutatingWebhook]),
+        Rights("agent-bot", may: ["create", "get", "list", "watch", "patch", "delete"], [AgentTask.kind]),
+        Rights("agent-bot", mayNot: ["update", "deletecollection", "approve"], [AgentTask.kind]),
+        Rights("agent-bot", may: ["get", "list", "watch"], [GPUNodePool.kind, AgentConfig.kind]),
+        Rights("agent-bot", mayNot: ["get", "list"], [.configMap, .secret]),
         Rights(
             "agent-bot", mayNot: ["create", "update", "patch", "delete", "approve"],
             [GPUNodePool.kind, AgentConfig.kind, GuardPolicy.kind, ScheduledTask.kind]),

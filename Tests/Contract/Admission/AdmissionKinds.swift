@@ -5,6 +5,7 @@ extension ResourceKind {
     static let validatingBinding = admission("ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings")
     static let mutatingPolicy = admission("MutatingAdmissionPolicy", "mutatingadmissionpolicies")
     static let mutatingBinding = admission("MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings")
+    static let mutatingWebhook = admission("MutatingWebhookConfiguration", "mutatingwebhookconfigurations")
 
     /// Bindings come first: a policy without a binding is not in force.
     static let admissionKinds = [validatingBinding, mutatingBinding, validatingPolicy, mutatingPolicy]

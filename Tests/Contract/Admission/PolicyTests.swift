@@ -84,6 +84,9 @@ extension ContractSuite {
         @Test("the server records the requester of a task, who never changes")
         func requester() async throws {
             try await Sandbox.open { sandbox in
+                guard sandbox.server.capabilities.servesMutatingPolicies else {
+                    return try await sandbox.expectNoMutatingPolicies(for: "the server records the requester")
+                }
                 try await AdmissionPolicies.install(AdmissionPolicies.requester, in: sandbox)
                 let agent = try sandbox.server.person("agent-bot")
                 let key = "example.com/requested-by"

@@ -6,11 +6,17 @@ import Synchronization
 
 extension ContractServer {
     /// The admission policies of `manifests/` as `interlock install` creates them.
-    static func policies(mutation: Bool = true) throws -> [JSONValue] {
-        mutation ? try rendered.get() : try render(mutation: false)
+    func policies() throws -> [JSONValue] {
+        try (capabilities.servesMutatingPolicies ? Self.withMutation : Self.withoutMutation).get()
     }
 
-    private static let rendered = Result { try render(mutation: true) }
+    /// The kinds of policies and bindings that this server has.
+    var admissionKinds: [ResourceKind] {
+        ResourceKind.admissionKinds.filter { capabilities.servesMutatingPolicies || !$0.kind.hasPrefix("Mutating") }
+    }
+
+    private static let withMutation = Result { try render(mutation: true) }
+    private static let withoutMutation = Result { try render(mutation: false) }
 
     private static func render(mutation: Bool) throws -> [JSONValue] {
         let documents = try ["validating", "mutating"].flatMap { folder in
@@ -27,12 +33,33 @@ extension ContractServer {
             let versions = try await policyVersions()
             applied.versions.withLock { $0 = versions }
         }
+        if !capabilities.servesMutatingPolicies { try await applyManifest(try await webhook.configuration()) }
         try await eventually("the admission policies to be in force") { try await stamps() == true }
+    }
+
+    /// Runs `body` while nothing writes annotations for users: the mutating policy is not bound, or the webhook does not
+    /// answer.
+    func withoutStamps(_ body: () async throws -> Void) async throws {
+        if capabilities.servesMutatingPolicies {
+            try await admin.delete(ResourceKind.mutatingBinding, name: "interlock-stamps")
+        } else {
+            try await applyManifest(try await webhook.configuration(path: "/nothing-answers-here"))
+        }
+        // The policies must be in force again for the next tests in any case.
+        let result: Result<Void, any Error>
+        do {
+            try await eventually("nothing to write annotations") { try await stamps() == false }
+            result = .success(try await body())
+        } catch {
+            result = .failure(error)
+        }
+        try await applyPolicies()
+        try result.get()
     }
 
     private func policyVersions() async throws -> [String: String] {
         var versions: [String: String] = [:]
-        for kind in ResourceKind.admissionKinds {
+        for kind in admissionKinds {
             for object in try await admin.listAll(kind).objects {
                 versions["\(kind.kind)/\(object.objectName ?? "")"] =
                     object[path: "metadata", "resourceVersion"]?.stringValue
@@ -42,7 +69,7 @@ extension ContractServer {
     }
 
     private func rewritePolicies() async throws {
-        let policies = try Self.policies()
+        let policies = try policies()
         // Bindings are written last, so that all policies are in force soon after the last one.
         for isBinding in [false, true] {
             for policy in policies where policy["kind"]?.stringValue?.hasSuffix("Binding") == isBinding {

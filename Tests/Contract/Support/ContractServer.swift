@@ -16,6 +16,8 @@ struct ContractServer: Sendable {
     /// The known differences between the servers.
     struct Capabilities: Sendable {
         var evaluatesRBAC: Bool
+        /// Before Kubernetes 1.36, the controller's webhook does the work of the mutating policy.
+        var servesMutatingPolicies: Bool
     }
 
     static let controllerUser = "system:serviceaccount:interlock-system:interlock"
@@ -34,6 +36,8 @@ struct ContractServer: Sendable {
     let requester: APIClient
     private let adminConfiguration: APIClient.Configuration
     private let clients: [String: APIClient]
+    /// The folder with the kubeconfigs of the users.
+    private let users: String?
     private let names: RandomNames
 
     var isDevCluster: Bool { devCluster != nil }
@@ -41,6 +45,25 @@ struct ContractServer: Sendable {
     func person(_ name: String) throws -> APIClient {
         guard let client = clients[name] else { throw UnknownPerson(name: name) }
         return client
+    }
+
+    /// The path of a kubeconfig for a user, for programs. Where the user has none, the admin's impersonates them.
+    func kubeconfig(of name: String) throws -> String {
+        guard let group = Self.people[name] else { throw UnknownPerson(name: name) }
+        if let own = users.map({ "\($0)/kubeconfig-\(name)" }), FileManager.default.fileExists(atPath: own) {
+            return own
+        }
+        let text = try String(contentsOfFile: kubeconfig, encoding: .utf8)
+        var document = try ProjectFiles.documents(text: text, kubeconfig).first ?? [:]
+        document["users"] = .array(
+            (document["users"]?.arrayValue ?? []).map {
+                $0.merging(patch: ["user": ["as": .string(name), "as-groups": [.string(group)]]])
+            })
+        // Beside the admin's, because paths in it are relative to its folder.
+        let path = "\(kubeconfig)-as-\(name)"
+        try Data(document.bytes()).write(to: URL(filePath: path))
+        try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: path)
+        return path
     }
 
     /// A client for any user, whom the admin impersonates.
@@ -62,6 +85,7 @@ struct ContractServer: Sendable {
 
     /// The admission policies that were last applied to this server.
     let applied = AppliedPolicies()
+    let webhook = LocalWebhook()
 
     static func start(_ source: ServerPool.Source) async throws -> ContractServer {
         let server = try await connect(source)
@@ -105,7 +129,10 @@ extension ContractServer {
             clients[name] = APIClient(configuration: configuration)
         }
         let client = APIClient(configuration: admin)
-        let capabilities = Capabilities(evaluatesRBAC: try await evaluatesRBAC(by: admin))
+        let kinds = try await client.raw("GET", "/apis/admissionregistration.k8s.io/v1")["resources"]?.arrayValue ?? []
+        let capabilities = Capabilities(
+            evaluatesRBAC: try await evaluatesRBAC(by: admin),
+            servesMutatingPolicies: kinds.contains { $0["kind"] == "MutatingAdmissionPolicy" })
         let version = try await client.raw("GET", "/version")["gitVersion"]?.stringValue ?? "unknown"
         print(
             "contract: \(devCluster == nil ? admin.server : "DevCluster"), version \(version), RBAC \(capabilities.evaluatesRBAC), INTERLOCK_TEST_SEED=\(seed)"
@@ -115,7 +142,7 @@ extension ContractServer {
             capabilities: capabilities,
             requester: APIClient(
                 configuration: impersonating("agent-bot", groups: ["ai-agents", "system:masters"], by: admin)),
-            adminConfiguration: admin, clients: clients, names: RandomNames(seed: seed))
+            adminConfiguration: admin, clients: clients, users: users, names: RandomNames(seed: seed))
     }
 
     private static func configuration(_ path: String) throws -> APIClient.Configuration {

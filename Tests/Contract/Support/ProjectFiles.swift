@@ -38,7 +38,7 @@ enum ProjectFiles {
     private static let known =
         InterlockKinds.all + [
             .namespace, .configMap, .serviceAccount, .clusterRole, .clusterRoleBinding, .role, .roleBinding,
-            .httpRoute,
+            .httpRoute, .mutatingWebhook,
         ] + ResourceKind.admissionKinds
 }
 

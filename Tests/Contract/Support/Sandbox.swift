@@ -86,6 +86,12 @@ struct Sandbox: Sendable {
         ])
     }
 
+    /// In place of a test of MutatingAdmissionPolicy itself, on a server that does not have it.
+    func expectNoMutatingPolicies(for test: String) async throws {
+        print("contract: this server has no MutatingAdmissionPolicy for \"\(test)\"")
+        #expect(try await denial { try await client.list(.mutatingPolicy) }.code == 404)
+    }
+
     /// Removes the finalizers of pools, because the test's controller has stopped. Otherwise the namespace could not be
     /// deleted.
     private func releasePools() async throws {
@@ -109,7 +115,7 @@ struct Sandbox: Sendable {
 
     private func close() async throws {
         try await releasePools()
-        for kind in ResourceKind.admissionKinds + [
+        for kind in server.admissionKinds + [
             GuardPolicy.kind, PriceBook.kind, SpendLedger.kind, .customResourceDefinition, .namespace,
         ] {
             for object in try await client.listAll(kind).objects {

@@ -87,6 +87,7 @@ spec:
         + '", interlock.dev/changed-by-groups: ' + variables.shownGroups + ', interlock.dev/changed-generation: "'
         + variables.generation + '"' + (variables.others == '' ? ''
           : ' and interlock.dev/also-changed-by: "' + variables.others.replace('\n', '\\n') + '"')
+        + '; interlock doctor says why the cluster did not set them'
     reason: Forbidden
   - expression: |-
       !variables.isNew || (variables.after[?'interlock.dev/changed-by-groups'] == optional.of(variables.groups)

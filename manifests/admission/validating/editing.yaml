@@ -1,4 +1,5 @@
-# Approvals are annotations, so approvers need the verb patch. All other changes need the verb update, too.
+# Approvals are annotations, so approvers need the verb patch. All other changes need the verb update, too, except
+# those of agents to tasks, which interlock-agent-tasks limits.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -44,12 +45,14 @@ spec:
       && (variables.after.map(k, k) + variables.before.filter(k, !(k in variables.after))).all(k,
         variables.after[?k] == variables.before[?k]
         || k.matches('^(approvals|approver-groups|approvers|signatures|evaluations)[.]interlock[.]dev/'))
+  - name: isOfAgent
+    expression: request.resource.resource == 'agenttasks' && request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents'])
   validations:
   - expression: "!variables.isLarge"
     message: an Interlock object may have at most 512 annotations
     reason: Invalid
   - expression: |-
-      variables.isOnlyAnswer || authorizer.group('interlock.dev').resource(request.resource.resource)
+      variables.isOnlyAnswer || variables.isOfAgent || authorizer.group('interlock.dev').resource(request.resource.resource)
         .namespace(request.namespace).name(request.name).check('update').allowed()
     message: you may change only approvals here
     messageExpression: |-

@@ -12,3 +12,4 @@ resources:
 - delivery.yaml
 - system.yaml
 - halt.yaml
+- withdrawal.yaml

@@ -62,6 +62,7 @@ spec:
         + '; leave the annotation out'
       : 'the requester is missing; set the annotations interlock.dev/requested-by: "' + variables.user
         + '" and interlock.dev/requested-by-groups: ' + variables.shownGroups
+        + '; interlock doctor says why the cluster did not set them'
     reason: Forbidden
   - expression: |-
       oldObject != null || variables.isController

@@ -9,14 +9,16 @@ struct LiveSide: Sendable {
     var snapshot: ClusterSnapshot
     /// The current objects of the manifests, by kind and key.
     var objects: [String: JSONValue] = [:]
+    /// What a verdict may miss, because the user may not read all namespaces.
+    var caveat: String?
 
     /// Reads the input of the gate, and every object of `subjects`.
     static func read(_ session: Session, for subjects: [ManifestSet.Subject]) async throws -> LiveSide {
-        let snapshot = try await PlanPreviewer.run(
-            client: session.client, requester: .caller(""), namespace: try await session.namespaceOfController()
-        ) { $0.snapshot() }
-        if let problem = snapshot.problem { throw CommandExit.error(problem) }
-        var live = LiveSide(snapshot: snapshot)
+        var live = try await PlanPreviewer.run(
+            client: session.client, requester: .caller(""), namespace: try await session.namespaceOfController(),
+            within: session.onlyNamespace(among: subjects.map(\.key.namespace))
+        ) { LiveSide(snapshot: $0.snapshot(), caveat: $0.caveat) }
+        if let problem = live.snapshot.problem { throw CommandExit.error(problem) }
         for subject in subjects {
             let kind: ResourceKind
             switch subject.content {

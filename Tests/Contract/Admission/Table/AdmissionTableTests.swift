@@ -34,24 +34,12 @@ extension ContractSuite {
         }
 
         @Test(
-            "without mutating policies, the messages name the missing annotations, and wrong ones are denied")
+            "without mutating policy and webhook, the messages name the missing annotations, and wrong ones are denied")
         func withoutMutation() async throws {
             try await AdmissionFixture.open { fixture in
-                let server = fixture.sandbox.server
-                try await fixture.sandbox.client.delete(ResourceKind.mutatingBinding, name: "interlock-stamps")
-                // The policies must be in force again for the next tests in any case.
-                let result: Result<Void, any Error>
-                do {
-                    try await eventually("the mutating policy to be out of force") {
-                        try await server.stamps() == false
-                    }
+                try await fixture.sandbox.server.withoutStamps {
                     for row in AdmissionRow.withoutMutation { try await fixture.check(row) }
-                    result = .success(())
-                } catch {
-                    result = .failure(error)
                 }
-                try await server.applyPolicies()
-                try result.get()
             }
         }
 

@@ -20,6 +20,8 @@ extension AdmissionRow {
 
     private static let carolsGroups = #""contract-editors\nsystem:authenticated""#
 
+    private static let doctor = "; interlock doctor says why the cluster did not set them"
+
     /// The messages with the missing annotations, if the API server does not add them itself.
     static let withoutMutation: [AdmissionRow] = [
         .init(
@@ -28,7 +30,7 @@ extension AdmissionRow {
                 "interlock-requester",
                 "the requester is missing; set the annotations interlock.dev/requested-by: \"carol\" and "
                     + "interlock.dev/requested-by-groups: "
-                    + carolsGroups)),
+                    + carolsGroups + doctor)),
         .init(
             "a task without the requester's groups", .carol,
             .create(AgentTask.kind, AdmissionObjects.task("t", annotations: [InterlockKey.requestedBy: "carol"])),
@@ -57,7 +59,8 @@ extension AdmissionRow {
             .denied(
                 "interlock-changes",
                 "the author of this change is missing; set the annotations interlock.dev/changed-by: \"carol\", "
-                    + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"1\"")),
+                    + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"1\""
+                    + doctor)),
         .init(
             "a pool with its author", .carol,
             .create(GPUNodePool.kind, AdmissionObjects.pool("p", annotations: stamps(.carol, 1))), .allowed()),
@@ -67,7 +70,7 @@ extension AdmissionRow {
                 "interlock-changes",
                 "the author of this change is missing; set the annotations interlock.dev/changed-by: \"erin\", "
                     + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"2\" and "
-                    + "interlock.dev/also-changed-by: \"carol\"")),
+                    + "interlock.dev/also-changed-by: \"carol\"" + doctor)),
         .init("a change with all annotations", .erin, changing(3, stamps(.erin, 2, besides: "carol")), .allowed()),
         .init("a change by the same user", .carol, changing(3, stamps(.carol, 2)), .allowed()),
         .init(

@@ -10,11 +10,14 @@ extension AttackFixture {
     /// Runs an attack while a controller runs, and checks the result.
     static func run(_ attack: ControllerAttack) async throws {
         try await Sandbox.open { sandbox in
+            if attack.needsMutatingPolicy, !sandbox.server.capabilities.servesMutatingPolicies {
+                return try await sandbox.expectNoMutatingPolicies(for: attack.name)
+            }
             let place = ControllerSandbox(sandbox: sandbox)
             let clock = LeapingClock()
             var cluster = sandbox.cluster
             cluster.expectedAdmission = ExpectedAdmission(
-                variants: [try ContractServer.policies()], probedPolicy: AdmissionManifests.probedPolicy,
+                variants: [try sandbox.server.policies()], probedPolicy: AdmissionManifests.probedPolicy,
                 agentGroups: [AdmissionManifests.agentGroup])
             // The usual configuration: objects that are created in the second in which the policies return are not
             // trusted.

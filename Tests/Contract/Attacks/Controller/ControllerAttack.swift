@@ -46,6 +46,8 @@ struct ControllerAttack: Sendable, CustomTestStringConvertible {
     let message: String
     let interference: Interference?
     let act: Act
+    /// Whether it attacks a kind that Kubernetes has only from 1.36.
+    var needsMutatingPolicy = false
 
     init(
         _ name: String, opening: Opening = .agentAsks,

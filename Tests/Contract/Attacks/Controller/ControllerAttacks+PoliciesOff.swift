@@ -17,7 +17,7 @@ extension ControllerAttack {
         approves: Bool = true
     ) -> ControllerAttack {
         let reason = "approvals do not count: \(kind.kind) \(policy) \(fault); \(remedy)"
-        return ControllerAttack(
+        var attack = ControllerAttack(
             name, aside: approves ? [Answer("alice", reason)] : [], message: "\(oneMissing), but \(reason)"
         ) { fixture in
             let client = fixture.sandbox.client
@@ -29,6 +29,8 @@ extension ControllerAttack {
             try await fixture.expect("say that nothing is believed") { $0.message.contains("do not count") }
             if approves { try await fixture.approve(as: .alice) }
         }
+        attack.needsMutatingPolicy = kind == .mutatingBinding
+        return attack
     }
 
     private static func replace(_ path: String, _ value: JSONValue) -> JSONValue {

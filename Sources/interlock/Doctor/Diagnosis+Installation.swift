@@ -1,0 +1,134 @@
+import Controllers
+import JSON
+import KubeCEL
+import KubeCore
+
+/// Judges the objects that `Doctor` has read. Values in, findings out.
+enum Diagnosis {
+    private static let reinstall = "run helm upgrade or interlock install --apply"
+
+    /// - Parameter version: the answer of `/version`.
+    static func kubernetes(_ version: JSONValue) -> DoctorFinding {
+        let name = version["gitVersion"]?.stringValue ?? "of an unknown version"
+        // Providers write 30+.
+        let minor = version["minor"]?.stringValue.flatMap { Int($0.prefix(while: \.isNumber)) }
+        guard let minor, KubernetesVersion(minor: minor) < .oldestSupported else { return .ok("Kubernetes \(name)") }
+        return .problem(
+            "Kubernetes \(name) has no ValidatingAdmissionPolicy",
+            remedy: "use Kubernetes \(KubernetesVersion.oldestSupported) or later")
+    }
+
+    static func definitions(_ pairs: [(shipped: JSONValue, installed: JSONValue?)]) -> DoctorFinding {
+        func names(_ pairs: [(shipped: JSONValue, installed: JSONValue?)]) -> String {
+            pairs.compactMap { $0.shipped[path: "spec", "names", "kind"]?.stringValue }.joined(separator: ", ")
+        }
+        let missing = pairs.filter { $0.installed == nil }
+        if missing.count == pairs.count {
+            return .problem("Interlock is not installed in this cluster", remedy: "run interlock install --apply")
+        }
+        guard missing.isEmpty else { return .problem("the cluster lacks \(names(missing))", remedy: reinstall) }
+        func fields(_ definition: JSONValue?) -> Set<String> {
+            Self.fields(of: definition?[path: "spec", "versions"]?[0]?[path: "schema", "openAPIV3Schema"], at: "")
+        }
+        let others = pairs.filter { fields($0.shipped) != fields($0.installed) }
+        guard others.isEmpty else {
+            return .warning(
+                "the fields of \(names(others)) are of another version than this command",
+                remedy: "use the command of the installed version, or upgrade the installation")
+        }
+        return .ok("all \(pairs.count) kinds have the fields of this command, version \(InterlockVersion.text)")
+    }
+
+    /// The paths of all fields. Schemas cannot be compared whole, because the API server rewrites parts of them.
+    private static func fields(of schema: JSONValue?, at path: String) -> Set<String> {
+        guard let schema else { return [] }
+        var paths = fields(of: schema["items"], at: path).union(fields(of: schema["additionalProperties"], at: path))
+        for (name, field) in schema["properties"]?.objectValue ?? [:] {
+            paths.formUnion(fields(of: field, at: "\(path).\(name)").union(["\(path).\(name)"]))
+        }
+        return paths
+    }
+
+    static func controller(_ deployment: ControllerDeployment?, in namespace: String, pods: [JSONValue])
+        -> [DoctorFinding]
+    {
+        guard let deployment else {
+            return [
+                .warning(
+                    "namespace \(namespace) has no Deployment interlock",
+                    remedy: "\(reinstall), unless the controller runs outside of the cluster")
+            ]
+        }
+        func count(_ name: String) -> Int64 { deployment.object[path: "status", name]?.integerValue ?? 0 }
+        let wanted = deployment.object[path: "spec", "replicas"]?.integerValue ?? 1
+        let message = "\(count("readyReplicas")) of \(wanted) pods are ready, with the image \(deployment.image)"
+        let cause = pods.map(PodState.init).lazy.compactMap { pod in pod.problem.map { "; pod \(pod.name): \($0)" } }
+        let look = "kubectl -n \(namespace) describe pods -l app.kubernetes.io/name=interlock, and read their logs"
+        if count("readyReplicas") == 0 {
+            let scale = "kubectl -n \(namespace) scale deployment/interlock --replicas 2"
+            return [.problem(message + (cause.first ?? ""), remedy: wanted == 0 ? scale : look)]
+        }
+        if count("readyReplicas") < wanted || count("updatedReplicas") < wanted {
+            let rollout = count("updatedReplicas") < wanted ? "; a rollout has not ended" : ""
+            return [.warning(message + rollout + (cause.first ?? ""), remedy: look)]
+        }
+        return [.ok(message)]
+    }
+
+    static func leader(_ lease: JSONValue?, in namespace: String, now: Timestamp) -> DoctorFinding {
+        let remedy = "start the controller; its log says why it does not lead"
+        guard let holder = lease?[path: "spec", "holderIdentity"]?.stringValue, !holder.isEmpty,
+            let renewed = lease?[path: "spec", "renewTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        else { return .problem("no controller leads, so nothing is admitted", remedy: remedy) }
+        // Far more than a lease lasts, because this machine's clock is not the controller's.
+        guard now - renewed < .seconds(60) else {
+            return .problem(
+                "\(holder) has not renewed its lease since \(renewed), so nothing is admitted", remedy: remedy)
+        }
+        return .ok("\(holder) leads")
+    }
+
+    /// - Parameters:
+    ///   - configuration: the MutatingWebhookConfiguration; nil if there is none.
+    ///   - answer: of a dry run that creates a task without annotations.
+    ///   - isOwnCertificate: whether users bring the certificate. It may last far less than a year.
+    static func stamps(_ configuration: JSONValue?, answer: AdmissionProbe.Answer, isOwnCertificate: Bool = false)
+        -> [DoctorFinding]
+    {
+        if answer == .cannotTell {
+            let message = "you may not create tasks in namespace default, so no dry run can test it"
+            return [DoctorFinding(state: .unknown, message: message, remedy: "run it as a cluster admin")]
+        }
+        guard let configuration else {
+            if answer == .holds { return [.ok("none is needed: the API server records who writes")] }
+            return [
+                .warning(
+                    "nothing records who writes, so kubectl and GitOps tools need annotations written by hand",
+                    remedy: "run interlock install --apply --webhook")
+            ]
+        }
+        let bundle = configuration["webhooks"]?[0]?[path: "clientConfig", "caBundle"]
+        guard let left = WebhookManifests.timeLeft(ofBase64: bundle) else {
+            return [.problem("its configuration has no certificate", remedy: WebhookCertificate.remedy)]
+        }
+        let expiry = WebhookCertificate.message(timeLeft: left)
+        if left <= .zero { return [.problem(expiry, remedy: WebhookCertificate.remedy)] }
+        guard answer == .holds else {
+            return [
+                .problem(
+                    "it does not answer, so kubectl cannot write tasks, pools and agents; Interlock's commands still work",
+                    remedy: "make a pod of the controller ready, and let the API server reach its port 9443")
+            ]
+        }
+        guard isOwnCertificate || left > WebhookCertificate.renewalTime else {
+            return [.warning(expiry, remedy: WebhookCertificate.remedy)]
+        }
+        return [.ok("it records who writes; \(expiry)")]
+    }
+
+    static func journal(of deployment: ControllerDeployment) -> DoctorFinding {
+        func has(_ flag: String) -> Bool { deployment.arguments.contains { $0 == flag || $0.hasPrefix(flag + "=") } }
+        guard has("--journal") else { return .ok("off: what happened is known only as long as its objects exist") }
+        return .ok(has("--journal-bucket") ? "on, with a copy in a bucket" : "on, without a copy in a bucket")
+    }
+}

@@ -1,0 +1,108 @@
+import Controllers
+import InterlockAPI
+import JSON
+import KubeClient
+import KubeCore
+import KubeRuntime
+
+/// Reads an installation for `doctor`. What the objects mean is decided in the `Diagnosis` files.
+struct Doctor: Sendable {
+    let session: Session
+
+    /// - Parameter progress: is called with the name of each check before it.
+    func findings(progress: (String) -> Void) async throws -> [DoctorFinding] {
+        var all: [DoctorFinding] = []
+        func check(_ name: String, _ body: () async throws -> [DoctorFinding]) async throws {
+            progress(name)
+            var found: [DoctorFinding]
+            do {
+                found = try await body()
+            } catch let error as APIError where error.status != nil && !error.isUnauthorized {
+                let remedy = error.isForbidden ? "run it as a cluster admin" : "try again"
+                found = [DoctorFinding(state: .unknown, message: "\(error)", remedy: remedy)]
+            }
+            for index in found.indices { found[index].check = name }
+            all += found
+        }
+        try await check("kubernetes") { [Diagnosis.kubernetes(try await session.client.raw("GET", "/version"))] }
+        try await check("definitions") { [Diagnosis.definitions(try await definitions())] }
+        // Without its kinds, every other check would say the same.
+        if all.last?.state == .problem { return all }
+        let namespace = try await session.namespaceOfController()
+        try await check("controller") { try await controller(in: namespace) }
+        try await check("leader") {
+            let lease = try await session.find(.lease, namespace: namespace, name: "interlock-controller")
+            return [Diagnosis.leader(lease, in: namespace, now: .systemNow())]
+        }
+        try await check("admission") { [try await admission(in: namespace)] }
+        try await check("webhook") { try await webhook(in: namespace) }
+        try await check("roles") {
+            let bindings = try await list(ManifestKind.roleBinding) + list(ManifestKind.clusterRoleBinding)
+            return RoleDiagnosis(bindings: bindings, agentGroups: try await agentGroups(in: namespace)).findings
+        }
+        try await check("policies") { Diagnosis.policies(try await list(GuardPolicy.kind)) }
+        try await check("prices") { Diagnosis.prices(try await list(PriceBook.kind)) }
+        try await check("providers") { try await providers() }
+        try await check("journal") {
+            try await session.controllerDeployment(in: namespace).map { [Diagnosis.journal(of: $0)] } ?? []
+        }
+        return all
+    }
+
+    private func list(_ kind: ResourceKind, in namespace: String = "", labelled: String? = nil) async throws
+        -> [JSONValue]
+    {
+        let options = ListOptions(labelSelector: labelled, limit: 500, dropsManagedFields: true)
+        return try await session.client.listAll(kind, namespace: namespace, options: options).objects
+    }
+
+    private func definitions() async throws -> [(shipped: JSONValue, installed: JSONValue?)] {
+        var pairs: [(shipped: JSONValue, installed: JSONValue?)] = []
+        for shipped in CustomResourceDefinition.all {
+            let name = shipped[path: "metadata", "name"]?.stringValue ?? ""
+            pairs.append((shipped, try await session.find(.customResourceDefinition, namespace: nil, name: name)))
+        }
+        return pairs
+    }
+
+    private func controller(in namespace: String) async throws -> [DoctorFinding] {
+        let pod = ResourceKind(group: "", version: "v1", kind: "Pod", plural: "pods")
+        return Diagnosis.controller(
+            try await session.controllerDeployment(in: namespace), in: namespace,
+            pods: try await list(pod, in: namespace, labelled: "app.kubernetes.io/name=interlock"))
+    }
+
+    private func agentGroups(in namespace: String) async throws -> [String] {
+        try await session.controllerDeployment(in: namespace)?.agentGroups ?? [AdmissionManifests.agentGroup]
+    }
+
+    private func admission(in namespace: String) async throws -> DoctorFinding {
+        let expected = try Manifests.expectedAdmission(
+            agentGroups: try await agentGroups(in: namespace), namespace: namespace)
+        guard let problem = await expected.problem(in: namespace, at: APIClusterClient(session.client)) else {
+            return .ok("the admission policies are in force, so approvals count")
+        }
+        return .problem(
+            "approvals do not count: \(problem)",
+            remedy: "install again with the controller's version and agent groups, and wait until it is ready")
+    }
+
+    private func webhook(in namespace: String) async throws -> [DoctorFinding] {
+        Diagnosis.stamps(
+            try await session.find(
+                WebhookManifests.configurationKind, namespace: nil, name: WebhookManifests.configurationName),
+            answer: await AdmissionProbe(client: session.client).stamps(),
+            isOwnCertificate: try await session.controllerDeployment(in: namespace)?.hasOwnCertificate == true)
+    }
+
+    private func providers() async throws -> [DoctorFinding] {
+        var installed: Set<ProviderName> = []
+        for provider in ProviderName.allCases {
+            guard let name = Diagnosis.definition(of: provider),
+                try await session.find(.customResourceDefinition, namespace: nil, name: name) != nil
+            else { continue }
+            installed.insert(provider)
+        }
+        return Diagnosis.providers(installed, pools: try await list(GPUNodePool.kind))
+    }
+}

@@ -1,0 +1,100 @@
+import Foundation
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeClient
+import KubeCore
+import Testing
+
+/// A running controller and users who have the roles of the manual and no others: theirs in one namespace, and
+/// `interlock-reader`. Nothing writes annotations for them, as during an outage of the webhook.
+struct UserFixture: Sendable {
+    let place: ControllerSandbox
+
+    var namespace: String { place.sandbox.namespace }
+
+    static func open(_ body: (UserFixture) async throws -> Void) async throws {
+        try await ControllerSandbox.open { place in
+            let server = place.sandbox.server
+            try await place.policy { $0.approvals = [.make(quorum: 1)] }
+            for role in ["interlock-viewer", "interlock-editor"] { try await place.sandbox.bind(role, toUser: "carol") }
+            try await server.applyManifest([
+                "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+                "metadata": ["name": "contract-readers"],
+                "roleRef": [
+                    "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "interlock-reader",
+                ],
+                "subjects": .array(
+                    ["platform-approvers", "ai-agents"].map {
+                        ["apiGroup": "rbac.authorization.k8s.io", "kind": "Group", "name": .string($0)]
+                    }),
+            ])
+            let result: Result<Void, any Error>
+            do {
+                try await eventually("the roles to be in force") {
+                    try await server.isAllowed("agent-bot", groups: ["ai-agents"], "list", GuardPolicy.kind)
+                }
+                result = .success(try await server.withoutStamps { try await body(UserFixture(place: place)) })
+            } catch {
+                result = .failure(error)
+            }
+            try await server.admin.delete(.clusterRoleBinding, name: "contract-readers")
+            try result.get()
+        }
+    }
+
+    /// Runs the program as a user, in the namespace of the test, and expects an exit code.
+    @discardableResult
+    func interlock(
+        _ arguments: String..., as user: String, input: String = "", exitCode: Int32 = 0,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) async throws -> String {
+        let program = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "interlock")
+        let kubeconfig = try place.sandbox.server.kubeconfig(of: user)
+        let outcome = try await Command.run(
+            program.path, arguments + ["--kubeconfig", kubeconfig, "-n", namespace], environment: [:], input: input)
+        try #require(
+            outcome.code == exitCode, "\(arguments): \(outcome.output)\(outcome.errors)", sourceLocation: sourceLocation
+        )
+        return outcome.output
+    }
+
+    /// The result of a tool that the agent calls over MCP.
+    func tool(_ name: String, _ arguments: JSONValue = [:]) async throws -> JSONValue {
+        let messages: [JSONValue] = [
+            [
+                "jsonrpc": "2.0", "id": 1, "method": "initialize",
+                "params": [
+                    "protocolVersion": "2025-06-18", "capabilities": [:], "clientInfo": ["name": "t", "version": "1"],
+                ],
+            ],
+            [
+                "jsonrpc": "2.0", "id": 2, "method": "tools/call",
+                "params": ["name": .string(name), "arguments": arguments],
+            ],
+        ]
+        let output = try await interlock(
+            "mcp", "--agent", place.agent, as: "agent-bot", input: messages.map { $0.text() + "\n" }.joined())
+        let answers = try output.split(separator: "\n").map { try JSONValue(parsing: String($0)) }
+        let result = try #require(answers.first { $0["id"] == 2 }?["result"], "\(output)")
+        try #require(result["isError"] != true, "\(name): \(result)")
+        return try #require(result["structuredContent"])
+    }
+
+    static func scaling(to replicas: Int64) -> JSONValue {
+        [
+            "objective": "Serve the peak", "justification": "A test",
+            "changes": [
+                ["target": ["kind": "GPUNodePool", "name": "h100"], "spec": ["replicas": .integer(replicas)]]
+            ],
+        ]
+    }
+
+    /// A task that the agent asked for over MCP, and that waits for an approval.
+    func waitingTask() async throws -> (key: ObjectKey, digest: String) {
+        let name = try #require(try await tool("request_change", Self.scaling(to: 6))["name"]?.stringValue)
+        let key = place.sandbox.key(name)
+        let task = try await place.cluster.expectPhase(.awaitingApproval, of: key)
+        return (key, try #require(task.status.plan?.digest))
+    }
+}
