@@ -107,3 +107,28 @@ class Checks(ProjectTest):
         self.stand_in("Scripts/docs-check", "echo 'the cluster for the pages did not start'; exit 1")
         status, lines = self.shell("Scripts/test")
         self.assertEqual((status, lines[-1]), (1, "7 passed, 1 failed"))
+
+
+class Manual(ProjectTest):
+    def check(self, failure):
+        """A page fails once in this way. Returns the status and the count."""
+        self.stand_in(
+            "python3",
+            f"""if [ -e tried ]; then exit; fi
+            touch tried
+            printf 'a.md: 2 passed, 1 failed in 3 s\\n{failure}\\n'
+            echo 2 1 0 >"$RESULTS_FOLDER/documents.count"
+            exit 1""",
+        )
+        for program in "kubectl", "curl", "./interlock":
+            self.stand_in(program, "")
+        self.write("a.md", "")
+        status, _ = self.shell("Scripts/docs-check a.md", INTERLOCK="interlock", RESULTS_FOLDER=".", TEST_ATTEMPTS="2")
+        return status, (self.project / "documents.count").read_text()
+
+    def test_another_output_gets_a_second_try_and_is_named(self):
+        self.assertEqual(self.check("it printed something else"), (0, "3 0 0\n"))
+        self.assertEqual((self.project / "unstable").read_text(), "a.md\n")
+
+    def test_a_hang_gets_none(self):
+        self.assertEqual(self.check("it still ran after 60 s"), (1, "2 1 0\n"))
