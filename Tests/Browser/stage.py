@@ -72,6 +72,9 @@ def stage(*options):
         wait("admission policies", lambda: "approvals count" in open(os.path.join(folder, "controller.log")).read())
         for name in ["01-place", "02-policy", "03-pool"]:
             made.kubectl("apply", "-f", os.path.join(EXAMPLE, f"{name}.yaml"))
+            # Otherwise the pool's first plan may be without the policy, and get another digest a moment later.
+            if name == "02-policy":
+                made.kubectl("wait", "guardpolicies", "--all", "--for=condition=Ready", "--timeout=60s")
         made.approve("gpunodepool/h100-checkout", "capacity plan Q4")
         wait("the pool", lambda: made.field("gpunodepool/h100-checkout", ".status.admitted.floor"))
         yield made

@@ -39,7 +39,7 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 15)
+        #expect(policies.count == 16)
         for policy in policies {
             #expect(policy[path: "spec", "failurePolicy"] == "Fail")
             let name = policy[path: "metadata", "name"]
@@ -60,8 +60,8 @@ struct AdmissionManifestsTests {
             agentGroups: ["bots", "it's \\ \n"], controllerUser: "system:serviceaccount:guard:il'k")
         let texts = rendered.flatMap(texts)
         #expect(!texts.contains { $0.contains("'ai-agents'") || $0.contains("interlock-system") })
-        #expect(texts.count { $0.contains(#"['bots', 'it\'s \\ \n']"#) } == 6)
-        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 8)
+        #expect(texts.count { $0.contains(#"['bots', 'it\'s \\ \n']"#) } == 8)
+        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 9)
         #expect(texts.contains("guard"))
         #expect(texts.contains("agents may not write in the namespace guard"))
     }
@@ -77,13 +77,13 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 28)
+        #expect(without.count == 30)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 
     @Test("with no group of agents nobody is one")
     func nobody() throws {
         let texts = AdmissionManifests(try Self.shipped()).rendered(agentGroups: []).flatMap(texts)
-        #expect(texts.count { $0.contains("exists(g, g in [])") } == 6)
+        #expect(texts.count { $0.contains("exists(g, g in [])") } == 8)
     }
 }

@@ -65,9 +65,12 @@ struct ManifestTests {
         }
     }
 
-    @Test("an agent can create and read tasks, and nothing else")
+    @Test("an agent can write only tasks, and reads pools and agents besides")
     func agent() throws {
-        let expected = Set(["create", "get", "list", "watch"].map { "\($0) agenttasks.interlock.dev" })
+        let reads = ["agenttasks", "gpunodepools", "agentconfigs"].flatMap { kind in
+            ["get", "list", "watch"].map { "\($0) \(kind).interlock.dev" }
+        }
+        let expected = Set(reads + ["create", "patch", "delete", "withdraw"].map { "\($0) agenttasks.interlock.dev" })
         #expect(try Self.grants(of: "interlock-agent") == expected)
     }
 
@@ -98,7 +101,7 @@ struct ManifestTests {
         #expect(container[path: "securityContext", "readOnlyRootFilesystem"] == true)
         #expect(container[path: "securityContext", "capabilities", "drop"] == ["ALL"])
         #expect(container[path: "livenessProbe", "httpGet", "path"] == "/livez")
-        #expect(container[path: "readinessProbe", "httpGet", "path"] == "/readyz")
+        #expect(container[path: "readinessProbe", "httpGet", "path"] == "/readyz?exclude=admission-policies")
         #expect(!Self.texts(container["args"]).contains("--trust-unverified-approvals"))
     }
 }

@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
@@ -9,9 +10,17 @@ public struct APIClusterClient: ClusterClient {
     static let manager = "interlock"
 
     private let client: APIClient
+    /// Whether the writes are a user's. Unlike the controller's, they have to name their author.
+    private var isOfUser = false
 
     public init(_ client: APIClient) {
         self.client = client
+    }
+
+    /// For the dry runs of a preview.
+    init(ofUser client: APIClient) {
+        self.client = client
+        isOfUser = true
     }
 
     public func get(_ reference: ResourceReference) async throws -> JSONValue? {
@@ -43,6 +52,32 @@ public struct APIClusterClient: ClusterClient {
     }
 
     public func apply(
+        _ reference: ResourceReference, _ manifest: JSONValue, as manager: String, mode: ApplyMode
+    ) async throws -> JSONValue {
+        do {
+            return try await send(reference, manifest, as: manager, mode: mode)
+        } catch let status as Status where status.code == 403 && isOfUser && reference.kind.group == InterlockGroup.name
+        {
+            // The cluster may add no annotations. They cannot be sent at first: only the API server knows whether a
+            // manifest changes the spec, and they must not change without it.
+            guard let stamped = try await stamped(manifest, for: reference) else { throw status }
+            return try await send(reference, stamped, as: manager, mode: mode)
+        }
+    }
+
+    /// The manifest with the annotations that name its author; nil if it needs none.
+    private func stamped(_ manifest: JSONValue, for reference: ResourceReference) async throws -> JSONValue? {
+        let stored = try await get(reference)
+        let user = try await client.authenticatedUser()
+        let changes = Stamps(user: user.name, groups: user.groups)
+            .changes(to: (stored ?? [:]).merging(patch: manifest), replacing: stored)
+        guard !changes.isEmpty else { return nil }
+        // An apply cannot remove an annotation that it does not own, and an empty one means the same.
+        return manifest.merging(patch: ["metadata": ["annotations": .object(changes.mapValues { $0.isNull ? "" : $0 })]]
+        )
+    }
+
+    private func send(
         _ reference: ResourceReference, _ manifest: JSONValue, as manager: String, mode: ApplyMode
     ) async throws -> JSONValue {
         do {

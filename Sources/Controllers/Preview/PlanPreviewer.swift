@@ -15,7 +15,6 @@ public struct PlanPreviewer: Sendable {
     private let admission: AdmissionService
     private let tasks: TaskReconciler
     private let requester: Requester
-    private let client: APIClient
     /// What a verdict may miss, because the user may not read all namespaces; nil if nothing.
     public let caveat: String?
 
@@ -27,8 +26,7 @@ public struct PlanPreviewer: Sendable {
         case other(String, groups: [String])
     }
 
-    private init(_ services: ControllerServices, requester: Requester, client: APIClient, caveat: String?) {
-        self.client = client
+    private init(_ services: ControllerServices, requester: Requester, caveat: String?) {
         self.caveat = caveat
         context = services.context
         approvals = services.approvals
@@ -53,7 +51,7 @@ public struct PlanPreviewer: Sendable {
         logger.logLevel = .error
         let sources = try await ReadableInformers(client, kinds: ClusterCache.kinds, namespace: subject, logger: logger)
         let cluster = ClusterCache(sources: sources, staleAfter: .seconds(330), namespace: namespace)
-        let clusterClient = APIClusterClient(client)
+        let clusterClient = APIClusterClient(ofUser: client)
         let trust = await TrustBasis.now(expected: expected, namespace: namespace, at: clusterClient)
         let events = EventRecorder(
             sink: NoEvents(), controller: "interlock.dev/plan", instance: "plan", logger: logger,
@@ -70,7 +68,7 @@ public struct PlanPreviewer: Sendable {
             namespaces can have less room than this shows
             """
         let previewer = PlanPreviewer(
-            services, requester: requester, client: client, caveat: sources.isLimited ? caveat : nil)
+            services, requester: requester, caveat: sources.isLimited ? caveat : nil)
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await cluster.run() }
             defer { group.cancelAll() }
@@ -146,28 +144,14 @@ public struct PlanPreviewer: Sendable {
         _ kind: ResourceKind, _ key: ObjectKey, _ object: JSONValue
     ) async throws -> (json: JSONValue, exists: Bool) {
         let address = ResourceReference(kind: kind, key: key)
-        let stored = try await context.client.get(address)
+        let exists = try await context.client.get(address) != nil
         var manifest = object
         manifest["status"] = nil
         manifest["metadata"] = Self.applied(object["metadata"])
-        func apply(_ manifest: JSONValue) async throws -> JSONValue {
-            // Forced, because only the real write can have a conflict of field owners.
-            try await context.client.apply(
-                address, manifest, as: "interlock-plan", mode: ApplyMode(isForced: true, isDryRun: true))
-        }
-        do {
-            return (try await apply(manifest), stored != nil)
-        } catch let status as Status where status.code == 403 {
-            // The cluster may add no annotations. They cannot be sent at first: only the API server knows whether a
-            // manifest changes the spec, and they must not change without it.
-            let user = try await client.authenticatedUser()
-            let changes = Stamps(user: user.name, groups: user.groups)
-                .changes(to: (stored ?? [:]).merging(patch: manifest), replacing: stored)
-            guard !changes.isEmpty else { throw status }
-            // An apply cannot remove an annotation that it does not own, and an empty one means the same.
-            let annotations = JSONValue.object(changes.mapValues { $0.isNull ? "" : $0 })
-            return (try await apply(manifest.merging(patch: ["metadata": ["annotations": annotations]])), stored != nil)
-        }
+        // Forced, because only the real write can have a conflict of field owners.
+        let json = try await context.client.apply(
+            address, manifest, as: "interlock-plan", mode: ApplyMode(isForced: true, isDryRun: true))
+        return (json, exists)
     }
 
     /// Removes metadata that an applied object cannot contain.

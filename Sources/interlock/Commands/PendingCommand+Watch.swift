@@ -4,18 +4,25 @@ import KubeCore
 import KubeRuntime
 
 extension PendingCommand {
+    private typealias News = (kind: ResourceKind, namespace: String, update: PendingList.Update)
+
     /// Prints the list and its changes until it is interrupted.
     func follow(_ session: Session, _ terminal: Terminal) async throws {
-        let (updates, continuation) = AsyncThrowingStream.makeStream(of: (ResourceKind, PendingList.Update).self)
+        let (updates, continuation) = AsyncThrowingStream.makeStream(of: News.self)
+        let scope = try await PendingScope(of: session)
         var context = PendingContext(policies: try await session.policies())
         if mine || output != .text { context.caller = try await session.caller() }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for kind in PendingList.kinds {
-                group.addTask {
-                    do {
-                        try await session.follow(kind) { continuation.yield((kind, $0)) }
-                    } catch {
-                        continuation.finish(throwing: error)
+                for namespace in scope.namespaces {
+                    group.addTask {
+                        do {
+                            try await session.inNamespace(namespace).follow(kind) {
+                                continuation.yield((kind, namespace, $0))
+                            }
+                        } catch {
+                            continuation.finish(throwing: error)
+                        }
                     }
                 }
             }
@@ -23,29 +30,31 @@ extension PendingCommand {
                 // The ages in the list change without an event.
                 while !Task.isCancelled {
                     try? await Task.sleep(for: .seconds(15))
-                    continuation.yield((AgentTask.kind, .tick))
+                    continuation.yield((AgentTask.kind, "", .tick))
                 }
             }
             defer { group.cancelAll() }
-            try await show(updates, context, session, terminal)
+            try await show(updates, of: scope, context, session, terminal)
         }
     }
 
     private func show(
-        _ updates: AsyncThrowingStream<(ResourceKind, PendingList.Update), any Error>, _ first: PendingContext,
+        _ updates: AsyncThrowingStream<News, any Error>, of scope: PendingScope, _ first: PendingContext,
         _ session: Session, _ terminal: Terminal
     ) async throws {
         var (list, changes, context) = (PendingList(), PendingChanges(), first)
         var isFirst = true
-        for try await (kind, update) in updates {
-            list.apply(update, of: kind)
-            guard list.isComplete else { continue }
+        var unlisted = Set(PendingList.kinds.flatMap { kind in scope.namespaces.map { [kind.plural, $0] } })
+        for try await (kind, namespace, update) in updates {
+            list.apply(update, of: kind, in: namespace)
+            if case .tick = update {} else { unlisted.remove([kind.plural, namespace]) }
+            guard unlisted.isEmpty else { continue }
             if isFirst { try reportUnreadable(list) }
             try await session.readPermissions(for: list.waiting, &context)
             let items = items(list, context)
             let now = Timestamp.systemNow()
             if terminal.isInteractive, output != .json {
-                terminal.redraw(lines(items, list, context, namespace: session.namespace, now: now))
+                terminal.redraw(lines(items, list, context, namespace: session.namespace, scope: scope.limit, now: now))
             } else {
                 show(changes.update(items), isFirst: isFirst, context, session, terminal, now: now)
             }

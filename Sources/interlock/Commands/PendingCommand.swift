@@ -57,15 +57,8 @@ struct PendingCommand: AsyncParsableCommand {
     /// Prints the list. Returns how many objects wait.
     func show(_ session: Session, _ terminal: Terminal, now: Timestamp = .systemNow()) async throws -> Int {
         var list = PendingList()
-        var places = [session.namespace]
-        var scope: String?
-        if session.namespace.isEmpty, case .only(let names) = try await session.readableNamespaces(), !names.isEmpty {
-            places = names
-            let place = "in \(printable(names.joined(separator: ", ")))"
-            Terminal.writeError("interlock: note: you may list only what waits \(place)")
-            scope = place
-        }
-        for kind in PendingList.kinds { list.apply(try await session.list(kind, in: places), of: kind) }
+        let scope = try await PendingScope(of: session)
+        for kind in PendingList.kinds { list.apply(try await session.list(kind, in: scope.namespaces), of: kind) }
         try reportUnreadable(list)
         var context = PendingContext(policies: try await session.policies())
         if mine || output != .text { context.caller = try await session.caller() }
@@ -74,7 +67,7 @@ struct PendingCommand: AsyncParsableCommand {
         switch output {
         case .json: terminal.line(DocumentText.of(["kind": "PendingList", "items": .array(items.map(\.json))]))
         case .text, .wide:
-            lines(items, list, context, namespace: session.namespace, scope: scope, now: now)
+            lines(items, list, context, namespace: session.namespace, scope: scope.limit, now: now)
                 .forEach { terminal.line($0) }
         }
         return items.count

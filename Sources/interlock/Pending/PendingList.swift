@@ -20,10 +20,12 @@ struct PendingList: Sendable {
     private var objects: [ResourceKind: [ObjectKey: GuardedObject]] = [:]
     private(set) var unreadable: [ResourceKind: String] = [:]
 
-    mutating func apply(_ update: Update, of kind: ResourceKind) {
+    /// - Parameter namespace: the one that a list is of; empty for all.
+    mutating func apply(_ update: Update, of kind: ResourceKind, in namespace: String = "") {
         switch update {
         case .listed(let all):
-            objects[kind] = Dictionary(all.map { ($0.metadata.key, $0) }) { _, last in last }
+            let others = (objects[kind] ?? [:]).filter { !namespace.isEmpty && $0.key.namespace != namespace }
+            objects[kind] = others.merging(all.map { ($0.metadata.key, $0) }) { _, last in last }
             unreadable[kind] = nil
         case .changed(let object): objects[kind, default: [:]][object.metadata.key] = object
         case .deleted(let key): objects[kind]?[key] = nil

@@ -23,7 +23,7 @@ struct Removal: Sendable {
     var namespace = ElectionOptions.defaultNamespace
     /// Jobs of tasks that have not ended. They go with their tasks.
     var runningJobs: [ObjectKey] = []
-    /// Names of the PersistentVolumeClaims in the namespace, such as the journal's.
+    /// Names of the PersistentVolumeClaims in Interlock's own namespace, such as the journal's.
     var volumes: [String] = []
     /// The name of the Helm release that installed the controller.
     var release: String?

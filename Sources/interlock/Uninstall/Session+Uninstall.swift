@@ -17,10 +17,12 @@ extension Session {
             if kind == GPUNodePool.kind { removal.pools = objects.compactMap { Removal.Pool($0) } }
             if kind == AgentTask.kind { removal.runningJobs = objects.flatMap(Removal.runningJobs) }
         }
-        let claim = ResourceKind(
-            group: "", version: "v1", kind: "PersistentVolumeClaim", plural: "persistentvolumeclaims")
-        removal.volumes = try await client.listAll(claim, namespace: removal.namespace).objects
-            .map { ObjectKey(of: $0).name }
+        if removal.deletesNamespace {
+            let claim = ResourceKind(
+                group: "", version: "v1", kind: "PersistentVolumeClaim", plural: "persistentvolumeclaims")
+            removal.volumes = try await client.listAll(claim, namespace: removal.namespace).objects
+                .map { ObjectKey(of: $0).name }
+        }
         let deployment = try await controllerDeployment(in: removal.namespace)
         removal.release = deployment?.object[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue
         removal.delivered = try await delivered()

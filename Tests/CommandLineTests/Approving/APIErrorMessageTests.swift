@@ -32,9 +32,10 @@ struct APIErrorMessageTests {
     @Test(
         "a user who may not read gets the command that grants the role",
         arguments: [
-            ("list", "guardpolicies.interlock.dev", "", "clusterrolebinding NAME --clusterrole=interlock-viewer"),
+            ("list", "guardpolicies.interlock.dev", "", "clusterrolebinding NAME --clusterrole=interlock-reader"),
             ("get", "gpunodepools.interlock.dev", "shop", "rolebinding NAME -n shop --clusterrole=interlock-viewer"),
-            ("list", "namespaces", "", "clusterrolebinding NAME --clusterrole=view"),
+            ("list", "namespaces", "", "clusterrolebinding NAME --clusterrole=interlock-reader"),
+            ("list", "configmaps", "", "clusterrolebinding NAME --clusterrole=view"),
             ("patch", "gpunodepools.interlock.dev", "shop", nil),
         ] as [(String, String, String, String?)])
     func reading(verb: String, resource: String, namespace: String, command: String?) {

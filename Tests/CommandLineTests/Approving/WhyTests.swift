@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import InterlockTestKit
 import JSON
 import KubeCore
 import Testing
@@ -204,5 +205,26 @@ struct WhyTests {
         }
         #expect(proposals(for: ApprovingFixture.alice, emergency) == [])
         #expect(proposals(for: Caller(user: "bob"), emergency) == ["approve"])
+    }
+}
+
+@Suite("A pool that waits after kubectl scale")
+struct UnknownEditorTests {
+    @Test("the previous editor is not shown as its requester, and the next step is to edit the spec")
+    func scaled() throws {
+        var pool = GPUNodePool.make("h100", in: "shop", floor: 2)
+        pool.metadata.generation = 2
+        pool.metadata.annotations = [InterlockKey.changedBy: "admin", InterlockKey.changedGeneration: "1"]
+        pool.status.plan = ApprovingFixture.task().status.plan
+        pool.status.conditions = [
+            Condition(
+                type: ConditionType.ready, status: .no, reason: "AwaitingApproval", message: "", observedGeneration: 2)
+        ]
+        let object = GuardedObject(pool)
+        let reader = ReportReader(user: "bob", approval: .no("the requester is unknown"), denial: .counts([]))
+        let text = WhyReport(terminal: RecordedOutput().terminal, reader: reader).lines(for: object)
+            .joined(separator: "\n")
+        #expect(text.contains("asked by  unknown") && text.contains("edit the spec itself") && !text.contains("admin"))
+        #expect(PendingItem(object, policies: nil)?.asker == "unknown")
     }
 }

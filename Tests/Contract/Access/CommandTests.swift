@@ -21,18 +21,18 @@ extension ContractSuite {
 
                 let (key, digest) = try await users.waitingTask()
                 #expect(try await users.tool("get_change", ["name": .string(key.name)])["state"] == "AwaitingApproval")
-                #expect(try await users.interlock("pending", "-A", as: "alice").contains(key.name))
-                #expect(try await users.interlock("why", key.name, as: "alice").contains("asked by  agent-bot"))
-                try await users.interlock("cost", as: "alice")
-                try await users.interlock("halt", "--status", as: "alice")
-                try await users.interlock("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")
+                #expect(try await users.run("pending", "-A", as: "alice").contains(key.name))
+                #expect(try await users.run("why", key.name, as: "alice").contains("asked by  agent-bot"))
+                try await users.run("cost", as: "alice")
+                try await users.run("halt", "--status", as: "alice")
+                try await users.run("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")
                 try await users.place.cluster.expectPhase(.succeeded, of: key)
                 #expect(try await users.tool("wait_for_change", ["name": .string(key.name)])["state"] == "Succeeded")
 
                 let name = try await users.tool("request_change", UserFixture.scaling(to: 20))["name"]?.stringValue
                 let second = users.place.sandbox.key(try #require(name))
                 try await users.place.cluster.expectPhase(.awaitingApproval, of: second)
-                try await users.interlock("deny", second.name, "-m", "too many", "--yes", as: "bob")
+                try await users.run("deny", second.name, "-m", "too many", "--yes", as: "bob")
                 try await users.place.cluster.expectPhase(.denied, of: second)
             }
         }
@@ -47,18 +47,18 @@ extension ContractSuite {
                     json["status"] = nil
                     return json.text()
                 }
-                try await users.interlock("plan", "-f", "-", as: "carol", input: pool(floor: 2))
-                try await users.interlock("plan", "-f", "-", as: "carol", input: pool(floor: 9), exitCode: 2)
+                try await users.run("plan", "-f", "-", as: "carol", input: pool(floor: 2))
+                try await users.run("plan", "-f", "-", as: "carol", input: pool(floor: 9), exitCode: 2)
                 var task = AgentTask.make(
                     "t", in: users.namespace, agent: place.agent, changes: [.scale("h100", to: 6)])
                 task.metadata.annotations = [:]
-                try await users.interlock(
+                try await users.run(
                     "plan", "-f", "-", "--as-user", "agent-bot", as: "carol", input: task.json.text(), exitCode: 2)
 
                 let (key, digest) = try await users.waitingTask()
-                try await users.interlock("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")
+                try await users.run("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")
                 try await place.cluster.expectPhase(.succeeded, of: key)
-                try await users.interlock("rollback", key.name, "--yes", as: "carol")
+                try await users.run("rollback", key.name, "--yes", as: "carol")
                 let edited = try #require(try await place.cluster.read(GPUNodePool.self, place.pool))
                 #expect(edited.spec.desiredReplicas == 2)
                 #expect(edited.metadata.annotations[InterlockKey.changedBy] == "carol")

@@ -29,6 +29,28 @@ extension ContractSuite {
             }
         }
 
+        @Test("a task with a check that its agent may not read is denied before anything changes")
+        func unreadableCheck() async throws {
+            try await ControllerSandbox.open { place in
+                var (object, check) = (ObjectCheck(), Verification())
+                object.apiVersion = "v1"
+                object.kind = "ConfigMap"
+                object.name = "\(place.agent)-agent"
+                object.expression = "true"
+                check.name = "there"
+                check.object = object
+                let key = try await place.submit([.scale("h100", to: 3)]) { $0.spec.verify = [check] }
+                // Without RBAC, the agent may read everything.
+                guard place.sandbox.server.capabilities.evaluatesRBAC else {
+                    try await place.cluster.expectPhase(.succeeded, of: key)
+                    return
+                }
+                let task = try await place.cluster.expectPhase(.denied, of: key)
+                #expect(task.status.message?.contains("agent-bot may not get configmaps") == true)
+                #expect(try await place.admittedReplicas() == 2)
+            }
+        }
+
         @Test("neither another agent nor a service account that is no agent can change or delete the task")
         func others() async throws {
             try await Sandbox.open { sandbox in

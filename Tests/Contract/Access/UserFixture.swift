@@ -4,7 +4,10 @@ import InterlockTestKit
 import JSON
 import KubeClient
 import KubeCore
+import MCP
 import Testing
+
+@testable import interlock
 
 /// A running controller and users who have the roles of the manual and no others: theirs in one namespace, and
 /// `interlock-reader`. Nothing writes annotations for them, as during an outage of the webhook.
@@ -45,13 +48,13 @@ struct UserFixture: Sendable {
 
     /// Runs the program as a user, in the namespace of the test, and expects an exit code.
     @discardableResult
-    func interlock(
+    func run(
         _ arguments: String..., as user: String, input: String = "", exitCode: Int32 = 0,
         sourceLocation: SourceLocation = #_sourceLocation
     ) async throws -> String {
         let program = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "interlock")
         let kubeconfig = try place.sandbox.server.kubeconfig(of: user)
-        let outcome = try await Command.run(
+        let outcome = try await InterlockTestKit.Command.run(
             program.path, arguments + ["--kubeconfig", kubeconfig, "-n", namespace], environment: [:], input: input)
         try #require(
             outcome.code == exitCode, "\(arguments): \(outcome.output)\(outcome.errors)", sourceLocation: sourceLocation
@@ -61,22 +64,12 @@ struct UserFixture: Sendable {
 
     /// The result of a tool that the agent calls over MCP.
     func tool(_ name: String, _ arguments: JSONValue = [:]) async throws -> JSONValue {
-        let messages: [JSONValue] = [
-            [
-                "jsonrpc": "2.0", "id": 1, "method": "initialize",
-                "params": [
-                    "protocolVersion": "2025-06-18", "capabilities": [:], "clientInfo": ["name": "t", "version": "1"],
-                ],
-            ],
-            [
-                "jsonrpc": "2.0", "id": 2, "method": "tools/call",
-                "params": ["name": .string(name), "arguments": arguments],
-            ],
-        ]
-        let output = try await interlock(
-            "mcp", "--agent", place.agent, as: "agent-bot", input: messages.map { $0.text() + "\n" }.joined())
-        let answers = try output.split(separator: "\n").map { try JSONValue(parsing: String($0)) }
-        let result = try #require(answers.first { $0["id"] == 2 }?["result"], "\(output)")
+        let session = interlock.Session(client: try place.sandbox.server.person("agent-bot"), namespace: namespace)
+        let answer = await AgentTools(session: session, agent: place.agent).server.answer([
+            "jsonrpc": "2.0", "id": 1, "method": "tools/call",
+            "params": ["name": .string(name), "arguments": arguments],
+        ])
+        let result = try #require(answer?["result"], "\(String(describing: answer))")
         try #require(result["isError"] != true, "\(name): \(result)")
         return try #require(result["structuredContent"])
     }

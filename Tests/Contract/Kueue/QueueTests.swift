@@ -91,6 +91,17 @@ extension ContractSuite {
             }
         }
 
+        /// The service account of `examples/kueue`, with its role and no other.
+        private func clientWithShippedRole(on server: ContractServer) async throws -> APIClient {
+            for document in try ProjectFiles.documents("examples/kueue/controller.yaml")
+            where document["kind"]?.stringValue?.hasPrefix("ClusterRole") == true {
+                try await server.applyManifest(document)
+            }
+            let user = "system:serviceaccount:interlock-system:interlock-kueue"
+            try await eventually("its role to be in force") { try await server.isAllowed(user, "list", AgentTask.kind) }
+            return server.client(as: user, groups: ["system:serviceaccounts"])
+        }
+
         @Test("a workload starts when it has its nodes, holds no quota while people decide, and returns the nodes")
         func nodes() async throws {
             try await ControllerSandbox.open { place in
@@ -100,7 +111,11 @@ extension ContractSuite {
                 try await place.cluster.apply(AgentConfig.make("kueue", in: place.sandbox.namespace))
                 try await place.cluster.expectReason(
                     "Delivered", of: AgentConfig.self, place.sandbox.key("kueue"))
-                let running = Task { await KueueController(client: place.sandbox.client, kinds: kinds).run() }
+                let client = try await clientWithShippedRole(on: place.sandbox.server)
+                let running = Task {
+                    await KueueController(client: client, kinds: kinds).run()
+                    await client.shutdown()
+                }
                 defer { running.cancel() }
                 try await kueue.addCheck()
                 _ = try await place.cluster.expectObject(
@@ -112,8 +127,10 @@ extension ContractSuite {
                 try await kueue.setQuota(true, of: small)
                 _ = try await kueue.expect("Ready", of: small)
                 let large = try await kueue.enqueue("large", pods: 3)
-                try await kueue.setQuota(true, of: large)
-                _ = try await kueue.expect("Ready", of: large)
+                try await place.sandbox.server.withoutStamps {
+                    try await kueue.setQuota(true, of: large)
+                    _ = try await kueue.expect("Ready", of: large)
+                }
                 try await place.cluster.expectApplied(5, to: place.pool)
 
                 try await place.policy { $0.approvals = [.make(quorum: 1, when: "true")] }
