@@ -14,6 +14,9 @@ install_servers() {
 
 # start_api_server FOLDER [FLAG]…
 start_api_server() {
+    # conda-forge's etcd cannot serve streaming lists. Kubernetes 1.34 offers them all the same, and then also refuses every watch
+    # that names no version.
+    if [ -z "${KUBE_TEST_API:-}${KUBEBUILDER_ASSETS:-}" ]; then set -- "$@" --feature-gates=WatchList=false; fi
     "$SERVER_TOOL/up" "$@" >/dev/null || return
     # Our own servers' certificates need no help.
     if [ -n "${KUBE_TEST_API:-}" ]; then trust_server "$1"; fi

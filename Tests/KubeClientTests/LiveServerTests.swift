@@ -37,6 +37,9 @@ struct LiveServerTests {
         await client.shutdown()
     }
 
+    /// Kubernetes puts a ConfigMap of its own into each namespace.
+    private let ours = "metadata.name!=kube-root-ca.crt"
+
     private func configMap(_ name: String, _ data: JSONValue = ["a": "1"]) -> JSONValue {
         ["apiVersion": "v1", "kind": "ConfigMap", "metadata": ["name": .string(name)], "data": data]
     }
@@ -118,11 +121,13 @@ struct LiveServerTests {
             let page = try await client.list(.configMap, namespace: namespace, options: ListOptions(limit: 2))
             #expect(page.items.count == 2)
             #expect(page.continueToken != nil)
-            let all = try await client.listAll(.configMap, namespace: namespace, options: ListOptions(limit: 2))
+            let all = try await client.listAll(
+                .configMap, namespace: namespace, options: ListOptions(fieldSelector: ours, limit: 2))
             #expect(all.items.compactMap { $0.string(at: "metadata", "name") } == (0..<5).map { "x\($0)" })
             #expect(all.items.allSatisfy { $0.string(at: "kind") == "ConfigMap" })
             try await client.deleteCollection(.configMap, namespace: namespace)
-            let rest = try await client.list(.configMap, namespace: namespace)
+            let rest = try await client.list(
+                .configMap, namespace: namespace, options: ListOptions(fieldSelector: ours))
             #expect(rest.items.isEmpty)
         }
     }
@@ -132,7 +137,8 @@ struct LiveServerTests {
         try await withNamespace { client, namespace in
             let list = try await client.list(.configMap, namespace: namespace)
             let stream = try await client.watch(
-                .configMap, namespace: namespace, options: WatchOptions(resourceVersion: list.resourceVersion))
+                .configMap, namespace: namespace,
+                options: WatchOptions(fieldSelector: ours, resourceVersion: list.resourceVersion))
             var events = stream.makeAsyncIterator()
             _ = try await client.create(.configMap, namespace: namespace, object: configMap("x"))
             let first = try #require(try await events.next())
@@ -142,7 +148,8 @@ struct LiveServerTests {
             _ = try await client.mergePatch(.configMap, namespace: namespace, name: "x", patch: ["data": ["a": "2"]])
             try await client.delete(.configMap, namespace: namespace, name: "x")
             var resumed = try await client.watch(
-                .configMap, namespace: namespace, options: WatchOptions(resourceVersion: first.resourceVersion)
+                .configMap, namespace: namespace,
+                options: WatchOptions(fieldSelector: ours, resourceVersion: first.resourceVersion)
             ).makeAsyncIterator()
             let second = try #require(try await resumed.next())
             guard case .modified = second else { throw Unexpected(event: second) }
@@ -153,6 +160,7 @@ struct LiveServerTests {
 
     @Test(
         "a streaming list sends the selected objects, then its end, then changes",
+        .enabled("the server must have streaming lists (feature gate WatchList)") { try await hasStreamingLists() },
         arguments: [ObjectContent.whole, .metadata])
     func streamingList(content: ObjectContent) async throws {
         try await withNamespace { client, namespace in
@@ -373,4 +381,19 @@ private func hasDroppedItsFirstVersion() async throws -> Bool {
 
 private struct Unexpected: Error {
     let event: WatchEvent
+}
+
+/// A server without the feature refuses the request as invalid.
+private func hasStreamingLists() async throws -> Bool {
+    guard kubeconfigPath != nil else { return false }
+    let client = APIClient(
+        configuration: try Kubeconfig.load(path: kubeconfigPath, environment: [:]).clientConfiguration())
+    var isServed = true
+    do throws(APIError) {
+        try await client.watch(.lease, namespace: "default", options: WatchOptions(sendsInitialEvents: true)).cancel()
+    } catch {
+        isServed = !error.isInvalid
+    }
+    await client.shutdown()
+    return isServed
 }

@@ -33,6 +33,11 @@ struct APIObjectSourceTests {
     private static let bookmark = event("BOOKMARK", "", 7)
     private static let gone =
         #"{"type":"ERROR","object":{"kind":"Status","code":410,"reason":"Expired","message":"too old"}}"#
+    /// From Kubernetes 1.34 on etcd 3.4.16.
+    private static let oldEtcd = """
+        {"type":"ERROR","object":{"kind":"Status","code":500,"reason":"InternalError","message":"a watch stream was \
+        requested by the client but the required storage feature RequestWatchProgress is disabled"}}
+        """
 
     @Test(
         "a streaming list ends with its bookmark and continues as a watch; missing support is no failure",
@@ -54,6 +59,7 @@ struct APIObjectSourceTests {
             Row(answer: .linesAndBreak([event("ADDED", "a", 1)]), outcome: ["broken"]),
             Row(answer: .lines([event("ADDED", "a", 1), "nonsense"]), outcome: ["applied a", "decoding"]),
             Row(answer: .lines([gone]), outcome: ["failed 410", "unavailable"]),
+            Row(answer: .lines([oldEtcd]), outcome: ["unavailable"]),
             Row(answer: .status(422, message: "ListOptions is invalid"), outcome: ["unavailable"]),
             Row(answer: .status(400, message: "unknown parameter"), outcome: ["unavailable"]),
             Row(answer: .status(500, message: "sendInitialEvents is forbidden for watch"), outcome: ["unavailable"]),

@@ -6,11 +6,14 @@ struct Deletion: Sendable {
     let options: DeleteOptions
     let user: User
     let recorder: WarningRecorder
+    /// Admission sees each object of a collection, in a request without a name.
+    var isOfCollection = false
 
     func attributes(_ old: JSONValue, _ resource: ServedResource, _ info: RequestInfo) -> AdmissionAttributes {
         AdmissionAttributes(
-            operation: .delete, resource: resource, kind: resource.kind, subresource: "", name: info.name,
-            namespace: info.admissionNamespace(of: resource), user: user, isDryRun: options.isDryRun,
+            operation: .delete, resource: resource, kind: resource.kind, subresource: "",
+            name: isOfCollection ? "" : info.name, namespace: info.admissionNamespace(of: resource), user: user,
+            isDryRun: options.isDryRun,
             options: options.json, object: nil, old: old)
     }
 }
@@ -50,6 +53,8 @@ extension ClusterState {
     ) throws(Status) -> [StoredObject] {
         let selected = store.objects(resource.collection, namespace: info.namespace)
             .filter { list.matches($0, in: resource) }
+        var deletion = deletion
+        deletion.isOfCollection = true
         for object in selected {
             var one = info
             one.name = object.key.name

@@ -106,7 +106,9 @@ public struct APIObjectEvents: AsyncSequence, Sendable {
             switch event {
             case .added(let object), .modified(let object): return .applied(object)
             case .deleted(let object): return .deleted(object)
-            case .error(let status): return .failed(status)
+            case .error(let status):
+                if isInitial, status.refusesInitialEvents { throw StreamingListUnavailable() }
+                return .failed(status)
             case .bookmark: break
             case nil:
                 if isInitial { throw StreamingListUnavailable() }
@@ -139,8 +141,14 @@ extension APIError {
     fileprivate var refusesInitialEvents: Bool {
         if isBadRequest || isInvalid { return true }
         if isIdleTimeout { return true }
-        guard let status else { return false }
-        return ["sendInitialEvents", "resourceVersionMatch"].contains { status.message.contains($0) }
+        return status?.refusesInitialEvents ?? false
+    }
+}
+
+extension Status {
+    /// A server whose etcd cannot report its progress on request says so in the first event of the watch.
+    fileprivate var refusesInitialEvents: Bool {
+        ["sendInitialEvents", "resourceVersionMatch", "RequestWatchProgress"].contains { message.contains($0) }
     }
 }
 

@@ -36,9 +36,6 @@ struct PendingList: Sendable {
         }
     }
 
-    /// Whether every kind was listed.
-    var isComplete: Bool { Self.kinds.allSatisfy { objects[$0] != nil } }
-
     var waiting: [GuardedObject] {
         objects.values.flatMap(\.values).filter(\.isWaiting).map { object in
             guard object.kind == AgentTask.kind, let agent = object.agent else { return object }

@@ -102,10 +102,12 @@ extension ContractSuite {
                 let listed = try await sandbox.client.list(GPUNodePool.kind, namespace: sandbox.namespace)
                     .resourceVersion
                 let (client, namespace) = (sandbox.client, sandbox.namespace)
+                // An old etcd cannot be asked for its version, and reports it only every five seconds.
+                let timeout = Duration.seconds(sandbox.server.isDevCluster ? 4 : 14)
                 let seen = try await withDeadline("a watch's end") {
                     let stream = try await client.watch(
                         GPUNodePool.kind, namespace: namespace,
-                        options: WatchOptions(resourceVersion: start, timeout: .seconds(4)))
+                        options: WatchOptions(resourceVersion: start, timeout: timeout))
                     var seen: [WatchEvent] = []
                     for try await event in stream { seen.append(event) }
                     return seen

@@ -22,7 +22,7 @@ extension ContractSuite {
                 let (key, digest) = try await users.waitingTask()
                 #expect(try await users.tool("get_change", ["name": .string(key.name)])["state"] == "AwaitingApproval")
                 #expect(try await users.run("pending", "-A", as: "alice").contains(key.name))
-                #expect(try await users.run("why", key.name, as: "alice").contains("asked by  agent-bot"))
+                #expect(try await users.run("why", key.name, as: "alice", exitCode: 2).contains("asked by  agent-bot"))
                 try await users.run("cost", as: "alice")
                 try await users.run("halt", "--status", as: "alice")
                 try await users.run("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")

@@ -51,6 +51,16 @@ extension ContractSuite {
             }
         }
 
+        @Test("tasks can be deleted as a collection, as Kubernetes does it with their namespace")
+        func collection() async throws {
+            try await Sandbox.open { sandbox in
+                _ = try await sandbox.server.person("agent-bot").create(
+                    AgentTask.kind, namespace: sandbox.namespace, object: AdmissionObjects.task("t"))
+                try await sandbox.client.deleteCollection(AgentTask.kind, namespace: sandbox.namespace)
+                #expect(try await sandbox.client.listAll(AgentTask.kind, namespace: sandbox.namespace).objects.isEmpty)
+            }
+        }
+
         @Test("neither another agent nor a service account that is no agent can change or delete the task")
         func others() async throws {
             try await Sandbox.open { sandbox in

@@ -226,9 +226,19 @@ extension ContractSuite {
                 }
                 for (index, write) in RuledWrite.all.enumerated() {
                     let causes = try await causes(of: write, kind, named: "w\(index)", in: sandbox)
-                    #expect(Set(causes) == Set(write.causes), "\(write.name)")
+                    #expect(comparable(causes, sandbox) == comparable(write.causes, sandbox), "\(write.name)")
                 }
             }
+        }
+
+        /// Where Kubernetes 1.36 shows the value that broke a rule, earlier versions show the name of its type.
+        private func comparable(_ causes: [Status.Cause], _ sandbox: Sandbox) -> Set<Status.Cause> {
+            guard !sandbox.server.capabilities.servesMutatingPolicies else { return Set(causes) }
+            return Set(
+                causes.map { cause in
+                    let message = cause.message.replacing(#/^Invalid value: (".*?"|\d+): /#, with: "Invalid value: ")
+                    return Status.Cause(reason: cause.reason, message: message, field: cause.field)
+                })
         }
 
         private func causes(

@@ -113,8 +113,26 @@ struct Sandbox: Sendable {
         }
     }
 
+    /// Kubernetes begins to empty a namespace only five seconds after its deletion, and the controller of the next test
+    /// would take up what is still there.
+    private func deleteGuardedObjects() async throws {
+        for kind in [AgentTask.kind, GPUNodePool.kind, AgentConfig.kind] {
+            for object in try await client.listAll(kind).objects {
+                guard let place = object[path: "metadata", "namespace"]?.stringValue, place.contains(suffix) else {
+                    continue
+                }
+                do throws(APIError) {
+                    try await server.controller.delete(kind, namespace: place, name: object.objectName ?? "")
+                } catch {
+                    guard error.isNotFound else { throw error }
+                }
+            }
+        }
+    }
+
     private func close() async throws {
         try await releasePools()
+        try await deleteGuardedObjects()
         for kind in server.admissionKinds + [
             GuardPolicy.kind, PriceBook.kind, SpendLedger.kind, .customResourceDefinition, .namespace,
         ] {

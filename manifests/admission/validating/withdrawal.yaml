@@ -25,23 +25,23 @@ spec:
   - name: anybody-but-agents
     expression: |-
       !request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents'])
-  # One question each, because an expression may ask the authorizer only twice.
+  # One question each, because an expression may ask the authorizer only twice. A request that deletes a collection has no name.
   variables:
   - name: hasRole
     expression: |-
-      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(request.name)
+      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(oldObject.metadata.name)
         .check('withdraw').allowed()
   - name: isEditor
     expression: |-
-      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(request.name)
+      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(oldObject.metadata.name)
         .check('update').allowed()
   - name: isApprover
     expression: |-
-      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(request.name)
+      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(oldObject.metadata.name)
         .check('approve').allowed()
   - name: breaksGlass
     expression: |-
-      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(request.name)
+      authorizer.group('interlock.dev').resource('agenttasks').namespace(request.namespace).name(oldObject.metadata.name)
         .check('breakglass').allowed()
   validations:
   - expression: |-
