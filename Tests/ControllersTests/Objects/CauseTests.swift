@@ -72,6 +72,15 @@ struct CauseTests {
                 == .fail("Job j failed: backoff limit; OOMKilled: it needed more memory than its limit; exit code 137"))
     }
 
+    @Test("a task shows no log of a pod that only has its Job's label, nor of a stranger's Job")
+    func logs() {
+        let job: JSONValue = ["metadata": ["uid": "job", "ownerReferences": [["uid": "task"]]]]
+        let own: JSONValue = ["metadata": ["ownerReferences": [["uid": "job"]]]]
+        let labelled: JSONValue = ["metadata": ["ownerReferences": [["uid": "replica-set"]]]]
+        #expect(JobMachine.ownPods(among: [labelled, own, [:]], of: job, task: "task") == [own])
+        #expect(JobMachine.ownPods(among: [own], of: job, task: "another").isEmpty)
+    }
+
     @Test("a workload names the pods that do not run, and why")
     func workload() {
         let crashing = Self.pod(["waiting": ["reason": "CrashLoopBackOff"]], name: "a", last: Self.outOfMemory)

@@ -229,7 +229,7 @@ spec:
     reason: Forbidden
   # A running task counts until it ends, and so does its failure.
   - expression: |-
-      oldObject == null || !(oldObject.?status.phase.orValue('') in ['Applying', 'Verifying', 'RollingBack'])
+      oldObject == null || !(oldObject.?status.phase.orValue('') in ['Applying', 'Verifying', 'Stalled', 'RollingBack'])
       || (object != null && object.spec == oldObject.spec)
     message: agents may not change or delete a task while it is being applied or checked; wait until it ends, or ask a person to suspend it
     reason: Forbidden

@@ -14,8 +14,7 @@ enum JobMachine {
         guard let job else {
             return step.phase == .waiting ? .fail("\(title) was deleted before it had ended") : .start
         }
-        let owners = job[path: "metadata", "ownerReferences"]?.arrayValue ?? []
-        guard owners.contains(where: { $0["uid"]?.stringValue == uid }) else {
+        guard isOwned(job, by: uid) else {
             return .fail("another Job has the name of \(title); delete it, and edit the task to start it again")
         }
         if condition("Complete", of: job) != nil { return .done }
@@ -56,6 +55,16 @@ enum JobMachine {
         result.exitCode = last["exitCode"]?.integerValue.map { Int(clamping: $0) }
         result.message = last["message"]?.stringValue.flatMap(lastLines) ?? earlier.message
         return result
+    }
+
+    /// The pods whose logs the task may show. Pods are found by a label, which a stranger's pod can have, too.
+    static func ownPods(among pods: [JSONValue], of job: JSONValue, task uid: String) -> [JSONValue] {
+        guard isOwned(job, by: uid), let jobUID = job[path: "metadata", "uid"]?.stringValue else { return [] }
+        return pods.filter { isOwned($0, by: jobUID) }
+    }
+
+    private static func isOwned(_ object: JSONValue, by uid: String) -> Bool {
+        (object[path: "metadata", "ownerReferences"]?.arrayValue ?? []).contains { $0["uid"]?.stringValue == uid }
     }
 
     /// A container that runs, or else the one that ended last; nil if none has started.

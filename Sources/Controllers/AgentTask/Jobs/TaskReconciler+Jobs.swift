@@ -21,7 +21,8 @@ extension TaskReconciler {
                 of: job, pods, step.status.job ?? JobResult(name: name),
                 events: pods.isEmpty ? try await events(of: job, in: reference.key.namespace) : [])
             if result.message == nil, Self.isEnding(job, result, of: step) {
-                result.message = await lastLines(of: pods, in: reference.key.namespace)
+                let own = JobMachine.ownPods(among: pods, of: job, task: task.metadata.uid)
+                result.message = await lastLines(of: own, in: reference.key.namespace)
             }
             price(&result, of: step)
             step.record(result)

@@ -98,14 +98,11 @@ final class AdmissionFixture {
         try await done(.erin, .merge(GPUNodePool.kind, "scaled", ["spec": ["replicas": 3]], subresource: "scale"))
         try await done(.agent, .create(AgentTask.kind, AdmissionObjects.task("paused")))
         try await done(.carol, .merge(AgentTask.kind, "paused", ["spec": ["suspend": true]]))
-        try await done(.agent, .create(AgentTask.kind, AdmissionObjects.task("applied")))
-        try await done(
-            .controller,
-            .merge(AgentTask.kind, "applied", ["status": ["phase": "Applying"]], subresource: "status"))
-        try await done(.agent, .create(AgentTask.kind, AdmissionObjects.task("checked")))
-        try await done(
-            .controller,
-            .merge(AgentTask.kind, "checked", ["status": ["phase": "Verifying"]], subresource: "status"))
+        for (name, phase) in [("applied", "Applying"), ("checked", "Verifying"), ("stalled", "Stalled")] {
+            try await done(.agent, .create(AgentTask.kind, AdmissionObjects.task(name)))
+            try await done(
+                .controller, .merge(AgentTask.kind, name, ["status": ["phase": .string(phase)]], subresource: "status"))
+        }
         try await breakGlass()
         for name in Self.held {
             try await done(.carol, .create(GPUNodePool.kind, AdmissionObjects.pool(name)))

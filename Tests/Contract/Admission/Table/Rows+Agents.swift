@@ -216,6 +216,7 @@ extension AdmissionRow {
         .init(
             "an agent edits its task to escape the checks", .adminAgent,
             .merge(AgentTask.kind, "checked", ["spec": ["objective": "another"]]), applied),
+        .init("an agent withdraws its task whose checks stall", .agent, .delete(AgentTask.kind, "stalled"), applied),
         .init(
             "an agent creates a schedule", .adminAgent,
             .create(ScheduledTask.kind, AdmissionObjects.schedule("s")),
