@@ -10,6 +10,8 @@ metadata:
 spec:
   replicas: 2
   revisionHistoryLimit: 3
+  # The webhook's Service reaches a pod only a moment after it is ready. A rollout must not end, or stop an old pod, before that.
+  minReadySeconds: 5
   strategy:
     type: RollingUpdate
     rollingUpdate: {maxUnavailable: 1, maxSurge: 0}
