@@ -55,8 +55,7 @@ final class ConsoleAccess: ConsoleVisitors {
     /// Only the browser that posted the code may use the console.
     func problem(with request: HTTPServer.Request, _ form: [String: String]) -> (status: Int, message: String)? {
         guard request.headers["Host"] == host else { return (421, "This console has another address.") }
-        let cookies = (request.headers["Cookie"] ?? "").split(separator: ";").map { $0.drop { $0 == " " } }
-        guard cookies.contains(where: { Self.isSame(String($0), "\(Self.cookie)=\(cookieValue)") }) else {
+        guard request.cookies.contains(where: { Self.isSame(String($0), "\(Self.cookie)=\(cookieValue)") }) else {
             return (
                 401, "This browser is not signed in. Start interlock console again, and open the file that it names."
             )

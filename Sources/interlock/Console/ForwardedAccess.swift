@@ -64,6 +64,11 @@ struct ForwardedAccess: ConsoleVisitors {
 }
 
 extension HTTPServer.Request {
+    /// Each as `name=value`.
+    var cookies: [Substring] {
+        (headers["Cookie"] ?? "").split(separator: ";").map { $0.drop { $0 == " " } }
+    }
+
     /// The token in the header `Authorization`.
     var bearerToken: String? {
         guard let text = headers["Authorization"], text.lowercased().hasPrefix("bearer ") else { return nil }

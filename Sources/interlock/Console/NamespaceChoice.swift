@@ -18,8 +18,9 @@ struct NamespaceChoice: Sendable, Hashable {
             isNew = true
             return
         }
-        let cookies = (request.headers["Cookie"] ?? "").split(separator: ";").map { $0.drop { $0 == " " } }
-        let kept = cookies.first { $0.hasPrefix(Self.cookie + "=") }.map { String($0.dropFirst(Self.cookie.count + 1)) }
+        let kept = request.cookies.first { $0.hasPrefix(Self.cookie + "=") }.map {
+            String($0.dropFirst(Self.cookie.count + 1))
+        }
         name = kept.flatMap { NamespaceName.isValid($0) ? $0 : nil }
         isNew = false
     }
