@@ -90,7 +90,7 @@ let package = Package(
             ]),
         library("InterlockAPI", ["JSON", "KubeCore"], quickly),
         library("SSHSignature", ["Cryptography", "Text"]),
-        library("HTML", [], quickly),
+        library("HTML", ["Text"], quickly),
         library("MCP", ["JSON"], quickly),
         library("OpenTelemetry", ["JSON", "Text"]),
         library("ObjectStorage", ["Cryptography", "HTTP", "Text"]),

@@ -1,3 +1,5 @@
+import Text
+
 /// A part of a web page. Texts are escaped, so what somebody else wrote stays text.
 ///
 /// Only this module writes markup: names of elements and attributes are in the program, and no input can choose them.
@@ -6,11 +8,35 @@ public struct HTML: Sendable, Hashable, ExpressibleByStringInterpolation {
 
     private init(markup: String) { self.markup = markup }
 
-    public init(_ text: String) { markup = Self.escaped(text) }
+    /// Each run of hidden scalars is a `mark` element. No text can make one, so the reader can tell it from a text that
+    /// only looks like `<U+202E>`.
+    public init(_ text: String) {
+        var shown = ""
+        var hidden = ""
+        var markup = ""
+        func write() {
+            markup += MarkupText.entities(in: shown)
+            if !hidden.isEmpty { markup += Self.markStart + MarkupText.entities(in: hidden) + "</mark>" }
+            shown = ""
+            hidden = ""
+        }
+        for piece in VisibleText.pieces(of: text) {
+            switch piece {
+            case .hidden(let scalar): hidden += VisibleText.mark(for: scalar)
+            case .visible(let scalar), .layout(let scalar):
+                if !hidden.isEmpty { write() }
+                shown.unicodeScalars.append(scalar)
+            }
+        }
+        write()
+        self.markup = markup
+    }
+
     public init(stringLiteral text: String) { self.init(text) }
 
     public init(_ parts: [HTML]) { markup = parts.map(\.markup).joined() }
 
+    private static let markStart = #"<mark dir="ltr" title="Invisible characters">"#
     private static let withoutEnd: Set = ["br", "input", "link", "meta"]
     private static let addresses: Set = ["action", "href", "src"]
 
@@ -27,37 +53,19 @@ public struct HTML: Sendable, Hashable, ExpressibleByStringInterpolation {
             guard let value else { continue }
             text += " \(key)"
             if value.isEmpty { continue }
-            text += "=\"\(Self.escaped(Self.addresses.contains("\(key)") ? Self.address(value) : value))\""
+            let isRefused = Self.addresses.contains("\(key)") && !WebAddress.isHarmless(value)
+            text += "=\"\(isRefused ? "#" : MarkupText.escaped(value))\""
         }
         text += ">"
         if !Self.withoutEnd.contains("\(name)") { text += content.map(\.markup).joined() + "</\(name)>" }
         markup = text
     }
 
+    /// The title of a page, which can have no elements.
+    public static func title(_ text: String) -> HTML { HTML("title", [:], HTML(markup: MarkupText.escaped(text))) }
+
     /// A whole page.
     public static func document(_ head: [HTML], _ body: [HTML]) -> String {
         "<!doctype html>\n" + HTML("html", ["lang": "en"], HTML("head", [:], head), HTML("body", [:], body)).markup
-    }
-
-    /// An address of this site or of the web. Others could run a program, as `javascript:` does.
-    private static func address(_ text: String) -> String {
-        let isOwn = (text.hasPrefix("/") && !text.hasPrefix("//")) || text.hasPrefix("#") || text.hasPrefix("?")
-        return isOwn || text.hasPrefix("https://") || text.hasPrefix("http://") ? text : "#"
-    }
-
-    private static func escaped(_ text: String) -> String {
-        var result = ""
-        result.reserveCapacity(text.utf8.count)
-        for scalar in text.unicodeScalars {
-            switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"": result += "&quot;"
-            case "'": result += "&#39;"
-            default: result.unicodeScalars.append(scalar)
-            }
-        }
-        return result
     }
 }

@@ -28,13 +28,8 @@ enum YAMLText {
         return hasBreak && hasText
     }
 
-    private static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.value {
-        case 0x09, 0x20...0x7E, 0xA0...0x2027, 0x202A...0xD7FF, 0xE000...0xFEFE, 0xFF00...0xFFFD, 0x10000...0x10FFFF:
-            true
-        default: false
-        }
-    }
+    /// Less than YAML allows: a person who reads the document must see all of it.
+    private static func isPrintable(_ scalar: Unicode.Scalar) -> Bool { scalar == "\t" || TerminalText.isSafe(scalar) }
 
     private static func isPlain(_ text: String) -> Bool {
         let bytes = Array(text.utf8)
@@ -48,7 +43,7 @@ enum YAMLText {
         default:
             if " ,[]{}#&*!|>'\"%@`".utf8.contains(first) { return false }
         }
-        guard !text.hasPrefix("---"), !text.hasPrefix("...") else { return false }
+        guard !bytes.starts(with: "---".utf8), !bytes.starts(with: "...".utf8) else { return false }
         for (byte, next) in zip(bytes, bytes.dropFirst()) {
             if byte == UInt8(ascii: ":") && next == UInt8(ascii: " ") { return false }
             if byte == UInt8(ascii: " ") && next == UInt8(ascii: "#") { return false }

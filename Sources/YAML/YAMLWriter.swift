@@ -104,7 +104,7 @@ struct YAMLWriter {
         output += "|"
         // Parsers take the indentation from the first line, unless that is empty or begins with a space.
         if text.utf8.first == UInt8(ascii: " ") || text.utf8.first == UInt8(ascii: "\n") { output += "2" }
-        if !text.hasSuffix("\n") {
+        if text.utf8.last != UInt8(ascii: "\n") {
             output += "-"
         } else {
             lines.removeLast()

@@ -27,8 +27,8 @@ struct TableTests {
     @Test(
         "text from the cluster is safe on the terminal",
         arguments: [
-            ("plain", "plain"), ("two\nlines", "two lines"), ("\u{1B}[31mred", "\u{FFFD}[31mred"),
-            ("right\u{202E}left", "right\u{FFFD}left"),
+            ("plain", "plain"), ("two\nlines", "two lines"), ("\u{1B}[31mred", "<U+001B>[31mred"),
+            ("right\u{202E}left", "right<U+202E>left"),
         ])
     func sanitised(text: String, expected: String) {
         #expect(printable(text) == expected)

@@ -140,7 +140,7 @@ struct TaskEventsTests {
             after: {
                 $0.approvals = approvals(approval("alice") { $0.justification = "a\nb\u{1B}[2J\u{202E}c" })
             },
-            expected: ["Approved: alice approved plan 3f2a9c013f2a (APIServer): a b\u{FFFD}[2J\u{FFFD}c"]),
+            expected: ["Approved: alice approved plan 3f2a9c013f2a (APIServer): a b<U+001B>[2J<U+202E>c"]),
     ]
 
     @Test("the events and their order", arguments: cases)

@@ -42,6 +42,16 @@ struct PlanSizeTests {
                     "\(String(repeating: "é", count: 80))… (200000 bytes, \(ContentDigest.sha256(.string(text))))"))
     }
 
+    @Test("a long value says that it has invisible characters, wherever they are", arguments: [1, 500])
+    func invisible(letters: Int) throws {
+        let text = String(repeating: "a", count: letters) + String(repeating: "\u{E0041}", count: 5_000)
+        let plan = Gate.assess(
+            Fixture.request([Fixture.change(from: Self.prompt("short"), to: Self.prompt(text))]), in: Fixture.context()
+        ).plan
+        let shown = try #require(plan.changes.first?.differences.first?.to?.stringValue)
+        #expect(shown.hasPrefix("(5000 invisible characters) ") && shown.utf8.count < 500)
+    }
+
     @Test("two long values with the same beginning are two plans")
     func digest() {
         let text = String(repeating: "a", count: 10_000)

@@ -14,11 +14,26 @@ struct HTMLTests {
         "an address runs no program",
         arguments: [
             ("/a?b=1&c", "/a?b=1&amp;c"), ("https://a.b/", "https://a.b/"), ("javascript:alert(1)", "#"),
-            ("//evil", "#"),
+            ("//evil", "#"), ("//\u{301}evil", "#"), ("/\\evil", "#"), ("/\t/evil", "#"),
             ("data:text/html,x", "#"), (" javascript:x", "#"), ("JavaScript:x", "#"),
         ])
     func addresses(_ given: String, _ written: String) {
         #expect(HTML("a", ["href": given], "a").markup == "<a href=\"\(written)\">a</a>")
+    }
+
+    @Test("a sign of markup is escaped, also where it is one character with its neighbour")
+    func characters() {
+        #expect(HTML("\u{D4E}<b>\u{93E}").markup.utf8.elementsEqual("\u{D4E}&lt;b&gt;\u{93E}".utf8))
+    }
+
+    @Test("invisible characters get an element that no text can make, or a plain mark where elements are not possible")
+    func marks() {
+        let start = #"<mark dir="ltr" title="Invisible characters">"#
+        #expect(
+            HTML("a\u{2067}\u{E0058}b\n<U+2067>\u{7}").markup
+                == "a\(start)&lt;U+2067&gt;&lt;U+E0058&gt;</mark>b\n&lt;U+2067&gt;\(start)&lt;U+0007&gt;</mark>")
+        #expect(HTML.title("a\u{2067}").markup == "<title>a&lt;U+2067&gt;</title>")
+        #expect(HTML("p", ["title": "a\u{2067}"]).markup == "<p title=\"a&lt;U+2067&gt;\"></p>")
     }
 
     @Test("elements without content, and attributes without a value")

@@ -153,9 +153,9 @@ extension HostilePlanTests {
             ]
         ]
         let change = try #require(try TerraformPlan.read(json).changes.first)
-        #expect(change.address == #"aws_autoscaling_group.a["\u{1b}[2J\u{202e}evil"]"#)
+        #expect(change.address == #"aws_autoscaling_group.a["<U+001B>[2J<U+202E>evil"]"#)
         let after = try #require(change.capacity.first?.after)
-        #expect(after.gpuClass.reason?.contains(#"names \u{1b}[2J\u{202e}evil, which"#) == true)
+        #expect(after.gpuClass.reason?.contains(#"names <U+001B>[2J<U+202E>evil, which"#) == true)
         for text in after.unproven + after.zones { #expect(!text.contains("\u{1b}") && !text.contains("\u{202E}")) }
     }
 }

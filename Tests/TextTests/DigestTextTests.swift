@@ -12,7 +12,7 @@ struct DigestTextTests {
         #expect(DigestText.digits(of: Self.digits) == Self.digits)
         #expect(DigestText.short(Self.digest) == "0123456789ab")
         #expect(DigestText.unforgeable(Self.digest) == "0123456789abcdef0123456789abcdef")
-        #expect(DigestText.short("sha256:\u{1B}[31m") == "\u{FFFD}[31m")
+        #expect(DigestText.short("sha256:\u{1B}[31m") == "<U+001B>[31m")
     }
 
     @Test(

@@ -80,20 +80,20 @@ struct OwnershipConflict: Sendable, Hashable {
 
     /// The quoted name in `conflict with "name" using v1 at …`, and the text after it.
     private static func manager(in message: String) -> (name: String, rest: Substring) {
-        guard let start = message.firstIndex(of: "\"") else { return (message, "") }
-        var rest = message[message.index(after: start)...]
+        guard let start = message.unicodeScalars.firstIndex(of: "\"") else { return (message, "") }
+        var rest = message.unicodeScalars[start...].dropFirst()
         var name = ""
         var isEscaped = false
         while let character = rest.popFirst() {
             if isEscaped {
-                name.append(character)
+                name.unicodeScalars.append(character)
                 isEscaped = false
             } else if character == "\\" {
                 isEscaped = true
             } else if character == "\"" {
-                return (name, rest)
+                return (name, Substring(rest))
             } else {
-                name.append(character)
+                name.unicodeScalars.append(character)
             }
         }
         return (name, "")

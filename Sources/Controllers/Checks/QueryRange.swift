@@ -32,12 +32,12 @@ enum QueryRange {
     /// Texts and comments may contain brackets.
     private static func withoutTexts(_ query: String) -> String {
         var result = ""
-        var quote: Character?
+        var quote: Unicode.Scalar?
         var isEscaped = false
         var isComment = false
-        for character in query {
+        for character in query.unicodeScalars {
             if isComment {
-                isComment = !character.isNewline
+                isComment = character != "\n" && character != "\r"
             } else if let open = quote {
                 if isEscaped {
                     isEscaped = false
@@ -46,12 +46,12 @@ enum QueryRange {
                 } else if character == open {
                     quote = nil
                 }
-            } else if "\"'`".contains(character) {
+            } else if "\"'`".unicodeScalars.contains(character) {
                 quote = character
             } else if character == "#" {
                 isComment = true
             } else {
-                result.append(character)
+                result.unicodeScalars.append(character)
             }
         }
         return result

@@ -4,9 +4,8 @@ extension String {
     /// Whether it has a letter or a digit. White space, punctuation and invisible characters are no justification.
     var hasVisibleText: Bool {
         unicodeScalars.contains { scalar in
-            let properties = scalar.properties
-            guard !properties.isDefaultIgnorableCodePoint else { return false }
-            switch properties.generalCategory {
+            guard VisibleText.isVisible(scalar) else { return false }
+            switch scalar.properties.generalCategory {
             case .uppercaseLetter, .lowercaseLetter, .titlecaseLetter, .modifierLetter, .otherLetter, .decimalNumber,
                 .letterNumber, .otherNumber:
                 return true

@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import Text
 
 /// The fields of a plan in a form that fits into a status: long values by their beginning and digest, and a limited
 /// number.
@@ -34,6 +35,9 @@ enum FieldSummary {
         }
         guard text.utf8.count > maximumBytes else { return value }
         let digest = ContentDigest.sha256(value)
-        return .string("\(text.prefix(80))… (\(text.utf8.count) bytes, \(digest))")
+        // It stands first, because reports cut long values. One character can have any number of scalars.
+        let warning = VisibleText.warning(about: VisibleText.pieces(of: text)).map { $0 + " " } ?? ""
+        let beginning = String(text.unicodeScalars.prefix(80))
+        return .string("\(warning)\(beginning)… (\(text.utf8.count) bytes, \(digest))")
     }
 }

@@ -122,8 +122,8 @@ struct CheckCommand: AsyncParsableCommand {
         }
         switch output {
         case .text: CheckText(terminal: terminal, texts: input.texts).lines(of: report).forEach { terminal.line($0) }
-        case .json: print(CheckDocument.json(report).text(indentation: 2))
-        case .sarif: print(SARIFDocument.json(report).text(indentation: 2))
+        case .json: print(DocumentText.of(CheckDocument.json(report)))
+        case .sarif: print(DocumentText.of(SARIFDocument.json(report)))
         case .junit: print(JUnitDocument.text(report))
         }
         if let code = report.exitCode { throw CommandExit(code: code, message: nil) }

@@ -53,7 +53,9 @@ struct WhyCommand: AsyncParsableCommand {
             }
             count += 1
             output.terminal.line(
-                output.output == .text ? JournalText.line(of: act.entry, output.terminal) : act.entry.json.text())
+                output.output == .text
+                    ? JournalText.line(of: act.entry, output.terminal) : DocumentText.of(act.entry.json, indentation: 0)
+            )
         }
         guard count > 0 else {
             throw CommandExit.error(

@@ -76,6 +76,9 @@ enum ConsoleFiles {
           border-bottom: 1px solid var(--line); vertical-align: top; } td.number, th.number { text-align: right; }
         ins, del { text-decoration: none; padding: 0 .25em; border-radius: .2em; }
         ins { background: light-dark(#d2f4de, #123d22); } del { background: light-dark(#ffe0dd, #4a1a1a); }
+        mark { font: 600 .8em ui-monospace, monospace; color: #1f2328; background: #ffd33d; border: 1px dashed #1f2328;
+          border-radius: .25em; padding: 0 .2em; overflow-wrap: anywhere; }
+        ins, del, code, strong, time, a { unicode-bidi: isolate; }
         form { display: grid; gap: .6em; max-width: 36em; margin: 1em 0; }
         textarea, input { font: inherit; padding: .4em; width: 100%; }
         .buttons { display: flex; gap: .6em; flex-wrap: wrap; }

@@ -40,7 +40,7 @@ struct ConsolePage: Sendable {
                 [
                     HTML("meta", ["charset": "utf-8"]),
                     HTML("meta", ["name": "viewport", "content": "width=device-width, initial-scale=1"]),
-                    HTML("title", [:], "\(title) · Interlock"),
+                    HTML.title("\(title) · Interlock"),
                     HTML("link", ["rel": "stylesheet", "href": ConsoleFiles.stylePath]),
                     HTML("script", ["src": ConsoleFiles.scriptPath, "defer": ""]),
                 ], body))

@@ -50,10 +50,7 @@ struct ConsoleServer: Sendable {
 
     /// Only pages of this console.
     private static func next(_ path: String?) -> String {
-        guard let path, path.hasPrefix("/"), !path.hasPrefix("//"), path.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
-        else {
-            return "/"
-        }
+        guard let path, WebAddress.isOwnPath(path) else { return "/" }
         return path
     }
 
@@ -66,7 +63,7 @@ struct ConsoleServer: Sendable {
         }
         let head = [
             HTML("meta", ["charset": "utf-8"]), HTML("meta", ["http-equiv": "refresh", "content": "0;url=/"]),
-            HTML("title", [:], "Interlock"),
+            HTML.title("Interlock"),
         ]
         var response = ConsolePage.response(
             200, HTML.document(head, [HTML("p", [:], HTML("a", ["href": "/"], "Open the console"))]))

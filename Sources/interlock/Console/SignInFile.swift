@@ -13,7 +13,7 @@ struct SignInFile {
             HTML("input", ["type": "hidden", "name": "code", "value": access.unusedCode ?? ""]),
             HTML("button", [:], "Open the console"))
         let page = HTML.document(
-            [HTML("meta", ["charset": "utf-8"]), HTML("title", [:], "Interlock")],
+            [HTML("meta", ["charset": "utf-8"]), HTML.title("Interlock")],
             [form, HTML("script", [:], "document.forms[0].submit()")])
         // The folder is private before the file exists, so nobody can read it in between.
         let folder = FileManager.default.temporaryDirectory.appending(path: "interlock-\(UUID().uuidString)")

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Text
 
 /// The output of `cost`.
 enum CostDocument {
@@ -23,7 +24,7 @@ enum CostDocument {
         let rows = statement.rows.map { row in
             [statement.month.description, row.name] + amounts(row).map { $0 == unknown ? "" : $0 } + [row.currency]
         }
-        return ([header] + rows).map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
+        return CSVText.table([header] + rows)
     }
 
     static func json(_ statement: CostStatement) -> JSONValue {
@@ -58,14 +59,5 @@ enum CostDocument {
 
     private static func amounts(_ row: CostStatement.Row) -> [String] {
         [row.spent, row.committed, row.forecast, row.budget, row.left].map { $0?.description ?? unknown }
-    }
-
-    /// Spreadsheets run text that begins like a formula, so it gets an apostrophe.
-    /// A cell that no spreadsheet takes for a formula.
-    static func cell(_ text: String) -> String {
-        let isNumber = Money(parsing: text) != nil
-        let text = !isNumber && text.first.map({ "=+-@\t\r".contains($0) }) == true ? "'" + text : text
-        guard text.utf8.contains(where: { ",\"\r\n".utf8.contains($0) }) else { return text }
-        return "\"" + text.replacing("\"", with: "\"\"") + "\""
     }
 }

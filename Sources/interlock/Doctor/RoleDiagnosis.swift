@@ -1,4 +1,5 @@
 import JSON
+import Text
 
 /// Judges who has Interlock's roles, and whether the holders of `interlock-agent` are agents.
 ///
@@ -27,7 +28,7 @@ struct RoleDiagnosis {
         }
 
         var flag: String {
-            kind == "ServiceAccount" ? "--serviceaccount=\(namespace):\(name)" : "--\(kind.lowercased())=\(name)"
+            "--\(kind.lowercased())=" + ShellText.word(kind == "ServiceAccount" ? "\(namespace):\(name)" : name)
         }
     }
 

@@ -1,5 +1,8 @@
+import Cryptography
+import HTML
 import JSON
 import KubeCore
+import Text
 
 /// The output of `report`.
 enum FiguresDocument {
@@ -25,29 +28,36 @@ enum FiguresDocument {
         let lines =
             [["month"] + header(figures).map { $0.lowercased() }]
             + figures.rows.map { ["\(figures.month)"] + cells($0, spent, unknown: "") }
-        return lines.map { $0.map(CostDocument.cell).joined(separator: ",") + "\r\n" }.joined()
+        return CSVText.table(lines)
     }
 
-    /// One page without scripts, to look at and to print.
-    static func page(_ figures: MonthFigures, spent: [String: String]) -> String {
-        func row(_ cells: [String], _ element: String) -> String {
-            "<tr>" + cells.map { "<\(element)>\(escaped($0))</\(element)>" }.joined() + "</tr>\n"
-        }
-        let rows = (figures.rows + [figures.total]).map { row(cells($0, spent), "td") }.joined()
-        return """
-            <!doctype html>
-            <html lang="en"><meta charset="utf-8"><title>Interlock \(figures.month)</title>
-            <style>body{font:15px system-ui;margin:3em auto;max-width:70em}table{border-collapse:collapse;width:100%}\
-            td,th{padding:.4em .8em;border-bottom:1px solid #ccc;text-align:right}td:first-child,th:first-child{text-align:left}\
-            tr:last-child td{font-weight:600}</style>
-            <h1>Changes of agents in \(figures.month)</h1>
-            <table>
-            \(row(header(figures).map { $0.prefix(1) + $0.dropFirst().lowercased() }.map(String.init), "th"))\(rows)</table>
-            <p>A change has failed if its task failed or was rolled back. Times are medians: from the plan to its admission, and from the \
-            first failure until the earlier state was back.</p>
-            </html>
+    private static let style: HTML = """
+        body{font:15px system-ui;margin:3em auto;max-width:70em}table{border-collapse:collapse;width:100%}\
+        td,th{padding:.4em .8em;border-bottom:1px solid #ccc;text-align:right}\
+        td:first-child,th:first-child{text-align:left;overflow-wrap:anywhere}tr:last-child td{font-weight:600}
+        """
 
-            """
+    private static let note: HTML = """
+        A change has failed if its task failed or was rolled back. Times are medians: from the plan to its admission, and from the \
+        first failure until the earlier state was back.
+        """
+
+    /// One page to look at and to print. Its content policy allows its own style and nothing else.
+    static func page(_ figures: MonthFigures, spent: [String: String]) -> String {
+        let digest = Base64.encode(Digest.sha256(style.markup.utf8))
+        let policy = "default-src 'none'; style-src 'sha256-\(digest)'; base-uri 'none'; form-action 'none'"
+        let titles = header(figures).map { HTML("th", [:], HTML(String($0.prefix(1)) + $0.dropFirst().lowercased())) }
+        let rows = (figures.rows + [figures.total]).map { row in
+            HTML("tr", [:], cells(row, spent).map { HTML("td", [:], HTML($0)) })
+        }
+        let head: [HTML] = [
+            HTML("meta", ["charset": "utf-8"]),
+            HTML("meta", ["http-equiv": "Content-Security-Policy", "content": policy]),
+            HTML.title("Interlock \(figures.month)"), HTML("style", [:], style),
+        ]
+        let table = HTML("table", [:], HTML("thead", [:], HTML("tr", [:], titles)), HTML("tbody", [:], rows))
+        let heading = HTML("h1", [:], "Changes of agents in \(figures.month)")
+        return HTML.document(head, [heading, table, HTML("p", [:], note)]) + "\n"
     }
 
     private static func cells(
@@ -61,9 +71,5 @@ enum FiguresDocument {
             row.failureRate.map { "\($0)%" } ?? unknown, text(row.approvals), text(row.recoveries),
             spent[row.name] ?? unknown,
         ]
-    }
-
-    private static func escaped(_ text: String) -> String {
-        text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing("\"", with: "&quot;")
     }
 }

@@ -53,7 +53,7 @@ struct JournalShowCommand: AsyncParsableCommand {
             while let act = try acts.next() {
                 switch output {
                 case .text: terminal.line(JournalText.line(of: act.entry, terminal))
-                case .json: terminal.line(act.entry.json.text())
+                case .json: terminal.line(DocumentText.of(act.entry.json, indentation: 0))
                 }
             }
         }

@@ -1,6 +1,7 @@
 import InterlockAPI
 import KubeClient
 import KubeCore
+import Text
 
 /// Messages for errors of the API server. Each contains the next step.
 enum APIErrorMessage {
@@ -49,7 +50,9 @@ enum APIErrorMessage {
 
     /// The whole message if the server does not know Interlock's kinds; nil for other errors.
     static func missingInstallation(_ error: APIError) -> String? {
-        guard isReading(error), isOurs(error), error.isNotFound, error.status?.message.contains("\"") != true else {
+        guard isReading(error), isOurs(error), error.isNotFound,
+            error.status?.message.unicodeScalars.contains("\"") != true
+        else {
             return nil
         }
         return "Interlock is not installed in this cluster: \(Invocation.command("install --apply")) installs it"
@@ -85,7 +88,7 @@ enum APIErrorMessage {
     }
 
     private static func grant(_ role: String, to caller: Caller?, in namespace: String) -> String {
-        let user = caller.map { " --user='\(printable($0.user).filter { $0 != "'" })'" } ?? " --user=…"
+        let user = caller.map { " --user=\(ShellText.quoted($0.user))" } ?? " --user=…"
         let command =
             namespace.isEmpty
             ? "kubectl create clusterrolebinding NAME --clusterrole=\(role)\(user)"

@@ -8,25 +8,14 @@ enum DocumentText {
         escaped(indentation > 0 ? document.text(indentation: indentation) : document.text())
     }
 
-    /// The document as YAML. JSON is YAML, too, so a document with unsafe characters stays JSON, which can escape all of them.
-    static func yaml(of document: JSONValue) -> String {
-        var text = document.yaml()
-        if text.hasSuffix("\n") { text.removeLast() }
-        return text.unicodeScalars.allSatisfy { $0 == "\n" || TerminalText.isSafe($0) } ? text : of(document)
-    }
+    /// The document as YAML, whose writer has escapes of its own. It has no final line break.
+    static func yaml(of document: JSONValue) -> String { String(document.yaml().unicodeScalars.dropLast()) }
 
     /// Outside of strings, JSON has no control characters but line breaks.
-    static func escaped(_ text: String) -> String {
-        var result = String.UnicodeScalarView()
-        for scalar in text.unicodeScalars {
-            if scalar == "\n" || TerminalText.isSafe(scalar) {
-                result.append(scalar)
-            } else {
-                for unit in String(scalar).utf16 {
-                    result.append(contentsOf: "\\u\(Hexadecimal.text(unit, width: 4))".unicodeScalars)
-                }
-            }
+    private static func escaped(_ text: String) -> String {
+        text.replacingScalars { scalar in
+            guard scalar != "\n", !TerminalText.isSafe(scalar) else { return nil }
+            return scalar.utf16.map { "\\u\(Hexadecimal.text($0, width: 4))" }.joined()
         }
-        return String(result)
     }
 }

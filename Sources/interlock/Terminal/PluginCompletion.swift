@@ -45,7 +45,7 @@ enum PluginCompletion {
 
     private static func proposals(_ all: [(String, String?)], beginning current: String) -> [String] {
         all.filter { !$0.0.isEmpty && $0.0.hasPrefix(current) }.map { word, use in
-            use.map { "\(word)\t\($0.replacing("\n", with: " "))" } ?? word
+            use.map { "\(word)\t\(printable($0))" } ?? word
         } + [nothingElse]
     }
 

@@ -78,8 +78,7 @@ struct Terminal: Sendable {
 
     /// Writes an error message. Parts of it may come from other users, so it is made safe for the terminal.
     static func writeError(_ text: String) {
-        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        write(lines.map { printable(String($0), limit: 20_000) }.joined(separator: "\n") + "\n", to: 2)
+        write(TerminalText.lines(text, limit: 20_000).joined(separator: "\n") + "\n", to: 2)
     }
 
     static func write(_ text: String, to descriptor: Int32) {

@@ -113,7 +113,7 @@ struct AnswerTests {
     @Test("the annotation has the whole digest, in one line")
     func text() {
         let text = AnswerDraft.text(.breakGlass, digest: ApprovingFixture.digest, justification: "down\nnow\u{1B}[2J")
-        #expect(text == "breakglass \(String(repeating: "3f2a9c01", count: 8)) down now\u{FFFD}[2J")
+        #expect(text == "breakglass \(String(repeating: "3f2a9c01", count: 8)) down now<U+001B>[2J")
     }
 
     @Test("a plain name is the annotation key; a long one is hashed, and named in a second annotation")

@@ -89,8 +89,14 @@ struct CheckOutputTests {
         #expect(text.contains("<failure type=\"no-a100/gpuClasses\""))
     }
 
-    @Test("characters that XML does not allow are escaped or replaced")
-    func escapes() {
-        #expect(JUnitDocument.escaped("<a b=\"&\">\u{0}\u{1B}") == "&lt;a b=&quot;&amp;&quot;&gt;\u{FFFD}\u{FFFD}")
+    @Test("a message has no link or placeholder in SARIF, and no markup or forbidden character in XML")
+    func escapes() throws {
+        var report = Self.report()
+        report.changes[0].findings[0].subject = nil
+        report.changes[0].findings[0].message = "\\[see](1) {0} <a b=\"&\">\u{0}\u{2067}"
+        let results = try #require(SARIFDocument.json(report)["runs"]?[0]?["results"]?.arrayValue)
+        let messages = results.compactMap { $0[path: "message", "text"]?.stringValue }
+        #expect(messages.contains(#"\\\[see\](1) {{0}} <a b="&"><U+0000><U+2067>"#))
+        #expect(JUnitDocument.text(report).contains("&lt;a b=&quot;&amp;&quot;&gt;&lt;U+0000&gt;&lt;U+2067&gt;"))
     }
 }

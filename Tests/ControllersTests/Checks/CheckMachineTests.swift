@@ -101,6 +101,7 @@ struct CheckMachineTests {
             ("up", 60), ("rate(x[5m]) / rate(y[10m])", 600), ("max_over_time(rate(x[5m])[30m:1m])", 2_100),
             ("x offset 1h", 3_600), ("rate(x[1h30m] offset 5m)", 5_700), (#"x{a="[9h]"} # [8h]"#, 60),
             ("foo_offset + offset", 60), ("x[99999999999999999999y]", 60), ("x[999999999y]", 366 * 86_400), ("x[", 60),
+            ("rate(x{a!=\"\u{301}\"}[2h])", 7_200), ("x # \u{2028}\"\n offset 1h", 3_600),
         ] as [(String, Int64)])
     func lookback(query: String, seconds: Int64) {
         #expect(QueryRange.lookback(of: query) == .seconds(seconds))

@@ -63,6 +63,14 @@ struct EscalationMessageTests {
         #expect(!json.utf8.contains(0x1b))
     }
 
+    @Test("people see where a text has invisible characters")
+    func invisible() {
+        let escalation = message("ok\u{E0041}", agent: "a\u{2067}b")
+        #expect(escalation.json["message"] == "ok<U+E0041>" && escalation.json["agent"] == "a<U+2067>b")
+        #expect(texts(of: escalation.slack["blocks"] ?? []).contains { $0["text"] == "Agent: a<U+2067>b" })
+        #expect(escalation.slack["text"]?.stringValue?.hasSuffix("ok&lt;U+E0041&gt;") == true)
+    }
+
     @Test("text that is already escaped is escaped again")
     func escaping() {
         #expect(EscalationText.slack("a & b < c > d") == "a &amp; b &lt; c &gt; d")

@@ -45,11 +45,14 @@ struct CheckText {
         let shown = characters[(start - 1)..<min(characters.count, start - 1 + Self.maximumLine)]
         let label = String(repeating: " ", count: max(0, 5 - String(number).count)) + String(number)
         let width = Self.width(of: characters[(column - 1)...])
-        let caret = "^" + String(repeating: "~", count: max(0, min(width, Self.maximumLine) - 1))
-        // A tab counts as one character in both lines.
+        // A tab counts as one character in both lines, and a mark as many as it has.
+        func marked(_ part: ArraySlice<Unicode.Scalar>) -> String { printable(String(String.UnicodeScalarView(part))) }
+        let value = marked(characters[(column - 1)...].prefix(min(width, Self.maximumLine)))
+        let caret = "^" + String(repeating: "~", count: max(0, value.unicodeScalars.count - 1))
+        let indent = marked(shown.prefix(column - start)).unicodeScalars.count
         return [
-            terminal.styled("\(label) | ", .dim) + printable(String(String.UnicodeScalarView(shown))),
-            terminal.styled("      | ", .dim) + String(repeating: " ", count: column - start)
+            terminal.styled("\(label) | ", .dim) + marked(shown),
+            terminal.styled("      | ", .dim) + String(repeating: " ", count: indent)
                 + terminal.styled(caret, Self.style(of: finding.level)),
         ]
     }

@@ -1,3 +1,5 @@
+import Text
+
 /// `check -o junit`: a test case for each change.
 enum JUnitDocument {
     static func text(_ report: CheckReport) -> String {
@@ -57,21 +59,5 @@ enum JUnitDocument {
         "\(finding.place.description): \(finding.word): \(finding.fullMessage) [\(finding.rule)]"
     }
 
-    /// Escapes text for XML 1.0. Characters that XML does not allow are replaced.
-    static func escaped(_ text: String) -> String {
-        var result = ""
-        for scalar in text.unicodeScalars {
-            switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"": result += "&quot;"
-            case "\n", "\t": result.unicodeScalars.append(scalar)
-            case "\u{20}"..."\u{D7FF}", "\u{E000}"..."\u{FFFD}", "\u{10000}"..."\u{10FFFF}":
-                result.unicodeScalars.append(scalar)
-            default: result.unicodeScalars.append("\u{FFFD}")
-            }
-        }
-        return result
-    }
+    private static func escaped(_ text: String) -> String { MarkupText.escaped(text) }
 }

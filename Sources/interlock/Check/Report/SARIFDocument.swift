@@ -1,6 +1,7 @@
 import Gate
 import JSON
 import KubeCore
+import Text
 
 /// `check -o sarif`: SARIF 2.1.0 (OASIS), for code scanning services.
 enum SARIFDocument {
@@ -47,7 +48,7 @@ enum SARIFDocument {
             default: "Rule \(parts.last ?? id) of GuardPolicy \(parts.first ?? id)"
             }
         return [
-            "id": .string(id), "shortDescription": ["text": .string(words)],
+            "id": .string(id), "shortDescription": message(words),
             "defaultConfiguration": [
                 "level": .string(levels.contains { level(of: $0) == "error" } ? "error" : "warning")
             ],
@@ -62,7 +63,7 @@ enum SARIFDocument {
             seen[identity] = occurrence + 1
             return [
                 "ruleId": .string(finding.rule), "ruleIndex": (indices[finding.rule] ?? 0).json,
-                "level": .string(level(of: finding.level)), "message": ["text": .string(finding.fullMessage)],
+                "level": .string(level(of: finding.level)), "message": message(finding.fullMessage),
                 "locations": [location(of: finding)],
                 // Without the line, so that a moved object keeps its findings.
                 "partialFingerprints": [
@@ -76,8 +77,20 @@ enum SARIFDocument {
     private static func notification(_ finding: Finding) -> JSONValue {
         [
             "descriptor": ["id": .string(finding.rule)], "level": .string(level(of: finding.level)),
-            "message": ["text": .string(finding.fullMessage)],
+            "message": message(finding.fullMessage),
         ]
+    }
+
+    /// Also in a plain message, brackets make a link and braces a placeholder (sections 3.11.5 and 3.11.6).
+    private static func message(_ text: String) -> JSONValue {
+        let escaped = TerminalText.lines(text).joined(separator: "\n").replacingScalars { scalar in
+            switch scalar {
+            case "\\", "[", "]": "\\\(scalar)"
+            case "{", "}": "\(scalar)\(scalar)"
+            default: nil
+            }
+        }
+        return ["text": .string(escaped)]
     }
 
     private static func location(of finding: Finding) -> JSONValue {
@@ -90,7 +103,9 @@ enum SARIFDocument {
             ]
         ]
         if let subject = finding.subject {
-            location["logicalLocations"] = [["fullyQualifiedName": .string(subject), "kind": "resource"]]
+            location["logicalLocations"] = [
+                ["fullyQualifiedName": .string(TerminalText.line(subject)), "kind": "resource"]
+            ]
         }
         return .object(location)
     }
@@ -105,18 +120,8 @@ enum SARIFDocument {
 
     /// A relative reference, or a file URI for an absolute path (RFC 3986).
     static func uri(of source: String) -> String {
-        let allowed = Set("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~/".utf8)
-        var path = source
+        var path = PercentEncoding.encode(source, except: "-._~/")
         while path.hasPrefix("./") { path = String(path.dropFirst(2)) }
-        var text = path.hasPrefix("/") ? "file://" : ""
-        for byte in path.utf8 {
-            if allowed.contains(byte) {
-                text.unicodeScalars.append(Unicode.Scalar(byte))
-            } else {
-                let digits = String(byte, radix: 16, uppercase: true)
-                text += "%" + (digits.count == 1 ? "0" : "") + digits
-            }
-        }
-        return text
+        return (path.hasPrefix("/") ? "file://" : "") + path
     }
 }

@@ -51,7 +51,7 @@ struct InstanceGrowth {
         var depth = 0
         var isQuoted = false
         var isEscaped = false
-        for character in address {
+        for character in address.unicodeScalars {
             if isQuoted {
                 if !isEscaped, character == "\"" { isQuoted = false }
                 isEscaped = !isEscaped && character == "\\"
@@ -62,7 +62,7 @@ struct InstanceGrowth {
             } else if character == "]" {
                 depth -= 1
             } else if depth == 0 {
-                name.append(character)
+                name.unicodeScalars.append(character)
             }
         }
         return name == address ? nil : name

@@ -60,7 +60,7 @@ struct TerraformSource: Sendable {
         var depth = 0
         var isQuoted = false
         var isEscaped = false
-        for character in address {
+        for character in address.unicodeScalars {
             if isQuoted {
                 if !isEscaped, character == "\"" { isQuoted = false }
                 isEscaped = !isEscaped && character == "\\"
@@ -72,7 +72,7 @@ struct TerraformSource: Sendable {
             case "\"" where depth > 0: isQuoted = true
             case " " where depth == 0: return segments
             case "." where depth == 0: segments.append("")
-            default: if depth == 0 { segments[segments.count - 1].append(character) }
+            default: if depth == 0 { segments[segments.count - 1].unicodeScalars.append(character) }
             }
         }
         return segments
