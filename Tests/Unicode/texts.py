@@ -20,7 +20,7 @@ def text(random, longest):
     def part():
         kind = random.random()
         if kind < 0.6:
-            before, after = (random.choice([*glue, ""]) for glue in (BEFORE, AFTER))
+            before, after = random.choice([(random.choice(BEFORE), ""), ("", random.choice(AFTER))])
             return re.sub(r"[^\w ]", lambda sign: before + sign.group() + after, random.choice(SYNTAX))
         if kind < 0.7:
             return random.choice(SYNTAX)
@@ -30,7 +30,10 @@ def text(random, longest):
         return "x" if 0xD800 <= point <= 0xDFFF else chr(point)
 
     start = random.choice(["", "", "=", "@", " +"])
-    return (start + "".join(part() for _ in range(random.randint(3, 8))))[:longest]
+    # A report has few texts, so each of them tries an element.
+    parts = [part() for _ in range(random.randint(3, 7))]
+    parts.insert(random.randrange(3), random.choice(BEFORE) + "<img src=x>")
+    return (start + "".join(parts))[:longest]
 
 
 def places(schema, path=()):
