@@ -40,6 +40,8 @@ extension HTTPServer {
         public var maximumHeaderBytes: Int
         /// Bytes of a request's body; beyond this the answer is 413.
         public var maximumBodyBytes: Int
+        /// Bytes of the bodies of all requests that are being received or answered; beyond this the answer is 503.
+        public var maximumTotalBodyBytes = Int.max
         /// Concurrent connections; further ones are closed at once.
         public var maximumConnections: Int
         /// From a new connection to the end of its first request's header, including the TLS handshake.

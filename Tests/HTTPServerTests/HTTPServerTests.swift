@@ -163,6 +163,33 @@ struct HTTPServerTests {
         }
     }
 
+    @Test("the bodies of all open requests have one limit, and an answered request frees its part")
+    func totalTooLarge() async throws {
+        var limits = HTTPServer.Limits()
+        limits.maximumTotalBodyBytes = 100
+        let request = "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 60\r\n\r\n" + String(repeating: "a", count: 60)
+        let (entered, released) = (AsyncStream.makeStream(of: Void.self), AsyncStream.makeStream(of: Void.self))
+        let handler: @Sendable (HTTPServer.Request) async -> HTTPServer.Response = { _ in
+            entered.continuation.yield()
+            for await _ in released.stream {}
+            return .text(200, "done")
+        }
+        try await withServer(limits: limits, handler: handler) { port in
+            var first = try await RawClient(port: port)
+            try await first.send(request)
+            for await _ in entered.stream { break }
+            var second = try await RawClient(port: port)
+            try await second.send(request)
+            let refused = await second.response()
+            #expect(refused.head.hasPrefix("HTTP/1.1 503 ") && refused.head.contains("Retry-After"))
+            #expect(refused.body.contains("100 bytes"))
+            released.continuation.finish()
+            #expect(await first.response().body == "done")
+            try await first.send(request)
+            #expect(await first.response().body == "done")
+        }
+    }
+
     @Test("a chunked body beyond the limit is rejected while it arrives")
     func chunkedTooLarge() async throws {
         try await withServer(limits: .init(maximumBodyBytes: 100), handler: describe) { port in

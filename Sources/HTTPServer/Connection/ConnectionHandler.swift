@@ -24,6 +24,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     let handler: @Sendable (HTTPServer.Request) async -> HTTPServer.Response
     let limits: HTTPServer.Limits
+    private let budget: BodyBudget
     let peerCertificate: (ChannelHandlerContext) -> [UInt8]?
     var phase = Phase.idle
     var context: ChannelHandlerContext?
@@ -33,11 +34,12 @@ final class ConnectionHandler: ChannelInboundHandler {
     private var timer: Scheduled<Void>?
 
     init(
-        limits: HTTPServer.Limits,
+        limits: HTTPServer.Limits, budget: BodyBudget,
         peerCertificate: @escaping (ChannelHandlerContext) -> [UInt8]? = { _ in nil },
         handler: @escaping @Sendable (HTTPServer.Request) async -> HTTPServer.Response
     ) {
         self.limits = limits
+        self.budget = budget
         self.peerCertificate = peerCertificate
         self.handler = handler
     }
@@ -66,7 +68,11 @@ final class ConnectionHandler: ChannelInboundHandler {
             phase = .idle
             let fits = assembly.append(buffer, limit: limits.maximumBodyBytes)
             phase = .receiving(assembly)
-            if !fits { reject(413, RequestAssembly.tooLarge(limits.maximumBodyBytes)) }
+            if !fits {
+                reject(413, RequestAssembly.tooLarge(limits.maximumBodyBytes))
+            } else if !assembly.share.grow(by: buffer.readableBytes) {
+                reject(503, RequestAssembly.tooManyAtOnce(budget.limit))
+            }
         case (.end, .receiving(let assembly)):
             handle(assembly)
         default:
@@ -106,7 +112,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     // MARK: Requests
 
     private func begin(_ head: HTTPRequestHead) {
-        let assembly = RequestAssembly(head)
+        let assembly = RequestAssembly(head, budget: budget)
         phase = .receiving(assembly)
         if let (status, reason) = assembly.refusal(limits: limits) {
             reject(status, reason)
@@ -133,8 +139,9 @@ final class ConnectionHandler: ChannelInboundHandler {
         let loop = context.eventLoop
         let bound = NIOLoopBound(self, eventLoop: loop)
         // Unstructured because a channel handler has no task of its own; `end()` cancels it with the connection.
-        let task = Task { [handler] in
+        let task = Task { [handler, share = assembly.share] in
             let response = await handler(request)
+            share.release()
             loop.execute { bound.value.respond(response) }
         }
         phase = .handling(assembly.summary, task)
@@ -142,7 +149,8 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     /// Answers at once, even if the request is incomplete, and closes.
     func reject(_ status: Int, _ reason: String) {
-        let response = HTTPServer.Response.text(status, reason + "\n")
+        var response = HTTPServer.Response.text(status, reason + "\n")
+        if status == 503 { response.headers["Retry-After"] = "1" }
         start(response, to: RequestSummary(isHead: false, isKeepAlive: false, isVersion10: false))
     }
 

@@ -6,6 +6,7 @@ import TLS
 struct ConnectionPipeline: Sendable {
     private let tls: TLSContext?
     private let limits: HTTPServer.Limits
+    private let budget: BodyBudget
     private let handler: @Sendable (HTTPServer.Request) async -> HTTPServer.Response
 
     init(
@@ -14,6 +15,7 @@ struct ConnectionPipeline: Sendable {
     ) throws(HTTPServerError) {
         tls = if let tls = configuration.tls { try TLSContext.of(tls) } else { nil }
         limits = configuration.limits
+        budget = BodyBudget(limit: limits.maximumTotalBodyBytes)
         self.handler = handler
     }
 
@@ -33,7 +35,7 @@ struct ConnectionPipeline: Sendable {
         let isTLS = tls != nil
         try pipeline.addHandler(
             ConnectionHandler(
-                limits: limits,
+                limits: limits, budget: budget,
                 peerCertificate: { context in isTLS ? Self.peerCertificate(context) : nil },
                 handler: handler))
     }

@@ -14,9 +14,11 @@ struct RequestSummary {
 struct RequestAssembly {
     private let head: HTTPRequestHead
     private var body: [UInt8] = []
+    let share: BodyBudget.Share
 
-    init(_ head: HTTPRequestHead) {
+    init(_ head: HTTPRequestHead, budget: BodyBudget) {
         self.head = head
+        share = BodyBudget.Share(of: budget)
     }
 
     private var isVersion10: Bool { head.version == .http1_0 }
@@ -66,6 +68,10 @@ struct RequestAssembly {
 
     static func tooLarge(_ limit: Int) -> String {
         "The request's body is larger than the \(limit) bytes that are accepted."
+    }
+
+    static func tooManyAtOnce(_ limit: Int) -> String {
+        "The bodies of all open requests are larger than the \(limit) bytes that are accepted at once; try again."
     }
 
     static func headerTooLarge(_ limit: Int) -> String {
