@@ -80,13 +80,8 @@ public final class InterlockController: Service {
                 namespace: configuration.namespace,
                 clock: clock)
         }
-        spanReceiver = configuration.spans.map { [cluster, journal = context.journal] settings in
-            AgentCallReceiver(
-                settings, cluster: cluster, client: own, instance: configuration.instance, journal: journal, now: now,
-                clock: clock, logger: logger)
-        }
         traces = configuration.traces.map { [cluster] in
-            TraceExporter($0, tasks: cluster.tasks, now: now, clock: clock, logger: logger)
+            TraceExporter($0, tasks: cluster.tasks, leadership: leadership, now: now, clock: clock, logger: logger)
         }
         schedules = sources.informer(ScheduledTask.kind, labelled: nil, indexes: []) { json throws(DecodingFailure) in
             try ScheduledTask(json: json)
@@ -94,6 +89,10 @@ public final class InterlockController: Service {
         var services = ControllerServices(
             context: context, capacity: capacity, monitor: monitor, configuration: configuration, clock: clock)
         services.schedules = schedules
+        spanReceiver = configuration.spans.map { [approvals = services.approvals] settings in
+            AgentCallReceiver(
+                settings, approvals: approvals, client: own, instance: configuration.instance, clock: clock)
+        }
         escalations = Escalations(
             context: context,
             source: EscalationSource(

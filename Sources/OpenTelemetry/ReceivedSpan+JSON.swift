@@ -3,6 +3,8 @@ import JSON
 extension ReceivedSpan {
     /// The spans of a request in JSON.
     public static func spans(json bytes: [UInt8]) throws(TraceDataError) -> [ReceivedSpan] {
+        var allowance = SpanAllowance()
+        try allowance.takeValues(ofJSON: bytes)
         let document: JSONValue
         do throws(JSONError) {
             document = try JSONValue(parsing: bytes)
@@ -13,7 +15,10 @@ extension ReceivedSpan {
         for resource in document["resourceSpans"]?.arrayValue ?? [] {
             let common = attributes(resource[path: "resource", "attributes"])
             for scope in resource["scopeSpans"]?.arrayValue ?? [] {
-                for span in scope["spans"]?.arrayValue ?? [] { spans.append(ReceivedSpan(json: span, common)) }
+                for span in scope["spans"]?.arrayValue ?? [] {
+                    try allowance.takeSpan()
+                    spans.append(ReceivedSpan(json: span, common))
+                }
             }
         }
         return spans
@@ -27,7 +32,8 @@ extension ReceivedSpan {
         start = Self.number(json["startTimeUnixNano"]).flatMap(UInt64.init(exactly:)) ?? 0
         end = Self.number(json["endTimeUnixNano"]).flatMap(UInt64.init(exactly:)) ?? 0
         hasFailed = json[path: "status", "code"]?.integerValue == 2
-        attributes = common.merging(Self.attributes(json["attributes"])) { _, own in own }
+        attributes = Self.attributes(json["attributes"])
+        resource = common
     }
 
     /// 64-bit numbers are texts in the JSON of protobuf.

@@ -6,22 +6,28 @@ extension ReceivedSpan {
     /// The spans of a request in protobuf.
     public static func spans(protobuf bytes: [UInt8]) throws(TraceDataError) -> [ReceivedSpan] {
         var spans: [ReceivedSpan] = []
+        var allowance = SpanAllowance()
         try forEachField(1, of: bytes[...]) { resource throws(TraceDataError) in
             var common: [String: JSONValue] = [:]
             try forEachField(1, of: resource) { resource throws(TraceDataError) in
-                try forEachField(1, of: resource) { pair throws(TraceDataError) in try read(pair, into: &common) }
+                try forEachField(1, of: resource) { pair throws(TraceDataError) in
+                    try read(pair, into: &common, &allowance)
+                }
             }
             try forEachField(2, of: resource) { scope throws(TraceDataError) in
                 try forEachField(2, of: scope) { span throws(TraceDataError) in
-                    spans.append(try ReceivedSpan(protobuf: span, common))
+                    spans.append(try ReceivedSpan(protobuf: span, common, &allowance))
                 }
             }
         }
         return spans
     }
 
-    private init(protobuf bytes: ArraySlice<UInt8>, _ common: [String: JSONValue]) throws(TraceDataError) {
-        attributes = common
+    private init(
+        protobuf bytes: ArraySlice<UInt8>, _ common: [String: JSONValue], _ allowance: inout SpanAllowance
+    ) throws(TraceDataError) {
+        try allowance.takeSpan()
+        resource = common
         var reader = ProtobufReader(bytes)
         while let (field, value) = try reader.next() {
             switch (field, value) {
@@ -31,7 +37,7 @@ extension ReceivedSpan {
             case (5, .bytes(let bytes)): name = String(decoding: bytes, as: UTF8.self)
             case (7, .fixed64(let time)): start = time
             case (8, .fixed64(let time)): end = time
-            case (9, .bytes(let pair)): try Self.read(pair, into: &attributes)
+            case (9, .bytes(let pair)): try Self.read(pair, into: &attributes, &allowance)
             case (15, .bytes(let status)):
                 var reader = ProtobufReader(status)
                 while let (field, value) = try reader.next() {
@@ -43,9 +49,9 @@ extension ReceivedSpan {
     }
 
     private static func read(
-        _ pair: ArraySlice<UInt8>, into attributes: inout [String: JSONValue]
+        _ pair: ArraySlice<UInt8>, into attributes: inout [String: JSONValue], _ allowance: inout SpanAllowance
     ) throws(TraceDataError) {
-        let (key, value) = try member(pair, depth: 0)
+        let (key, value) = try member(pair, depth: 0, &allowance)
         attributes[key] = value
     }
 
@@ -54,19 +60,22 @@ extension ReceivedSpan {
 
     /// A name with its value.
     private static func member(
-        _ pair: ArraySlice<UInt8>, depth: Int
+        _ pair: ArraySlice<UInt8>, depth: Int, _ allowance: inout SpanAllowance
     ) throws(TraceDataError) -> (key: String, value: JSONValue) {
+        try allowance.takeValue()
         var member = (key: "", value: JSONValue.null)
         var reader = ProtobufReader(pair)
         while let (field, value) = try reader.next() {
             guard case .bytes(let bytes) = value else { continue }
             if field == 1 { member.key = String(decoding: bytes, as: UTF8.self) }
-            if field == 2 { member.value = try self.value(bytes, depth: depth) }
+            if field == 2 { member.value = try self.value(bytes, depth: depth, &allowance) }
         }
         return member
     }
 
-    private static func value(_ bytes: ArraySlice<UInt8>, depth: Int) throws(TraceDataError) -> JSONValue {
+    private static func value(
+        _ bytes: ArraySlice<UInt8>, depth: Int, _ allowance: inout SpanAllowance
+    ) throws(TraceDataError) -> JSONValue {
         var reader = ProtobufReader(bytes)
         guard let (field, value) = try reader.next() else { return .null }
         switch (field, value) {
@@ -77,13 +86,14 @@ extension ReceivedSpan {
         case (5, .bytes(let list)) where depth < maximumDepth:
             var elements: [JSONValue] = []
             try forEachField(1, of: list) { element throws(TraceDataError) in
-                elements.append(try self.value(element, depth: depth + 1))
+                try allowance.takeValue()
+                elements.append(try self.value(element, depth: depth + 1, &allowance))
             }
             return .array(elements)
         case (6, .bytes(let map)) where depth < maximumDepth:
             var members = JSONObject()
             try forEachField(1, of: map) { pair throws(TraceDataError) in
-                let (key, value) = try member(pair, depth: depth + 1)
+                let (key, value) = try member(pair, depth: depth + 1, &allowance)
                 members[key] = value
             }
             return .object(members)

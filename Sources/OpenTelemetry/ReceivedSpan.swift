@@ -12,16 +12,20 @@ public struct ReceivedSpan: Sendable, Hashable {
     public var start: UInt64 = 0
     public var end: UInt64 = 0
     public var hasFailed = false
-    /// With those of the program that sent it.
     public var attributes: [String: JSONValue] = [:]
+    /// The attributes of the program that sent it. Its spans share them, because a copy for each would take memory in
+    /// proportion to their product.
+    public var resource: [String: JSONValue] = [:]
 
     public init() {}
 
-    public func text(_ names: String...) -> String? { names.lazy.compactMap { attributes[$0]?.stringValue }.first }
-    public func integer(_ names: String...) -> Int64? { names.lazy.compactMap { attributes[$0]?.integerValue }.first }
+    public func text(_ names: String...) -> String? { names.lazy.compactMap { value($0)?.stringValue }.first }
+    public func integer(_ names: String...) -> Int64? { names.lazy.compactMap { value($0)?.integerValue }.first }
 
-    /// The text of an attribute, or the JSON of a list or map.
+    /// The text of one of the span's own attributes, or the JSON of a list or map.
     public func content(_ names: String...) -> String? {
         names.lazy.compactMap { attributes[$0] }.first.map { $0.stringValue ?? $0.text() }
     }
+
+    private func value(_ name: String) -> JSONValue? { attributes[name] ?? resource[name] }
 }

@@ -172,7 +172,7 @@ enum FullObjects {
             since: "2026-11-21T10:08:59Z"
             message: above 0.22
           calls:
-            interlock-0: {models: 2, tools: 1, inputTokens: 9, outputTokens: 3, costs: [{at: "2026-11-21T10:09:59Z", amount: "0.02"}], withoutPrice: [small], earlierTask: t}
+            interlock-0: {models: 2, tools: 1, inputTokens: 9, outputTokens: 3, costs: [{at: "2026-11-21T10:09:59Z", amount: "0.02"}], withoutPrice: [small], earlierTask: t, agent: a, currency: USD}
           rollback:
             reason: check errors failed
             digest: \(digest)

@@ -38,6 +38,44 @@ struct ReceivedSpanTests {
         #expect(span.integer("n") == 12 && span.text("service.name") == "a")
     }
 
+    @Test("a request with too many values or spans is refused with the limit, in both formats")
+    func limits() throws {
+        func field(_ number: UInt8, _ bytes: [UInt8]) -> [UInt8] {
+            var head: [UInt8] = [number << 3 | 2]
+            for shift in [0, 7, 14] { head.append(UInt8(truncatingIfNeeded: bytes.count >> shift) | 0x80) }
+            return head + [UInt8(bytes.count >> 21)] + bytes
+        }
+        func empty(_ number: UInt8, times count: Int) -> [UInt8] {
+            let one: [UInt8] = [number << 3 | 2, 0]
+            return Array(repeatElement(one, count: count).joined())
+        }
+        func json(spans count: Int, name: String = "") -> [UInt8] {
+            let spans = String(repeating: "{},", count: count - 1) + #"{"name":"\#(name)"}"#
+            return Array(#"{"resourceSpans":[{"scopeSpans":[{"spans":[\#(spans)]}]}]}"#.utf8)
+        }
+        func refusal(_ read: () throws -> [ReceivedSpan]) -> String? {
+            let error = #expect(throws: TraceDataError.self) { try read() }
+            return error?.isTooLarge == true ? error?.description : nil
+        }
+        let (spans, values) = (SpanAllowance.maximumSpans, SpanAllowance.maximumValues)
+        let list = field(2, field(9, field(2, field(5, empty(1, times: values)))))
+        let numbers = Array("[\(String(repeating: "1,", count: values))1]".utf8)
+        for (message, limit) in [
+            (
+                refusal { try ReceivedSpan.spans(protobuf: field(1, field(2, empty(2, times: spans + 1)))) },
+                "50000 spans"
+            ),
+            (refusal { try ReceivedSpan.spans(protobuf: field(1, field(2, list))) }, "500000 values"),
+            (refusal { try ReceivedSpan.spans(json: json(spans: spans + 1)) }, "50000 spans"),
+            (refusal { try ReceivedSpan.spans(json: numbers) }, "500000 values"),
+        ] {
+            #expect(message?.contains(limit) == true, "\(limit)")
+        }
+        // Commas within a text are no values.
+        let name = #"\""# + String(repeating: ",", count: values)
+        #expect(try ReceivedSpan.spans(json: json(spans: spans, name: name)).count == spans)
+    }
+
     @Test("a damaged request is an error, and no trap")
     func damaged() throws {
         var generator = SeededGenerator()

@@ -1446,6 +1446,12 @@ spec:
                     earlierTask:
                       description: Earlier task of the same trace. It has the calls until this task was created.
                       type: string
+                    agent:
+                      description: Agent whose budgets count the cost. The requester is proven to act as it.
+                      type: string
+                    currency:
+                      description: Currency of the costs.
+                      type: string
               conditions:
                 description: 'Conditions: Ready, Reconciling, Stalled, BreakGlass.'
                 type: array

@@ -25,38 +25,53 @@ struct AgentCall: Sendable, Hashable {
     var hasFailed: Bool
     /// Prompts, answers, arguments and results. Most programs do not send them.
     var texts: [AgentText]
+    var sender = SpanSettings.Sender.anyAgent
+
+    /// Names go into the status, and a status that is too large would lose the cost.
+    private static let maximumNameBytes = 256
 
     /// Nil for other spans. Spans of whole agents repeat the tokens of their model calls, so they do not count.
     ///
     /// The names of attributes have changed, and programs send old and new ones.
     init?(_ span: ReceivedSpan) {
-        guard span.trace.utf8.count == 32, span.id.utf8.count == 16 else { return nil }
+        guard Self.isIdentifier(span.trace, digits: 32), Self.isIdentifier(span.id, digits: 16) else { return nil }
         (trace, self.span, hasFailed) = (span.trace, span.id, span.hasFailed)
-        let operation = span.text("gen_ai.operation.name") ?? String(span.name.prefix { $0 != " " })
+        let operation =
+            Self.short(span.text("gen_ai.operation.name")) ?? String(Self.short(span.name)?.prefix { $0 != " " } ?? "")
         switch operation {
         case "chat", "text_completion", "generate_content", "embeddings":
             kind = .model
-            name = span.text("gen_ai.response.model", "gen_ai.request.model") ?? "unknown"
+            name = Self.short(span.text("gen_ai.response.model", "gen_ai.request.model")) ?? "unknown"
             texts = [
                 AgentText("prompt", span.content("gen_ai.input.messages", "gen_ai.prompt")),
                 AgentText("answer", span.content("gen_ai.output.messages", "gen_ai.completion")),
             ].compactMap(\.self)
         case "execute_tool":
             kind = .tool
-            name = span.text("gen_ai.tool.name") ?? "unknown"
+            name = Self.short(span.text("gen_ai.tool.name")) ?? "unknown"
             texts = [
                 AgentText("arguments", span.content("gen_ai.tool.call.arguments")),
                 AgentText("result", span.content("gen_ai.tool.call.result")),
             ].compactMap(\.self)
         default: return nil
         }
-        provider = span.text("gen_ai.provider.name", "gen_ai.system")
+        provider = Self.short(span.text("gen_ai.provider.name", "gen_ai.system"))
         let input = span.integer("gen_ai.usage.input_tokens", "gen_ai.usage.prompt_tokens")
         let output = span.integer("gen_ai.usage.output_tokens", "gen_ai.usage.completion_tokens")
         if kind == .model, input != nil || output != nil {
             tokens = TokenCount(
                 input: input ?? 0, cachedInput: span.integer("gen_ai.usage.cache_read.input_tokens") ?? 0,
                 output: output ?? 0)
+        }
+    }
+
+    private static func isIdentifier(_ text: String, digits: Int) -> Bool {
+        text.utf8.count == digits && text.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
+    }
+
+    private static func short(_ name: String?) -> String? {
+        name.map {
+            $0.utf8.count > maximumNameBytes ? String(decoding: $0.utf8.prefix(maximumNameBytes), as: UTF8.self) : $0
         }
     }
 

@@ -33,12 +33,16 @@ struct AgentCallCounts {
 
     /// - Parameter earlier: what an earlier process with the same name counted.
     /// - Returns: the number of the task's calls.
-    mutating func add(_ match: AgentCallMatcher.Match, earlier: ReportedCalls?, at prices: PriceTable) -> Int {
+    mutating func add(
+        _ match: AgentCallMatcher.Match, earlier: @autoclosure () -> ReportedCalls?, at prices: PriceTable
+    ) -> Int {
         let object = match.task
         var count =
             counts[object.uid]
-            ?? Count(key: ObjectKey(namespace: object.namespace, name: object.name), calls: earlier ?? ReportedCalls())
+            ?? Count(
+                key: ObjectKey(namespace: object.namespace, name: object.name), calls: earlier() ?? ReportedCalls())
         count.isNew = true
+        count.calls.agent = match.agent
         switch match.call.kind {
         case .tool: count.calls.tools += 1
         case .model:
@@ -48,6 +52,7 @@ struct AgentCallCounts {
             count.calls.outputTokens = Self.sum(count.calls.outputTokens, tokens.output)
             if let cost = prices.cost(of: tokens, model: match.call.name) {
                 count.cost = count.cost + cost
+                count.calls.currency = prices.currency
             } else if !count.calls.withoutPrice.contains(match.call.name),
                 count.calls.withoutPrice.count < Self.maximumModels
             {
@@ -76,8 +81,10 @@ struct AgentCallCounts {
     mutating func remove(uid: String) { counts[uid] = nil }
 
     /// The calls of each task that is to be written now, by its UID.
-    func unwritten(at now: Timestamp) -> [String: (key: ObjectKey, calls: ReportedCalls)] {
-        counts.filter { $0.value.isDue(at: now) }.mapValues { count in
+    ///
+    /// - Parameter isLast: whether the process ends, so that nothing may wait.
+    func unwritten(at now: Timestamp, isLast: Bool = false) -> [String: (key: ObjectKey, calls: ReportedCalls)] {
+        counts.filter { isLast ? $0.value.isNew : $0.value.isDue(at: now) }.mapValues { count in
             var calls = count.calls
             if count.cost > .zero {
                 var cost = ReportedCost()

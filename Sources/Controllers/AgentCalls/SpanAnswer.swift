@@ -3,7 +3,7 @@ import JSON
 import OpenTelemetry
 
 /// The answer to a request with spans, in the format of the request, as OTLP has it.
-struct SpanAnswer {
+struct SpanAnswer: Sendable {
     struct Refusal: Error {
         var status: Int
         var message: String
@@ -11,6 +11,8 @@ struct SpanAnswer {
 
     /// Before and after decompression.
     static let maximumBodyBytes = 16 << 20
+    /// Of all requests that arrive or wait at one time.
+    static let maximumTotalBodyBytes = 32 << 20
 
     private let request: HTTPServer.Request
     private let isJSON: Bool
@@ -35,7 +37,7 @@ struct SpanAnswer {
         do throws(TraceDataError) {
             return .success(isJSON ? try ReceivedSpan.spans(json: body) : try ReceivedSpan.spans(protobuf: body))
         } catch {
-            return .failure(Refusal(status: 400, message: "\(error)"))
+            return .failure(Refusal(status: error.isTooLarge ? 413 : 400, message: "\(error)"))
         }
     }
 
@@ -44,7 +46,7 @@ struct SpanAnswer {
         case .unknownEncoding(let name):
             Refusal(status: 415, message: "the compression \(name.prefix(20)) is not known; use gzip or none")
         case .tooLarge(let limit):
-            Refusal(status: 413, message: "the spans have more than \(limit >> 20) MB; send fewer at a time")
+            Refusal(status: 413, message: "the spans have more than \(limit >> 20) MiB; send fewer at a time")
         case .damaged: Refusal(status: 400, message: "the body cannot be decompressed")
         }
     }
@@ -54,9 +56,12 @@ struct SpanAnswer {
 
     /// A `google.rpc.Status` with only its message, which is field 2.
     func refusal(_ status: Int, _ message: String) -> HTTPServer.Response {
-        let text = Array(message.utf8.prefix(127))
+        // A message can quote the request.
+        let text = Array(String(decoding: message.utf8.prefix(124), as: UTF8.self).utf8)
         let body =
-            isJSON ? (["message": .string(message)] as JSONValue).bytes() : [0x12, UInt8(text.count)] + text
+            isJSON
+            ? (["message": .string(String(decoding: text, as: UTF8.self))] as JSONValue).bytes()
+            : [0x12, UInt8(text.count)] + text
         return response(status, body)
     }
 

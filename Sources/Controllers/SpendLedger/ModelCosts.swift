@@ -14,8 +14,8 @@ final class ModelCosts: Sendable {
 
     private struct Task {
         var key: ObjectKey
-        var agent: String
-        var costs: [ReportedCost]
+        /// By the agent that pays.
+        var costs: [String: [ReportedCost]]
         var deletedAt: Timestamp?
     }
 
@@ -27,8 +27,7 @@ final class ModelCosts: Sendable {
             // Most tasks have no calls, and are not decoded.
             guard change.object.document["status"]?["calls"] != nil, case .success(let task) = change.object.content
             else { return }
-            var known = Task(
-                key: task.key, agent: task.spec.agent, costs: task.status.calls.values.flatMap(\.costs))
+            var known = Task(key: task.key, costs: task.modelCostsByAgent)
             let now = now()
             if case .deleted = change { known.deletedAt = now }
             tasks.withLock { tasks in
@@ -43,18 +42,31 @@ final class ModelCosts: Sendable {
     func usage(
         from start: Timestamp, to end: Timestamp, where isCovered: (_ agent: String, _ namespace: String) -> Bool
     ) -> [PoolUsage] {
-        tasks.withLock { $0 }.values.compactMap { task in
-            let costs = task.costs.filter { cost in cost.at.map { start <= $0 + .seconds(1) && $0 < end } ?? false }
-            guard !costs.isEmpty, isCovered(task.agent, task.key.namespace) else { return nil }
-            return PoolUsage(
-                key: ObjectKey(namespace: task.key.namespace, name: Self.account),
-                nodes: costs.compactMap { cost in
-                    cost.at.map { at in
-                        NodeCostInterval(
-                            name: Self.account, hourly: cost.amount * 3_600, from: at, until: at + .seconds(1),
-                            agent: task.agent, task: task.key.name)
-                    }
-                })
+        tasks.withLock { $0 }.values.flatMap { task in
+            task.costs.compactMap { agent, all -> PoolUsage? in
+                let costs = all.filter { cost in cost.at.map { start <= $0 + .seconds(1) && $0 < end } ?? false }
+                guard !costs.isEmpty, isCovered(agent, task.key.namespace) else { return nil }
+                return PoolUsage(
+                    key: ObjectKey(namespace: task.key.namespace, name: Self.account),
+                    nodes: costs.compactMap { cost in
+                        cost.at.map { at in
+                            NodeCostInterval(
+                                name: Self.account, hourly: cost.amount * 3_600, from: at, until: at + .seconds(1),
+                                agent: agent, task: task.key.name)
+                        }
+                    })
+            }
+        }
+    }
+}
+
+extension AgentTask {
+    /// The status says who pays, because `spec.agent` can be any name, and can be edited after the calls.
+    var modelCostsByAgent: [String: [ReportedCost]] {
+        // Earlier versions named no agent. An admission of this spec proves it, too.
+        let admitted = status.admission != nil && status.observedGeneration == metadata.generation ? spec.agent : nil
+        return status.calls.values.reduce(into: [:]) { costs, calls in
+            if let agent = calls.agent ?? admitted { costs[agent, default: []] += calls.costs }
         }
     }
 }

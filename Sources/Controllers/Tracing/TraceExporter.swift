@@ -1,4 +1,3 @@
-import Evidence
 import HTTP
 import InterlockAPI
 import JSON
@@ -12,31 +11,27 @@ import Synchronization
 ///
 /// Traces are for looking at, so they are dropped when the collector is gone for long. The journal loses nothing.
 final class TraceExporter: Service {
-    /// Traces that wait for the collector.
-    private static let maximumWaiting = 1_000
     /// Traces in one request.
     private static let maximumSent = 100
 
-    private struct State {
-        /// The acts of tasks that have not ended, by UID.
-        var open: [String: [JournalEntry]] = [:]
-        var waiting: [TaskTrace] = []
-    }
-
     private let settings: TraceSettings
+    /// Nil without leader election.
+    private let leadership: Leadership?
     private let http: HTTPClient
     private let clock: any Clock<Duration>
     private let logger: Logger
     // A mutex: the informer adds, and the exporter takes.
-    private let state = Mutex(State())
+    private let state = Mutex(PendingTraces())
     private let signals: AsyncStream<Void>.Continuation
     private let arrivals: AsyncStream<Void>
 
     init(
-        _ settings: TraceSettings, tasks: Informer<AgentTask>, now: @escaping @Sendable () -> Timestamp,
+        _ settings: TraceSettings, tasks: Informer<AgentTask>, leadership: Leadership?,
+        now: @escaping @Sendable () -> Timestamp,
         clock: any Clock<Duration>, logger: Logger
     ) {
         self.settings = settings
+        self.leadership = leadership
         self.clock = clock
         self.logger = logger
         http = HTTPClient(
@@ -48,23 +43,9 @@ final class TraceExporter: Service {
 
     private func follow(_ change: Change<AgentTask>, _ now: Timestamp) {
         guard case .success(let task) = change.object.content else { return }
-        let uid = task.metadata.uid
-        if case .deleted = change {
-            state.withLock { _ = $0.open.removeValue(forKey: uid) }
-            return
-        }
-        let hasEnded = task.status.phase?.isEnd == true
-        let hasTrace = state.withLock { state in
-            // A task that had ended before this process saw it was sent by another one.
-            if hasEnded, state.open[uid] == nil { return false }
-            let known = Set((state.open[uid] ?? []).map(\.id))
-            state.open[uid, default: []] += task.acts(now: now).filter { !known.contains($0.id) }
-            guard hasEnded, let acts = state.open.removeValue(forKey: uid) else { return false }
-            guard let trace = TaskTrace(of: acts.sorted { $0.at < $1.at }) else { return false }
-            state.waiting = state.waiting.suffix(Self.maximumWaiting - 1) + [trace]
-            return true
-        }
-        if hasTrace { signals.yield() }
+        if case .deleted = change { return state.withLock { $0.remove(uid: task.metadata.uid) } }
+        let isLeading = leadership?.leads(of: task.key).contains { $0.role.contains(.carryingOut) } ?? true
+        if state.withLock({ $0.follow(task, isLeading: isLeading, at: now) }) { signals.yield() }
     }
 
     func run() async {
@@ -79,10 +60,7 @@ final class TraceExporter: Service {
 
     /// Sends the oldest traces until the collector has answered. False if none are left.
     private func sendSome() async -> Bool {
-        let traces = state.withLock { state in
-            defer { state.waiting.removeFirst(min(Self.maximumSent, state.waiting.count)) }
-            return Array(state.waiting.prefix(Self.maximumSent))
-        }
+        let traces = state.withLock { $0.take(Self.maximumSent) }
         guard !traces.isEmpty else { return false }
         var headers = settings.headers
         headers.add("Content-Type", "application/json")

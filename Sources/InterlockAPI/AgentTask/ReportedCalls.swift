@@ -9,6 +9,8 @@ public struct ReportedCalls: SchemaObject {
     public var costs: [ReportedCost] = []
     public var withoutPrice: [String] = []
     public var earlierTask: String?
+    public var agent: String?
+    public var currency: String?
 
     public init() {}
 
@@ -22,6 +24,8 @@ public struct ReportedCalls: SchemaObject {
         .optional(
             "earlierTask", \.earlierTask,
             "Earlier task of the same trace. It has the calls until this task was created."),
+        .optional("agent", \.agent, "Agent whose budgets count the cost. The requester is proven to act as it."),
+        .optional("currency", \.currency, "Currency of the costs."),
     ]
 }
 

@@ -87,9 +87,10 @@ struct ControllerCommand: AsyncParsableCommand {
             metrics: telemetry.registry)
         if let stamps { health.readiness.add("webhook") { stamps.problem.map { .failing($0) } ?? .healthy } }
         let webhooks: [any Service] = stamps.map { [$0] } ?? []
-        // Services stop in the opposite order: the lease is released after the controller has stopped.
+        // Services stop in the opposite order: the lease is released after the controller has stopped, and the
+        // journal ends after the last call of an agent was accepted.
         let runtime = Runtime(
-            health: health, recorder: recorder, controllers: webhooks + levels + receivers + campaigns + [controller])
+            health: health, recorder: recorder, controllers: webhooks + levels + campaigns + [controller] + receivers)
         do {
             // A pod has 30 seconds between SIGTERM and SIGKILL.
             try await runtime.serviceGroup(shutdownLimit: .seconds(25), logger: logger).run()

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Controllers
 import Foundation
+import KubeCore
 
 /// Options for the spans that agents send.
 struct SpanOptions: ParsableArguments {
@@ -14,6 +15,7 @@ struct SpanOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "File with a token for --otlp-listen. Agents send it in OTEL_EXPORTER_OTLP_HEADERS, as in authorization=Bearer%20TOKEN.",
+            discussion: "With one line NAMESPACE/AGENT TOKEN for each agent, no agent can report calls of another.",
             valueName: "file"),
         completion: .file())
     var otlpTokenFile: String?
@@ -28,11 +30,29 @@ struct SpanOptions: ParsableArguments {
     func settings() throws -> SpanSettings? {
         guard let otlpListen else { return nil }
         let (host, port) = try ControllerCommand.address(otlpListen, of: "--otlp-listen")
-        let token = try otlpTokenFile.map { file in
-            let text = try UserFile.text(of: file).trimmingCharacters(in: .whitespacesAndNewlines)
-            guard !text.isEmpty else { throw CommandExit.error("\(printable(file)) is empty; write a token into it") }
-            return text
+        guard let file = otlpTokenFile else { return SpanSettings(host: host, port: port) }
+        let text = try UserFile.text(of: file).trimmingCharacters(in: .whitespacesAndNewlines)
+        guard !text.isEmpty else { throw CommandExit.error("\(printable(file)) is empty; write a token into it") }
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+            .map { $0.split(whereSeparator: \.isWhitespace) }
+        if lines.count == 1, Self.agent(in: lines[0]) == nil {
+            return SpanSettings(host: host, port: port, token: text)
         }
-        return SpanSettings(host: host, port: port, token: token)
+        var agents: [String: ObjectKey] = [:]
+        for (index, words) in lines.enumerated() where !words.isEmpty {
+            guard let agent = Self.agent(in: words), agents.updateValue(agent, forKey: String(words[1])) == nil else {
+                throw CommandExit.error(
+                    "\(printable(file)):\(index + 1) must be NAMESPACE/AGENT TOKEN, with a token that no other line has"
+                )
+            }
+        }
+        return SpanSettings(host: host, port: port, agents: agents)
+    }
+
+    /// Nil unless the words are `NAMESPACE/AGENT` and a token.
+    private static func agent(in words: [Substring]) -> ObjectKey? {
+        let names = words.first?.split(separator: "/") ?? []
+        guard words.count == 2, names.count == 2 else { return nil }
+        return ObjectKey(namespace: String(names[0]), name: String(names[1]))
     }
 }

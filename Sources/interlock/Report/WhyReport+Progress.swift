@@ -29,7 +29,8 @@ extension WhyReport {
         var line = label("calls") + "the agent reported \(Self.count(sum(\.models), "model call")) and "
         line += "\(Self.count(sum(\.tools), "tool call"))\(earlier): "
         line += "\(sum(\.inputTokens)) tokens in, \(sum(\.outputTokens)) out"
-        if cost > .zero { line += ", for \(cost) \(printable(object.plan?.cost?.currency ?? ""))" }
+        let currency = object.calls.lazy.compactMap(\.currency).first ?? object.plan?.cost?.currency
+        if cost > .zero { line += ", for \(cost) \(printable(currency ?? "in the currency of the PriceBook"))" }
         let unpriced = Set(object.calls.flatMap(\.withoutPrice)).sorted()
         return [line]
             + (unpriced.isEmpty

@@ -48,7 +48,7 @@ struct AgentCallTests {
     func matches() {
         var matcher = AgentCallMatcher()
         #expect(matcher.add(Array(calls().prefix(2))) == [])
-        #expect(matcher.add(task()).matches.map(\.call.name) == ["large", "unknown"])
+        #expect(matcher.add(task(), of: "helper").matches.map(\.call.name) == ["large", "unknown"])
         #expect(matcher.add(calls()).map(\.call.name) == ["restart"])
         matcher.remove(task())
         #expect(matcher.add([calls()[2]]) == [])
@@ -57,21 +57,54 @@ struct AgentCallTests {
     @Test("an agent that asks again in the same trace has reported its calls already")
     func again() {
         var matcher = AgentCallMatcher()
-        _ = matcher.add(task())
+        _ = matcher.add(task(), of: "helper")
         _ = matcher.add(calls())
         var next = task()
         (next.metadata.name, next.metadata.uid) = ("next", "v")
-        #expect(matcher.add(next).earlier?.name == "task")
+        #expect(matcher.add(next, of: "helper").earlier?.name == "task")
         // The older task is read again, as after each change of its status.
-        _ = matcher.add(task())
+        _ = matcher.add(task(), of: "helper")
         let late = AgentCall(Self.span("execute_tool check", 9, [:]))
         #expect(matcher.add([late].compactMap(\.self)).map(\.task.name) == ["next"])
+    }
+
+    @Test("another agent's task that copies a trace gets none of its calls, and does not count as reported")
+    func copiedTrace() {
+        var matcher = AgentCallMatcher()
+        _ = matcher.add(task(), of: "helper")
+        _ = matcher.add(Array(calls().prefix(1)))
+        for (namespace, agent) in [("shop", "thief"), ("other", "helper")] {
+            var copy = task()
+            copy.metadata.namespace = namespace
+            copy.metadata.uid = namespace
+            #expect(matcher.add(copy, of: agent).earlier == nil)
+        }
+        #expect(matcher.add(calls()).map(\.task.uid) == ["u", "u"])
+    }
+
+    @Test("with a token for each agent, a call counts only for its sender, whatever trace it names")
+    func tokens() throws {
+        let (helper, other) = (
+            ObjectKey(namespace: "shop", name: "helper"), ObjectKey(namespace: "shop", name: "other")
+        )
+        let settings = SpanSettings(host: "localhost", port: 0, agents: ["h": helper, "o": other])
+        #expect(settings.sender(of: nil) == nil && settings.sender(of: "Bearer x") == nil)
+        var matcher = AgentCallMatcher(hasTokensOfAgents: settings.hasTokensOfAgents)
+        _ = matcher.add(task(), of: "helper")
+        var call = calls()[0]
+        call.sender = try #require(settings.sender(of: "Bearer o"))
+        #expect(matcher.add([call]) == [])
+        call.sender = try #require(settings.sender(of: "Bearer h"))
+        #expect(matcher.add([call]).map(\.agent) == ["helper"])
+        var own = task()
+        own.metadata.uid = "v"
+        #expect(matcher.add(own, of: "other").matches.map(\.agent) == ["other"])
     }
 
     @Test("the journal has digests of texts, and the texts only where a policy asks for them")
     func texts() throws {
         var matcher = AgentCallMatcher()
-        _ = matcher.add(task())
+        _ = matcher.add(task(), of: "helper")
         let match = try #require(matcher.add(calls()).last)
         func details(_ recordsText: Bool) -> JSONObject {
             match.call.entry(of: match.task, by: match.agent, recordsText: recordsText, at: Timestamp(seconds: 1))
@@ -91,7 +124,7 @@ struct AgentCallTests {
         let prices = PriceTable(
             books: [PriceBook(metadata: ObjectMeta(name: "b"), spec: spec)], at: Timestamp(seconds: 0))
         var matcher = AgentCallMatcher()
-        _ = matcher.add(task())
+        _ = matcher.add(task(), of: "helper")
         let matches = matcher.add(calls())
         var earlier = ReportedCalls()
         earlier.models = 10

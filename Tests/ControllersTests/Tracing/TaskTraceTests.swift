@@ -54,6 +54,16 @@ struct TaskTraceTests {
         }
     }
 
+    @Test("only the process that leads when a task ends has its trace", arguments: [true, false])
+    func leader(_ isLeading: Bool) {
+        var task = AgentTask.make("task", in: "shop", agent: "helper", changes: [])
+        var traces = PendingTraces()
+        _ = traces.follow(task, isLeading: !isLeading, at: Timestamp(seconds: 1))
+        task.status.phase = .succeeded
+        for second: Int64 in 2...3 { _ = traces.follow(task, isLeading: isLeading, at: Timestamp(seconds: second)) }
+        #expect(traces.take(10).count == (isLeading ? 1 : 0))
+    }
+
     @Test("a collector that was gone gets the trace of a task later")
     func exports() async throws {
         let bodies = Mutex<[[UInt8]]>([])
