@@ -131,6 +131,7 @@ webhook: {enabled: true}
 journal:
   enabled: true
   keySecret: key
+  retention: 400d
   bucket: {url: "s3://audit/interlock", region: eu-west-1, endpoint: "https://s3.example.com", credentialsSecret: bucket}
 prometheus: {url: "https://prometheus.example.com", tokenSecret: reader, caSecret: prometheus}
 notifications: {urlSecret: urls, signingSecret: signing, caSecret: receivers, allowHTTP: true}

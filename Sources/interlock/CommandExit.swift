@@ -6,6 +6,8 @@ struct CommandExit: Error, Sendable {
         case error = 1
         case approvalNeeded = 2
         case denied = 3
+        /// The result is printed, but parts of the journal could not be read for it.
+        case journalNotWhole = 4
     }
 
     let code: Code

@@ -15,31 +15,35 @@ extension AgentTask {
             "Requested", "\(metadata.generation)",
             at: isFirst ? metadata.creationTimestamp.flatMap(Timestamp.init(parsing:)) : nil,
             by: metadata.annotations[InterlockKey.requestedBy], spec.objective, request)
-        acts.addPlan(status.plan, status.verdict, status.approvals)
+        let session = status.session?.id ?? ""
+        // A new session keeps the plan of the last one, which is no new act.
+        acts.addPlan(status.plan, status.verdict, status.approvals, request: status.plan == nil ? session : nil)
         if let admission = status.admission {
             acts.add(
-                "Admitted", admission.digest, at: admission.at,
+                "Admitted", admission.digest, occurrence: [session, admission.at?.microTime], at: admission.at,
                 "the plan of \(spec.changes.count == 1 ? "1 change" : "\(spec.changes.count) changes")",
                 digest: admission.digest, ["hourlyDelta": admission.hourlyDelta.json])
         }
         acts.addEmergencies(status.breakGlass)
-        let session = status.session?.id ?? ""
         for step in status.steps { acts.add(step, ofRollback: false, session, status.admission?.digest) }
         for check in status.checks where check.phase.isEnd {
             acts.add(
                 check.phase == .passed ? "CheckPassed" : "CheckFailed", "\(session)/\(check.name)",
-                at: check.measuredAt, "\(check.name): \(check.message ?? check.value ?? "")",
+                occurrence: [check.measuredAt?.microTime], at: check.measuredAt,
+                "\(check.name): \(check.message ?? check.value ?? "")",
                 digest: status.admission?.digest, ["check": check.json])
         }
         if let rollback = status.rollback {
             acts.add(
-                "RollingBack", rollback.digest, at: rollback.startedAt, rollback.reason, digest: rollback.digest)
+                "RollingBack", rollback.digest, occurrence: [session, rollback.startedAt?.microTime],
+                at: rollback.startedAt, rollback.reason, digest: rollback.digest)
             for step in rollback.steps { acts.add(step, ofRollback: true, session, rollback.digest) }
         }
         if let phase = status.phase, phase.isEnd || phase == .stalled || phase == .suspended {
             let progress = phase.isEnd ? "" : "/\(status.session?.lastProgressAt?.microTime ?? "")"
             acts.add(
-                phase == .denied ? "TaskDenied" : phase.rawValue, session + progress, status.message ?? "",
+                phase == .denied ? "TaskDenied" : phase.rawValue, session + progress,
+                occurrence: phase == .denied ? [status.plan?.digest] : nil, status.message ?? "",
                 digest: status.admission?.digest ?? status.plan?.digest)
         }
         return acts.entries
@@ -60,7 +64,7 @@ extension ObjectActs {
         if let job = step.job { details["job"] = job.json }
         let key = "\(session)/\(ofRollback)/\(step.name)" + (step.phase == .applying ? "/\(step.attempts)" : "")
         add(
-            act, key, at: step.phase == .applying ? step.startedAt : nil,
+            act, key, occurrence: [step.startedAt?.microTime], at: step.phase == .applying ? step.startedAt : nil,
             step.name + (step.message.map { ": \($0)" } ?? ""), digest: digest, details)
     }
 }

@@ -13,9 +13,11 @@ extension ControllerContext {
         let (plan, verdict) = (result.assessment.plan, result.assessment.verdict)
         var acts = ObjectActs(kind, metadata, now: now)
         let key = "\(plan.digest)/\(verdict.decision.rawValue)"
-        guard journal.isNew(acts.id("Judged", key), of: metadata.uid) else { return }
+        let occurrence = ["\(metadata.generation)"]
+        guard journal.isNew(acts.id("Judged", key, occurrence: occurrence), of: metadata.uid) else { return }
         acts.add(
-            "Judged", key, by: request.requester, verdict.decision.rawValue, digest: plan.digest,
+            "Judged", key, occurrence: occurrence, by: request.requester, verdict.decision.rawValue,
+            digest: plan.digest,
             ["decision": verdict.decision.json, "request": JournalContent.json(request.json)])
         journal.add(acts.entries)
     }

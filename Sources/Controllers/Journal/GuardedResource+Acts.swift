@@ -8,7 +8,7 @@ extension GuardedResource {
     /// What a pool or an agent shows to have happened.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
-        acts.addPlan(status.plan, status.verdict, status.approvals)
+        acts.addPlan(status.plan, status.verdict, status.approvals, request: "\(status.observedGeneration)")
         if let source = status.admittedBy, let admitted = status.admitted {
             var details: JSONObject = [
                 "spec": JournalContent.json(admitted.json),
@@ -19,6 +19,7 @@ extension GuardedResource {
             // Leases and scale-downs change what is in effect without a new admission.
             acts.add(
                 "Admitted", "\(source.digest)/\(source.at?.microTime ?? "")/\(SpecDigest.of(admitted).suffix(12))",
+                occurrence: [status.scaling.first?.at?.microTime],
                 at: status.scaling.first?.at.map { max($0, source.at ?? $0) } ?? source.at, by: source.requester,
                 "generation \(source.generation), by \(origin)", digest: source.digest, details)
         }
@@ -45,13 +46,14 @@ extension AgentConfig {
         if let rollout = status.rollout {
             let place = "\(rollout.revision)/\(rollout.startedAt?.microTime ?? "")/\(rollout.step)"
             acts.add(
-                "Rollout\(rollout.phase.rawValue)", place, at: rollout.since,
+                "Rollout\(rollout.phase.rawValue)", place, occurrence: [rollout.since?.microTime], at: rollout.since,
                 "\(rollout.serving)" + (rollout.message.map { ": \($0)" } ?? ""),
                 ["revision": .string(rollout.revision)])
         }
         for flag in status.flags {
             acts.add(
-                "FlagChanged", "\(flag.name)/\(flag.changedAt?.microTime ?? "")", at: flag.changedAt,
+                "FlagChanged", "\(flag.name)/\(flag.changedAt?.microTime ?? "")",
+                occurrence: [flag.changedBy, "\(flag.setting)"], at: flag.changedAt,
                 by: flag.changedBy, "\(flag.name): \(flag.setting)")
         }
         for breaker in status.breakers {

@@ -21,7 +21,9 @@ final class Journal: Service {
     private let logger: Logger
     private let metrics: InterlockMetrics
     private let queue: JournalQueue
-    private let collections: [JournaledObjects]
+    private let tasks: JournaledObjects
+    /// The objects on which later decisions depend.
+    private let lasting: [JournaledObjects]
     private let hasReadRecord = Atomic(false)
     private let isCheckpointDue = Atomic(false)
 
@@ -36,8 +38,10 @@ final class Journal: Service {
         clock: any Clock<Duration>
     ) {
         self.queue = queue
+        let retention = settings.retention.map { JournalRetention(period: $0, waitsForCopies: settings.bucket != nil) }
         files = JournalFiles(
-            folder: settings.folder, writer: JournalWriter(folder: settings.folder, key: settings.key, name: instance))
+            folder: settings.folder,
+            writer: JournalWriter(folder: settings.folder, key: settings.key, name: instance, retention: retention))
         publisher = JournalPublisher(
             files: files, copies: settings.bucket.map { [files] in JournalCopies(bucket: $0, files: files) },
             heads: JournalHeads(client: client, namespace: namespace), context: context)
@@ -47,8 +51,8 @@ final class Journal: Service {
         now = context.now
         logger = context.logger
         metrics = context.metrics
-        collections = [
-            JournaledObjects(cluster.tasks, queue, now) { $0.acts(now: $1) },
+        tasks = JournaledObjects(cluster.tasks, queue, now) { $0.acts(now: $1) }
+        lasting = [
             JournaledObjects(cluster.pools, queue, now) { $0.acts(now: $1) },
             JournaledObjects(cluster.agents, queue, now) { $0.acts(now: $1) },
             JournaledObjects(cluster.policies, queue, now) { $0.acts(now: $1) },
@@ -56,9 +60,26 @@ final class Journal: Service {
         ]
     }
 
+    private var collections: [JournaledObjects] { [tasks] + lasting }
+
+    /// The policies, prices and admitted specs of now. With them, a file can be replayed after older ones were removed.
+    private func inForce() -> [JournalEntry] {
+        let now = now()
+        return lasting.flatMap { $0.shown() }.filter {
+            ["PolicyChanged", "PricesChanged", "Admitted"].contains($0.act)
+        }
+        .map { act in
+            var act = act
+            act.at = now
+            return act
+        }
+    }
+
     func run() async {
         await cancelWhenGracefulShutdown { [self] in
             for cache in cluster.caches where await !cache.waitUntilSynced() { return }
+            // The first line of the new file signs what a crash left unsigned, so it does not wait for an act.
+            _ = await flush(signed: true)
             let checkpoints = AsyncStream.makeStream(of: JournalHead?.self, bufferingPolicy: .bufferingNewest(1))
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.tick() }
@@ -91,7 +112,7 @@ final class Journal: Service {
     ///   here waits for it.
     private func write(checkpoints: AsyncStream<JournalHead?>.Continuation) async {
         for await _ in queue.arrivals {
-            if queue.takeDropped() { collections.forEach { $0.recordAll() } }
+            if queue.takeDropped() { collections.forEach { queue.add($0.shown()) } }
             let isDue = isCheckpointDue.exchange(false, ordering: .relaxed)
             let head = await flush(signed: isDue)
             if isDue {
@@ -115,8 +136,11 @@ final class Journal: Service {
                 batch.end()
                 return nil
             }
-            let head = try await files.append(batch.entries, signed: signed, at: now())
+            let head = try await files.append(batch.entries, signed: signed, at: now()) { self.inForce() }
             batch.end()
+            if let problem = files.takeRemovalProblem() {
+                logger.warning("old files of the journal stay", metadata: ["error": "\(problem)"])
+            }
             return head
         } catch {
             queue.putBack(batch)

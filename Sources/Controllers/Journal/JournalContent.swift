@@ -4,21 +4,74 @@ import JSON
 
 /// What of an object goes on record: prompts and possible secrets only as digests.
 ///
-/// A journal is copied to places that the API server does not protect.
+/// A journal is copied to places that the API server does not protect. Values are hidden one by one and the structure
+/// stays, so that `replay` finds the same differences as the gate did.
 enum JournalContent {
-    /// Members that can have the text of a prompt, or a secret.
-    private static let hidden: Set = ["text", "env", "data", "binaryData", "stringData", "args", "command"]
+    /// What the path to a value says about it.
+    private indirect enum Place: Equatable {
+        case open
+        case hidden
+        /// A map of labels, whose keys are chosen freely and mean nothing.
+        case labels
+        /// A member of such a map; the other place counts if it is no label after all.
+        case label(otherwise: Place)
+        /// A list of names with values, such as a container's `env`.
+        case variables
+        case variable
 
-    static func json(_ value: JSONValue) -> JSONValue {
+        private static let secrets: Set = ["text", "data", "binaryData", "stringData", "args", "command"]
+
+        func member(_ name: String) -> Place {
+            switch self {
+            case .open:
+                if Self.secrets.contains(name) { return .hidden }
+                if name == "env" || name == "httpHeaders" { return .variables }
+                let lowered = name.lowercased()
+                return lowered.hasSuffix("labels") || lowered.hasSuffix("selector") ? .labels : .open
+            case .labels: return .label(otherwise: Place.open.member(name))
+            case .label(let otherwise): return otherwise.member(name)
+            case .variable: return name == "name" || name == "valueFrom" ? .open : .hidden
+            case .hidden, .variables: return .hidden
+            }
+        }
+
+        var element: Place {
+            switch self {
+            case .open, .labels: .open
+            case .label(let otherwise): otherwise.element
+            case .variables: .variable
+            case .hidden, .variable: .hidden
+            }
+        }
+
+        func shows(_ value: JSONValue) -> Bool {
+            switch self {
+            case .open, .labels: true
+            // The longest value that Kubernetes takes for a label.
+            case .label(let otherwise): value.stringValue.map { $0.utf8.count <= 63 } == true || otherwise.shows(value)
+            case .hidden, .variables, .variable: false
+            }
+        }
+    }
+
+    /// Kinds whose whole content is data. In a change, no member's name says so.
+    private static let dataKinds: Set = ["ConfigMap", "Secret"]
+    private static let contents: Set = ["before", "after", "spec"]
+
+    static func json(_ value: JSONValue) -> JSONValue { json(value, at: .open) }
+
+    private static func json(_ value: JSONValue, at place: Place) -> JSONValue {
         switch value {
         case .object(let members):
+            let isData = (members["kind"] ?? members["target"]?["kind"])?.stringValue.map(dataKinds.contains) == true
             return .object(
                 JSONObject(
                     members.map { key, value in
-                        (key, hidden.contains(key) ? .string(ContentDigest.sha256(value)) : json(value))
+                        (key, json(value, at: isData && contents.contains(key) ? .hidden : place.member(key)))
                     }))
-        case .array(let elements): return .array(elements.map(json))
-        case .null, .bool, .integer, .double, .string: return value
+        case .array(let elements): return .array(elements.map { json($0, at: place.element) })
+        case .null, .bool: return value
+        case .integer, .double, .string: return place.shows(value) ? value : .string(ContentDigest.sha256(value))
         }
     }
 
@@ -27,17 +80,43 @@ enum JournalContent {
         var plan = plan
         plan.previous = []
         for change in plan.changes.indices {
-            for index in plan.changes[change].differences.indices {
-                let difference = plan.changes[change].differences[index]
-                let isHidden = difference.path.split(separator: "/").contains { hidden.contains(String($0)) }
-                plan.changes[change].differences[index].from = difference.from.map { value(isHidden, $0) }
-                plan.changes[change].differences[index].to = difference.to.map { value(isHidden, $0) }
+            let root: Place = dataKinds.contains(plan.changes[change].kind.rawValue) ? .hidden : .open
+            plan.changes[change].differences = plan.changes[change].differences.map { difference in
+                var hidden = difference
+                let place = difference.path.utf8.split(separator: UInt8(ascii: "/")).reduce(root) { place, step in
+                    let isElement = step.first == UInt8(ascii: "[") || step.allSatisfy { (0x30...0x39).contains($0) }
+                    return isElement ? place.element : place.member(String(decoding: step, as: UTF8.self))
+                }
+                hidden.from = difference.from.map { json($0, at: isShortenedStructure($0) ? .hidden : place) }
+                hidden.to = difference.to.map { json($0, at: isShortenedStructure($0) ? .hidden : place) }
+                return hidden
             }
         }
         return plan.json
     }
 
-    private static func value(_ isHidden: Bool, _ value: JSONValue) -> JSONValue {
-        isHidden ? .string(ContentDigest.sha256(value)) : json(value)
+    /// A plan has a long list or object as the beginning of its text, in which no path can be followed.
+    private static func isShortenedStructure(_ value: JSONValue) -> Bool {
+        guard let text = value.stringValue, let first = text.utf8.first else { return false }
+        return (first == UInt8(ascii: "[") || first == UInt8(ascii: "{")) && text.contains(" bytes, sha256:")
+    }
+
+    /// Only the Jobs of a policy can have secrets. All else must stay as it is, because `replay` decides by it.
+    static func json(ofPolicy value: JSONValue) -> JSONValue {
+        switch value {
+        case .object(let members):
+            .object(JSONObject(members.map { key, value in (key, key == "job" ? json(value) : json(ofPolicy: value)) }))
+        case .array(let elements): .array(elements.map(json(ofPolicy:)))
+        case .null, .bool, .integer, .double, .string: value
+        }
+    }
+
+    /// Without why the plan changed after the answer, which quotes the values of both plans.
+    static func withoutValues(_ answer: GivenApproval) -> GivenApproval {
+        guard answer.outdated != nil else { return answer }
+        var answer = answer
+        answer.outdated = nil
+        answer.reason = "is for an older plan"
+        return answer
     }
 }

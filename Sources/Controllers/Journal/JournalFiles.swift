@@ -16,15 +16,20 @@ final class JournalFiles: Sendable {
     }
 
     /// Returns the end of the file after the acts are on the disk.
-    func append(_ entries: [JournalEntry], signed: Bool, at now: Timestamp) async throws(EvidenceError) -> JournalHead?
-    {
+    func append(
+        _ entries: [JournalEntry], signed: Bool, at now: Timestamp,
+        inForce: @escaping @Sendable () -> [JournalEntry] = { [] }
+    ) async throws(EvidenceError) -> JournalHead? {
         try await run { () throws(EvidenceError) in
             try self.writer.withLock { writer throws(EvidenceError) in
-                try writer.append(entries, signed: signed, at: now)
+                try writer.append(entries, signed: signed, at: now, inForce: inForce)
                 return writer.head
             }
         }
     }
+
+    /// Call it between appends, which hold the lock while the disk works.
+    func takeRemovalProblem() -> EvidenceError? { writer.withLock { $0.takeRemovalProblem() } }
 
     /// The IDs of the acts on record about these objects.
     func recorded(about objects: Set<String>) async throws(EvidenceError) -> [String: Set<Int>] {

@@ -62,7 +62,9 @@ actor JournalPublisher {
         defer { isFailing = failure != nil }
         if let failure {
             context.logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(failure)"])
-            record(.warning, "JournalNotCopied", "the journal cannot be copied, and is only in its volume: \(failure)")
+            record(
+                .warning, "JournalNotCopied",
+                "lines of the journal cannot be copied, and are only in its volume: \(failure)")
         } else if isFailing {
             record(.normal, "JournalCopied", "the journal is copied to its bucket again")
         }

@@ -31,7 +31,7 @@ final class JournalQueue: Sendable {
         let isNew = state.withLock { state in
             var isNew = false
             for entry in entries {
-                guard state.known[entry.object.uid]?.contains(entry.id.hashValue) != true else { continue }
+                guard !entry.isAmong(state.known) else { continue }
                 guard state.entries.count < Self.maximum else {
                     state.hasDropped = true
                     break
@@ -71,7 +71,7 @@ final class JournalQueue: Sendable {
     func know(_ acts: [String: Set<Int>]) {
         state.withLock { state in
             for (object, ids) in acts { state.known[object, default: []].formUnion(ids) }
-            state.entries.removeAll { acts[$0.object.uid]?.contains($0.id.hashValue) == true }
+            state.entries.removeAll { $0.isAmong(acts) }
         }
     }
 
@@ -115,5 +115,11 @@ final class JournalQueue: Sendable {
             defer { state.hasDropped = false }
             return state.hasDropped
         }
+    }
+}
+
+extension JournalEntry {
+    fileprivate func isAmong(_ acts: [String: Set<Int>]) -> Bool {
+        acts[object.uid].map { $0.contains(id.hashValue) || $0.contains(formerID.hashValue) } ?? false
     }
 }

@@ -8,6 +8,8 @@ public struct JournalSettings: Sendable {
     public var key: PrivateKey
     /// Gets a copy of each file. Nil for none.
     public var bucket: Bucket?
+    /// Files are removed this long after their last line, if the bucket has them. Nil keeps all.
+    public var retention: Duration?
     /// Checkpoints are signed this often, also when nothing happened.
     public var checkpointPeriod = Duration.seconds(60)
 

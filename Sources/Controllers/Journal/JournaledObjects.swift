@@ -6,8 +6,8 @@ import KubeRuntime
 /// The objects of one kind whose acts go on record.
 struct JournaledObjects: Sendable {
     let uids: @Sendable () -> [String]
-    /// Adds everything that the objects show. What is on record is skipped.
-    let recordAll: @Sendable () -> Void
+    /// Everything that the objects show now.
+    let shown: @Sendable () -> [JournalEntry]
 
     /// Records acts from now on, beginning with those of the existing objects.
     init<Object: CustomResource>(
@@ -15,9 +15,10 @@ struct JournaledObjects: Sendable {
         acts: @escaping @Sendable (Object, Timestamp) -> [JournalEntry]
     ) {
         uids = { informer.store.objects.map(\.uid) }
-        recordAll = {
-            for cached in informer.store.objects {
-                if case .success(let object) = cached.content { queue.add(acts(object, now())) }
+        shown = {
+            informer.store.objects.flatMap { cached -> [JournalEntry] in
+                guard case .success(let object) = cached.content else { return [] }
+                return acts(object, now())
             }
         }
         informer.onChange { change in

@@ -20,24 +20,37 @@ struct ObjectActs {
     }
 
     /// The ID of an act. Letters, digits and punctuation that JSON does not escape.
-    func id(_ act: String, _ key: String) -> String { "\(object.uid)/\(act)/\(key)" }
+    func id(_ act: String, _ key: String, occurrence: [String?]? = nil) -> String {
+        let id = "\(object.uid)/\(act)/\(key)"
+        guard let occurrence else { return id }
+        let digest = ContentDigest.sha256(.array(occurrence.map { $0.map(JSONValue.string) ?? .null }))
+        // Users choose parts of it, so the digest is too long for them to find two that are equal.
+        return "\(id)\(JournalEntry.occurrenceSeparator)\(digest.suffix(32))"
+    }
 
-    /// - Parameter key: tells this act from others of the same name on the same object.
+    /// - Parameters:
+    ///   - key: tells this act from others of the same name on the same object.
+    ///   - occurrence: for an act that can happen again with the same key: all that tells one time from another.
     mutating func add(
-        _ act: String, _ key: String, at: Timestamp? = nil, by: String? = nil, _ message: String,
-        policies: [String] = [], digest: String? = nil, _ details: JSONObject = [:]
+        _ act: String, _ key: String, occurrence: [String?]? = nil, at: Timestamp? = nil, by: String? = nil,
+        _ message: String, policies: [String] = [], digest: String? = nil, _ details: JSONObject = [:]
     ) {
         entries.append(
             JournalEntry(
-                act: act, at: at ?? now, id: id(act, key), object: object, by: by, message: message,
-                policies: policies, digest: digest, details: details))
+                act: act, at: at ?? now, id: id(act, key, occurrence: occurrence), object: object, by: by,
+                message: message, policies: policies, digest: digest, details: details))
     }
 
     /// What is part of a plan, whoever asked for it.
-    mutating func addPlan(_ plan: PlanStatus?, _ verdict: VerdictStatus?, _ approvals: ApprovalStatus?) {
+    ///
+    /// - Parameter request: tells a request from an earlier one with the same plan, if the plan's history does not.
+    mutating func addPlan(
+        _ plan: PlanStatus?, _ verdict: VerdictStatus?, _ approvals: ApprovalStatus?, request: String?
+    ) {
+        let occurrence = [request, plan?.previous.first?.digest, plan?.previous.first?.at?.microTime]
         if let plan, !plan.digest.isEmpty {
             add(
-                "Planned", plan.digest, PlanName.summary(of: plan), digest: plan.digest,
+                "Planned", plan.digest, occurrence: occurrence, PlanName.summary(of: plan), digest: plan.digest,
                 ["plan": JournalContent.json(of: plan)])
         }
         if let verdict {
@@ -45,11 +58,11 @@ struct ObjectActs {
             let message = rules.map { "\($0.policy)/\($0.rule): \($0.message)" }.joined(separator: "; ")
             add(
                 "Decided", "\(plan?.digest ?? "")/\(ContentDigest.sha256(verdict.json).suffix(16))",
-                verdict.decision.rawValue + (message.isEmpty ? "" : ": \(message)"),
+                occurrence: occurrence, verdict.decision.rawValue + (message.isEmpty ? "" : ": \(message)"),
                 policies: Array(Set(verdict.rules.map(\.policy))).sorted(), digest: plan?.digest,
                 ["verdict": verdict.json])
         }
-        for answer in approvals?.given ?? [] { add(answer) }
+        for answer in approvals?.given ?? [] { add(JournalContent.withoutValues(answer)) }
     }
 
     private mutating func add(_ answer: GivenApproval) {
@@ -60,17 +73,20 @@ struct ObjectActs {
             case .breakGlass: "BreakGlass"
             }
         let effect = answer.counts ? "" : " (does not count: \(answer.reason))"
+        // The source is only the text, which others can write, too, and the same person again.
+        let occurrence = [answer.by, answer.digest, answer.at?.microTime, answer.method.rawValue, answer.key]
         add(
-            act, "\(answer.source)/\(answer.counts)", at: answer.counts ? answer.at : nil, by: answer.by,
-            answer.justification + effect, digest: answer.digest, ["answer": answer.json])
+            act, "\(answer.source)/\(answer.counts)", occurrence: occurrence, at: answer.counts ? answer.at : nil,
+            by: answer.by, answer.justification + effect, digest: answer.digest, ["answer": answer.json])
     }
 
     mutating func addEmergencies(_ records: [BreakGlassRecord]) {
         for record in records {
             guard let review = record.reviewed else { continue }
             add(
-                "Reviewed", record.digest, at: review.at, by: review.by,
-                "reviewed the break-glass of \(record.by)", policies: [record.policy], digest: record.digest)
+                "Reviewed", record.digest, occurrence: [record.policy, record.by, record.at?.microTime, review.by],
+                at: review.at, by: review.by, "reviewed the break-glass of \(record.by)", policies: [record.policy],
+                digest: record.digest)
         }
     }
 }

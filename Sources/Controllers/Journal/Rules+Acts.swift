@@ -13,7 +13,7 @@ extension GuardPolicy {
             "PolicyChanged", "\(metadata.generation)", "generation \(metadata.generation), halt \(spec.halt)",
             policies: [name],
             [
-                "spec": spec.json,
+                "spec": JournalContent.json(ofPolicy: spec.json),
                 "labels": .object(JSONObject(metadata.labels.sorted { $0.key < $1.key }.map { ($0, .string($1)) })),
             ])
         if spec.halt {

@@ -20,7 +20,8 @@ enum EvidenceGuide {
                cat */*.sums | sha256sum --check --ignore-missing
 
         The signatures show that the lines are as the installation wrote them. They do not show that no act is missing here, or that
-        the times are right: the installation signs what its own clock says.
+        the times are right: the installation signs what its own clock says. A list named NUMBER.late.sums was signed after
+        a crash, at the time in its first line: it shows the lines as the next process found them.
 
         """
     }

@@ -26,9 +26,31 @@ final class FileDescriptor: Sendable {
         try opened(path, O_RDONLY | O_CLOEXEC, "cannot be read")
     }
 
-    /// Only its owner can read the new file.
+    /// Only its owner can read the new file. It is locked while it is open, which tells others that it may still grow.
     static func creating(_ path: String) throws(EvidenceError) -> FileDescriptor {
-        try opened(path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, "cannot be created")
+        let file = try opened(path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, "cannot be created")
+        // A volume without locks can still take a journal.
+        _ = flock(file.number, LOCK_EX | LOCK_NB)
+        return file
+    }
+
+    /// Whether the process that created the file still has it open.
+    var isBeingWritten: Bool { flock(number, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK }
+
+    /// In seconds since 1970.
+    static func lastWrite(of path: String) throws(EvidenceError) -> Int64 {
+        var information = stat()
+        guard stat(path, &information) == 0 else { throw error(path, "cannot be read") }
+        #if canImport(Darwin)
+            return Int64(information.st_mtimespec.tv_sec)
+        #else
+            return Int64(information.st_mtim.tv_sec)
+        #endif
+    }
+
+    /// Succeeds if another process was faster.
+    static func remove(_ path: String) throws(EvidenceError) {
+        guard unlink(path) == 0 || errno == ENOENT else { throw error(path, "cannot be removed") }
     }
 
     /// Replaces a file whole, or not at all.

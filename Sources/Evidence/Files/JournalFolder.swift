@@ -8,7 +8,7 @@ import KubeCore
     import Darwin
 #endif
 
-/// A folder with the files of a journal. Each start of a writer makes a new one.
+/// A folder with the files of a journal. Each start of a writer makes a new one, and so do size and age.
 public struct JournalFolder: Sendable {
     static let suffix = ".jsonl"
 
@@ -68,6 +68,10 @@ public struct JournalFolder: Sendable {
     ///
     /// After a crash, an unfinished line may follow.
     public func head(of file: String) throws(EvidenceError) -> JournalHead? {
+        try lastLine(of: file).map { JournalHead(file: file, lines: $0.number, hash: $0.hash) }
+    }
+
+    func lastLine(of file: String) throws(EvidenceError) -> JournalLine? {
         guard let path = try paths(of: file).last else { return nil }
         let descriptor = try FileDescriptor.reading(path)
         let size = try descriptor.size
@@ -84,15 +88,10 @@ public struct JournalFolder: Sendable {
                 guard let line = JournalLine(bytes[range]) else {
                     throw EvidenceError("\(path) does not end with a line of a journal")
                 }
-                return JournalHead(file: file, lines: line.number, hash: line.hash)
+                return line
             }
             guard start > 0 else { return nil }
             length *= 8
         }
-    }
-
-    /// The ends of the newest files. One that cannot be read is left out, and `verify` reports it.
-    func heads(newest count: Int) throws(EvidenceError) -> [JournalHead] {
-        try files().suffix(count).compactMap { try? head(of: $0) }
     }
 }

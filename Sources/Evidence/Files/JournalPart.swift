@@ -30,6 +30,12 @@ extension JournalFolder {
         try descriptor.seek(to: start)
         var bytes: [UInt8] = []
         while bytes.count < Self.maximumPart, try descriptor.read(1 << 20, into: &bytes) > 0 {}
+        // One line can be longer than a part.
+        while !bytes.contains(UInt8(ascii: "\n")), try descriptor.read(1 << 20, into: &bytes) > 0 {
+            guard bytes.count <= JournalReader.maximumLine + 1 << 20 else {
+                throw EvidenceError("\(path(of: file)) has no line of a journal after byte \(start)")
+            }
+        }
         // An unfinished line is copied when it is whole, or never.
         guard let last = bytes.lastIndex(of: UInt8(ascii: "\n")) else { return nil }
         bytes.removeSubrange((last + 1)...)
@@ -54,13 +60,13 @@ extension JournalFolder {
         try FileDescriptor.replace(path, with: Array("\(part.end)\n".utf8))
     }
 
-    private func progressPath(of file: String) -> String { "\(path)/\(file).copied" }
+    func progressPath(of file: String) -> String { "\(path)/\(file).copied" }
 
     private func copied(of file: String) throws(EvidenceError) -> Int {
         guard FileDescriptor.exists(progressPath(of: file)) else { return 0 }
         var bytes: [UInt8] = []
         _ = try FileDescriptor.reading(progressPath(of: file)).read(64, into: &bytes)
-        guard let offset = Int(String(decoding: bytes.dropLast(), as: UTF8.self)) else {
+        guard let offset = Int(String(decoding: bytes.dropLast(), as: UTF8.self)), offset >= 0 else {
             throw EvidenceError("\(progressPath(of: file)) does not say how much was copied; delete the file")
         }
         return offset

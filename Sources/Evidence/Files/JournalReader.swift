@@ -9,7 +9,7 @@
 /// Reads the lines of a file one after the other, in memory that does not grow with the file.
 struct JournalReader {
     /// The price list of a large company has 1 MB.
-    private static let maximumLine = 16 << 20
+    static let maximumLine = 16 << 20
     private static let chunk = 1 << 18
 
     private var descriptor: FileDescriptor
@@ -40,7 +40,7 @@ struct JournalReader {
             start = 0
             searched = buffer.count
             guard buffer.count <= Self.maximumLine else {
-                throw EvidenceError("\(descriptor.path) has a line of more than \(Self.maximumLine >> 20) MB")
+                throw EvidenceError("\(descriptor.path) has a line of more than \(Self.maximumLine >> 20) MiB")
             }
             while try descriptor.read(Self.chunk, into: &buffer) == 0 {
                 guard let next = later.popFirst() else {

@@ -16,57 +16,111 @@ import SSHSignature
 public struct JournalWriter {
     /// Checkpoints sign at most this many lines.
     static let maximumUnsigned = 4_096
-    /// A new file names the ends of this many others.
-    static let namedFiles = 32
+
+    /// When a writer begins the next file.
+    public struct Rotation: Sendable, Hashable {
+        public var bytes = 64 << 20
+        public var age = Duration.seconds(86_400)
+
+        public init() {}
+    }
+
+    private struct OpenFile {
+        let descriptor: FileDescriptor
+        let since: Timestamp
+        var chain: JournalChain
+        var bytes = 0
+    }
 
     private let folder: JournalFolder
     private let key: PrivateKey
     private let name: String
-    private var current: (file: FileDescriptor, chain: JournalChain)?
+    private let rotation: Rotation
+    private let retention: JournalRetention?
+    private var current: OpenFile?
+    private var removalProblem: EvidenceError?
 
-    /// - Parameter name: names this process in the first line of its files.
-    public init(folder: JournalFolder, key: PrivateKey, name: String) {
+    /// - Parameters:
+    ///   - name: names this process in the first line of its files.
+    ///   - retention: nil keeps all files.
+    public init(
+        folder: JournalFolder, key: PrivateKey, name: String, rotation: Rotation = Rotation(),
+        retention: JournalRetention? = nil
+    ) {
         self.folder = folder
         self.key = key
         self.name = name
+        self.rotation = rotation
+        self.retention = retention
     }
 
     /// The end of the current file.
     public var head: JournalHead? { current?.chain.head }
 
-    /// Returns after all lines are on the disk, or throws, and the caller tries again with all of them.
-    ///
-    /// - Parameter signed: whether a checkpoint follows the lines. Many lines get one anyway.
-    public mutating func append(
-        _ entries: some Sequence<JournalEntry>, signed: Bool = false, at now: Timestamp
-    ) throws(EvidenceError) {
-        let isNew = current == nil
-        if isNew { current = try opened(at: now) }
-        guard let (file, start) = current else { return }
-        var chain = start
-        var bytes: [UInt8] = []
-        if isNew {
-            let others = try folder.heads(newest: Self.namedFiles + 1).filter { $0.file != chain.file }
-            bytes += chain.open(at: now, after: others.suffix(Self.namedFiles), by: name)
-        }
-        for entry in entries {
-            bytes += chain.append(entry)
-            if chain.unsignedCount >= Self.maximumUnsigned { bytes += try chain.appendCheckpoint(at: now, by: key) }
-        }
-        if signed { bytes += try chain.appendCheckpoint(at: now, by: key) }
-        current = nil
-        do throws(EvidenceError) {
-            try file.append(bytes)
-        } catch {
-            // A full disk would otherwise fill with files that never held an act.
-            if isNew { unlink(file.path) }
-            throw error
-        }
-        current = (file, chain)
+    /// Why an old file was not removed; nil if there is no such file, or this was asked before.
+    public mutating func takeRemovalProblem() -> EvidenceError? {
+        defer { removalProblem = nil }
+        return removalProblem
     }
 
-    private func opened(at now: Timestamp) throws(EvidenceError) -> (FileDescriptor, JournalChain) {
-        let name = JournalFolder.newName(at: now)
-        return (try .creating(folder.path(of: name)), JournalChain(file: name))
+    /// Returns after all lines are on the disk, or throws, and the caller tries again with all of them.
+    ///
+    /// - Parameters:
+    ///   - signed: whether a checkpoint follows the lines. Many lines get one anyway, and so do the first of a file.
+    ///   - inForce: the acts that a new file repeats.
+    public mutating func append(
+        _ entries: some Sequence<JournalEntry>, signed: Bool = false, at now: Timestamp,
+        inForce: () -> [JournalEntry] = { [] }
+    ) throws(EvidenceError) {
+        if let file = current, file.bytes >= rotation.bytes || now - file.since >= rotation.age {
+            if file.chain.unsignedCount > 1 { try write([], to: file, signed: true, at: now) }
+            current = nil
+        }
+        if let file = current { return try write(entries, to: file, signed: signed, at: now) }
+        try begin(with: Array(entries) + inForce().map(\.stillInForce), at: now)
+    }
+
+    /// The first lines are signed at once: they prove whose file it is, and which files were removed.
+    private mutating func begin(with entries: [JournalEntry], at now: Timestamp) throws(EvidenceError) {
+        let files = try folder.files()
+        let expired = retention?.expired(among: files, in: folder, at: now)
+        let opening = Opening(
+            file: JournalFolder.newName(at: now), others: folder.ends(of: files, signingWith: key, at: now),
+            removedThrough: expired?.files.last)
+        var file = OpenFile(
+            descriptor: try .creating(folder.path(of: opening.file)), since: now,
+            chain: JournalChain(file: opening.file))
+        let first = file.chain.open(opening, at: now, by: name)
+        do throws(EvidenceError) {
+            try write(entries, after: first, to: file, signed: true, at: now)
+        } catch {
+            // A full disk would otherwise fill with files that never held an act.
+            unlink(file.descriptor.path)
+            throw error
+        }
+        do throws(EvidenceError) {
+            for old in expired?.files ?? [] { try folder.remove(old) }
+            removalProblem = expired?.problem
+        } catch {
+            removalProblem = error
+        }
+    }
+
+    private mutating func write(
+        _ entries: some Sequence<JournalEntry>, after first: [UInt8] = [], to start: OpenFile, signed: Bool,
+        at now: Timestamp
+    ) throws(EvidenceError) {
+        var file = start
+        var bytes = first
+        for entry in entries {
+            bytes += file.chain.append(entry)
+            guard file.chain.unsignedCount >= Self.maximumUnsigned else { continue }
+            bytes += try file.chain.appendCheckpoint(at: now, by: key)
+        }
+        if signed { bytes += try file.chain.appendCheckpoint(at: now, by: key) }
+        current = nil
+        try file.descriptor.append(bytes)
+        file.bytes += bytes.count
+        current = file
     }
 }

@@ -14,10 +14,12 @@ public struct Checkpoint: Sendable, Hashable {
     /// The first line whose hash is in the list. The last one is the line before the checkpoint.
     public var from: Int
     public var signature: String
+    /// Whether a later process signed the lines as it found them, after a crash of their writer.
+    public var isLate = false
 
     /// The signed text.
-    static func statement(_ hashes: some Sequence<LineHash>, from: Int, of file: String, at: Timestamp) -> String {
-        var text = "# Interlock's journal \(file) at \(at.microTime)\n"
+    func statement(_ hashes: some Sequence<LineHash>, of file: String) -> String {
+        var text = "# Interlock's journal \(file)\(isLate ? ", as found after a crash," : "") at \(at.microTime)\n"
         var number = from
         for hash in hashes {
             text += "\(hash.text)  \(file)/\(number)\n"
@@ -26,41 +28,45 @@ public struct Checkpoint: Sendable, Hashable {
         return text
     }
 
-    init(json: JSONValue) throws(EvidenceError) {
+    init(json: JSONValue, isLate: Bool = false) throws(EvidenceError) {
         guard let at = json["at"]?.stringValue.flatMap(Timestamp.init(parsing:)),
-            let from = json["from"]?.integerValue, let signature = json["signature"]?.stringValue
+            let from = json["from"]?.integerValue, (0..<1 << 60).contains(from),
+            let signature = json["signature"]?.stringValue
         else { throw EvidenceError("is a checkpoint without its time, first line or signature") }
         self.at = at
-        self.from = Int(clamping: from)
+        self.from = Int(from)
         self.signature = signature
+        self.isLate = isLate
+    }
+
+    /// - Parameter head: the last of the lines.
+    init(
+        signing hashes: [LineHash], upTo head: JournalHead, isLate: Bool, at: Timestamp, by key: PrivateKey
+    ) throws(EvidenceError) {
+        self.at = at
+        self.isLate = isLate
+        from = head.lines - hashes.count + 1
+        signature = ""
+        let text = statement(hashes, of: head.file)
+        do throws(SSHSignatureError) {
+            signature = try key.sign(Array(text.utf8), namespace: Self.namespace)
+        } catch {
+            throw EvidenceError("the journal's checkpoint cannot be signed: \(error)")
+        }
     }
 }
 
 extension JournalChain {
-    /// The line that signs everything since the last checkpoint.
+    /// The line that signs everything since the last checkpoint; nothing in a chain without lines.
     public mutating func appendCheckpoint(at: Timestamp, by key: PrivateKey) throws(EvidenceError) -> [UInt8] {
-        let from = lines - unsigned.count + 1
-        let statement = Checkpoint.statement(unsigned, from: from, of: file, at: at)
-        let signature: String
-        do throws(SSHSignatureError) {
-            signature = try key.sign(Array(statement.utf8), namespace: Checkpoint.namespace)
-        } catch {
-            throw EvidenceError("the journal's checkpoint cannot be signed: \(error)")
-        }
+        guard let head else { return [] }
+        let checkpoint = try Checkpoint(signing: unsigned, upTo: head, isLate: false, at: at, by: key)
         let line = append([
             "number": .integer(Int64(lines + 1)), "at": .string(at.microTime), "act": .string(Checkpoint.act),
-            "from": .integer(Int64(from)), "key": .string(key.publicKey.fingerprint),
-            "signature": .string(signature),
+            "from": .integer(Int64(checkpoint.from)), "key": .string(key.publicKey.fingerprint),
+            "signature": .string(checkpoint.signature),
         ])
         markSigned()
         return line
-    }
-
-    /// The first line of a file. It names the ends of the other files, so that a later change of them is found.
-    public mutating func open(at: Timestamp, after others: [JournalHead], by writer: String) -> [UInt8] {
-        append([
-            "number": 1, "at": .string(at.microTime), "act": .string(Opening.act), "file": .string(file),
-            "writer": .string(writer), "others": .array(others.map(\.json)),
-        ])
     }
 }

@@ -45,6 +45,13 @@ public struct JournalLine: Sendable {
         }
     }
 
+    /// Whether these bytes are what a crash leaves of a line: its beginning, or zeros where the disk had not written it.
+    static func isUnfinished(_ bytes: ArraySlice<UInt8>) -> Bool {
+        let written = bytes.prefix { $0 != 0 }
+        return bytes.last != UInt8(ascii: "\n") && (written.starts(with: head) || head.starts(with: written))
+            && !written.contains(UInt8(ascii: "\r"))
+    }
+
     public var hash: LineHash { LineHash(of: bytes) }
 
     /// The whole line as JSON.

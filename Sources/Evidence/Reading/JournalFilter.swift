@@ -15,6 +15,8 @@ public struct JournalFilter: Sendable, Hashable {
     public var trace: String?
     public var since: Timestamp?
     public var until: Timestamp?
+    /// Whether `InForce` lines stand in for the acts that they repeat, if the files of those were removed.
+    public var restoresRemovedActs = false
 
     public init() {}
 
@@ -27,6 +29,7 @@ public struct JournalFilter: Sendable, Hashable {
 
     func matches(_ entry: JournalEntry) -> Bool {
         func fits(_ wanted: String?, _ value: String?) -> Bool { wanted == nil || wanted == value }
+        if entry.act == JournalEntry.inForce, act == nil { return false }
         return isWithin(entry.at) && fits(kind, entry.object.kind) && fits(namespace, entry.object.namespace)
             && fits(name, entry.object.name) && fits(by, entry.by) && fits(act, entry.act)
             && (policy.map(entry.policies.contains) ?? true)

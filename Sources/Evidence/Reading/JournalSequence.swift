@@ -3,11 +3,12 @@ import KubeCore
 /// All acts of a journal in the order of their times, from files that were written at the same time, too.
 public struct JournalSequence {
     private struct Source {
-        let file: String
-        var reader: JournalReader
+        var reader: SalvagingReader
         var next: JournalAct?
     }
 
+    /// What could not be read until now. Every reader must pass it on, after the last act.
+    public private(set) var damage = JournalDamage()
     private let folder: JournalFolder
     private let filter: JournalFilter
     private let needles: [[UInt8]]
@@ -25,41 +26,41 @@ public struct JournalSequence {
     /// Nil at the end.
     public mutating func next() throws(EvidenceError) -> JournalAct? {
         while true {
-            try openFiles()
+            openFiles()
             guard let first = open.indices.min(by: { time(of: $0) < time(of: $1) }) else { return nil }
             let act = open[first].next
-            open[first].next = try read(&open[first].reader, of: open[first].file)
+            open[first].next = Self.read(&open[first].reader, filter, needles: needles, damage: &damage)
             if open[first].next == nil { open.remove(at: first) }
-            if let act, recent.insert(act.entry.id) { return act }
+            if let act, recent.insert(act.entry) { return act }
         }
     }
 
     private func time(of index: Int) -> Timestamp { open[index].next?.entry.at ?? Timestamp(seconds: 0) }
 
     /// Opens the files that begin before the next act. Names begin with the time of the first line.
-    private mutating func openFiles() throws(EvidenceError) {
+    private mutating func openFiles() {
         while let file = waiting.first {
             if let earliest = open.indices.map(time(of:)).min(), file.prefix(16) > JournalFolder.stamp(earliest) {
                 return
             }
             waiting.removeFirst()
-            var reader = try JournalReader(folder, file)
-            if let next = try read(&reader, of: file) { open.append(Source(file: file, reader: reader, next: next)) }
+            var reader = SalvagingReader(folder, file, &damage)
+            if let next = Self.read(&reader, filter, needles: needles, damage: &damage) {
+                open.append(Source(reader: reader, next: next))
+            }
         }
     }
 
-    private func read(_ reader: inout JournalReader, of file: String) throws(EvidenceError) -> JournalAct? {
-        while let bytes = try reader.next() {
-            guard let line = JournalLine(bytes), !line.isCheckpoint, needles.allSatisfy(line.contains) else { continue }
-            let entry: JournalEntry
-            do throws(EvidenceError) {
-                // The first line of a file is no act, and has no id.
-                if line.number == 1 { continue }
-                entry = try line.entry()
-            } catch {
-                throw EvidenceError("\(folder.path(of: file)): line \(line.number) \(error)")
-            }
-            if filter.matches(entry) { return JournalAct(file: file, number: line.number, entry: entry) }
+    private static func read(
+        _ reader: inout SalvagingReader, _ filter: JournalFilter, needles: [[UInt8]], damage: inout JournalDamage
+    ) -> JournalAct? {
+        while let line = reader.next(&damage) {
+            // The first line of a file is no act.
+            guard line.number != 1, !line.isCheckpoint, needles.allSatisfy(line.contains),
+                let found = reader.entry(of: line, &damage)
+            else { continue }
+            let entry = filter.restoresRemovedActs ? found.original : found
+            if filter.matches(entry) { return JournalAct(file: reader.file, number: line.number, entry: entry) }
         }
         return nil
     }

@@ -19,4 +19,11 @@ public struct RecentActs: Sendable {
         }
         return true
     }
+
+    /// The same for an act that an earlier version may have recorded under another ID.
+    mutating func insert(_ entry: JournalEntry) -> Bool {
+        guard entry.hasOccurrence else { return insert(entry.formerID) }
+        let former = entry.formerID.hashValue
+        return !old.contains(former) && !new.contains(former) && insert(entry.id)
+    }
 }

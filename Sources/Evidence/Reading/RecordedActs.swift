@@ -1,21 +1,28 @@
 extension JournalFolder {
     /// The acts on record about these objects, as hashes of their IDs that are valid in this process.
     ///
-    /// Memory grows with the objects, and not with the journal.
+    /// Memory grows with the objects, and not with the journal. Acts in a file that cannot be read are not on record, so
+    /// they are written again: such a file must not stop the journal.
     ///
     /// - Parameter objects: UIDs, with which the IDs begin.
     public func recordedActs(about objects: Set<String>) throws(EvidenceError) -> [String: Set<Int>] {
         var acts: [String: Set<Int>] = [:]
+        var damage = JournalDamage()
         for file in try files() {
-            var reader = try JournalReader(self, file)
-            while let bytes = try reader.next() {
-                guard let id = JournalLine(bytes)?.id, let end = id.firstIndex(of: "/") else { continue }
+            var reader = SalvagingReader(self, file, &damage)
+            while let line = reader.next(&damage) {
+                guard let id = line.id, let end = id.firstIndex(of: "/") else { continue }
                 let object = String(id[..<end])
-                if objects.contains(object) { acts[object, default: []].insert(id.hashValue) }
+                guard objects.contains(object) else { continue }
+                let isFormerAnswer = !id.contains(JournalEntry.occurrenceSeparator) && line.contains(Self.answer)
+                let known = isFormerAnswer ? reader.entry(of: line, &damage)?.formerID : id
+                if let known { acts[object, default: []].insert(known.hashValue) }
             }
         }
         return acts
     }
+
+    private static let answer = Array(#""details":{"answer":"#.utf8)
 }
 
 extension JournalLine {
@@ -25,7 +32,7 @@ extension JournalLine {
     ///
     /// It stands before any text that somebody else wrote, and has no character that JSON escapes.
     var id: String? {
-        let beginning = bytes.prefix(512)
+        let beginning = bytes.prefix(1_024)
         guard let start = Self.offset(of: Self.idKey, in: beginning) else { return nil }
         let text = beginning[(beginning.startIndex + start + Self.idKey.count)...].prefix { $0 != UInt8(ascii: "\"") }
         return String(decoding: text, as: UTF8.self)

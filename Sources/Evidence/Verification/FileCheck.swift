@@ -9,36 +9,59 @@ struct FileCheck {
     private let file: String
     private let key: PublicKey
     private let known: [Int: [KnownHead]]
+    private let lateSignatures: [Int: Checkpoint]
     private var chain: ChainCheck
-    private var unsigned: [LineHash] = []
+    /// The hashes from the last checkpoint on.
+    private(set) var unsigned: [LineHash] = []
+    /// The last line that a signature covers, or that is one.
+    private var signedThrough = 0
     /// Findings of the chain that an earlier checkpoint covered.
     private var settled = 0
     private(set) var checkpoints = 0
     private(set) var notes: [JournalFinding] = []
     private var hasEnded = false
 
-    init(file: String, key: PublicKey, known: [KnownHead]) {
+    /// - Parameter lateSignatures: from the first lines of other files, by the last line that each signs.
+    init(file: String, key: PublicKey, known: [KnownHead] = [], lateSignatures: [Int: Checkpoint] = [:]) {
         self.file = file
         self.key = key
         self.known = Dictionary(grouping: known, by: \.head.lines)
+        self.lateSignatures = lateSignatures
         chain = ChainCheck(file: file)
     }
 
     var lines: Int { chain.lines }
     var findings: [JournalFinding] { chain.findings + notes }
-    /// Lines after the last checkpoint.
-    var unsignedLines: Int { unsigned.count - min(1, checkpoints) }
+    var unsignedLines: Int { chain.lines - signedThrough }
     var head: JournalHead? { chain.hash.map { JournalHead(file: file, lines: chain.lines, hash: $0) } }
+    /// Whether the key signed the first line, and nothing is wrong with any line.
+    var isAuthentic: Bool { checkpoints > 0 && !findings.contains { $0.level == .problem } }
 
-    mutating func follow(_ bytes: ArraySlice<UInt8>) {
+    /// - Parameter progress: called from time to time with the number of lines.
+    mutating func read(from folder: JournalFolder, progress: (Int) -> Void = { _ in }) throws(EvidenceError) {
+        var reader = try JournalReader(folder, file)
+        while !hasEnded, let line = try reader.next() {
+            follow(line)
+            if lines % 65_536 == 0 { progress(lines) }
+        }
+        finish()
+    }
+
+    private mutating func follow(_ bytes: ArraySlice<UInt8>) {
+        if let conversion = Conversion(of: bytes, isFirst: chain.lines == 0) {
+            // Each further line would be reported as changed, which would bury the cause.
+            notes.append(.converted(file, by: conversion))
+            hasEnded = true
+            return
+        }
         guard let line = JournalLine(bytes) else {
-            if bytes.last == UInt8(ascii: "\n") {
-                chain.report(nil, "what follows line \(chain.lines) is not a line of a journal")
-            } else {
+            if JournalLine.isUnfinished(bytes) {
                 // Nothing was acknowledged before the line was whole, and the next start writes the act again.
                 notes.append(
                     JournalFinding(
                         .note, file, line: chain.lines + 1, "is unfinished, as a crash or a full disk leaves it"))
+            } else {
+                chain.report(nil, "what follows line \(chain.lines) is not a line of a journal")
             }
             return
         }
@@ -54,6 +77,21 @@ struct FileCheck {
                 "has another hash than \(other.source) names: this is another copy that went on by itself, or was rewritten"
             )
         }
+        if let signature = lateSignatures[line.number] { check(late: signature) }
+    }
+
+    private mutating func check(late signature: Checkpoint) {
+        guard chain.findings.count == settled, !chain.hasSuspect else { return }
+        do throws(EvidenceError) {
+            try signature.verify(unsigned, of: file, by: key)
+        } catch {
+            return chain.report(chain.lines, "has a signature in a later file, which \(error)")
+        }
+        notes.append(
+            JournalFinding(
+                .note, file, line: signedThrough + 1,
+                "and the lines up to \(chain.lines) were signed at \(signature.at), as found after a crash"))
+        signedThrough = chain.lines
     }
 
     private mutating func checkOpening(_ line: JournalLine) {
@@ -70,6 +108,7 @@ struct FileCheck {
             settled = chain.findings.count
         }
         checkpoints += 1
+        signedThrough = line.number
         // Where the chain is broken, the signature cannot fit, and the place is known already.
         guard chain.findings.count == settled, !chain.hasSuspect else { return }
         do throws(EvidenceError) {
@@ -84,7 +123,7 @@ struct FileCheck {
         }
     }
 
-    mutating func finish() {
+    private mutating func finish() {
         guard !hasEnded else { return }
         hasEnded = true
         chain.finish()
@@ -123,7 +162,7 @@ extension Checkpoint {
         guard signature.key == key else {
             throw EvidenceError("is signed with \(signature.key), and not with \(key)")
         }
-        let statement = Self.statement(hashes, from: from, of: file, at: at)
+        let statement = statement(hashes, of: file)
         do throws(SSHSignatureError) {
             _ = try signature.verify(Array(statement.utf8), namespace: Self.namespace)
         } catch {

@@ -13,6 +13,8 @@ public struct JournalFinding: Sendable, Hashable {
     public var message: String
     /// Whether lines are missing that another place names, as they also are in an older copy.
     public internal(set) var isMissingEnd = false
+    /// Whether the file was converted like a text, so that it cannot be checked.
+    public internal(set) var isConversion = false
 
     init(_ level: Level, _ file: String, line: Int? = nil, _ message: String) {
         self.level = level
@@ -26,6 +28,12 @@ extension JournalFinding {
     static func missingEnd(of file: String, _ message: String) -> JournalFinding {
         var finding = JournalFinding(.problem, file, message)
         finding.isMissingEnd = true
+        return finding
+    }
+
+    static func converted(_ file: String, by conversion: Conversion) -> JournalFinding {
+        var finding = JournalFinding(.problem, file, conversion.message)
+        finding.isConversion = true
         return finding
     }
 }

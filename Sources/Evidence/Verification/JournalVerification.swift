@@ -6,7 +6,7 @@ public struct JournalVerification: Sendable {
     public var files = 0
     public var lines = 0
     public var checkpoints = 0
-    /// Lines after the last checkpoint of their file.
+    /// Lines at the end of their file that no signature covers.
     public var unsignedLines = 0
     public var findings: [JournalFinding] = []
     /// The ends of all files, to remember for the next time.
@@ -28,39 +28,52 @@ extension JournalFolder {
     ) throws(EvidenceError) -> JournalVerification {
         let files = try files()
         var known = known
-        for file in files { known += try openingHeads(of: file) }
-        let byFile = Dictionary(grouping: known, by: \.head.file)
-        var result = JournalVerification()
+        var openings: [String: Opening] = [:]
         for file in files {
-            var check = FileCheck(file: file, key: key, known: byFile[file] ?? [])
+            guard let opening = try opening(of: file) else { continue }
+            openings[file] = opening
+            known += opening.others.map { KnownHead($0.head, from: "the first line of \(file)") }
+        }
+        let byFile = Dictionary(grouping: known, by: \.head.file)
+        let lateSignatures = files.compactMap { openings[$0] }.lateSignatures()
+        var result = JournalVerification()
+        var removal: (through: String, by: String)?
+        for file in files {
+            var check = FileCheck(
+                file: file, key: key, known: byFile[file] ?? [], lateSignatures: lateSignatures[file] ?? [:])
             let before = result.lines
-            var reader = try JournalReader(self, file)
-            while let line = try reader.next() {
-                check.follow(line)
-                if check.lines % 65_536 == 0 { progress(before + check.lines) }
+            try check.read(from: self) { progress(before + $0) }
+            result.add(check)
+            if check.isAuthentic, let through = openings[file]?.removedThrough, through >= removal?.through ?? "" {
+                removal = (through, file)
             }
-            check.finish()
-            result.files += 1
-            result.lines += check.lines
-            result.checkpoints += check.checkpoints
-            result.unsignedLines += check.unsignedLines
-            result.findings += check.findings
-            if let head = check.head { result.heads.append(head) }
+        }
+        if let removal {
+            let message = "says that the files up to \(removal.through) were removed, because their retention had ended"
+            result.findings.append(JournalFinding(.note, removal.by, line: 1, message))
         }
         let oldest = since.map(JournalFolder.stamp) ?? ""
         let present = Set(files)
         for (file, heads) in byFile.sorted(by: { $0.key < $1.key }) where !present.contains(file) && file >= oldest {
+            let isOldest = files.first.map { file < $0 } ?? false
+            // The writer removes the oldest files first, so it leaves no gap.
+            if isOldest, let removal, file <= removal.through { continue }
             let last = heads.max { $0.head.lines < $1.head.lines }
-            result.findings.append(
-                .missingEnd(of: file, "is missing: \(last?.source ?? "") names \(last?.head.lines ?? 0) lines of it"))
+            let message = "is missing: \(last?.source ?? "") names \(last?.head.lines ?? 0) lines of it"
+            let hint = isOldest ? "; if you moved the oldest files away, use --since" : ""
+            result.findings.append(.missingEnd(of: file, message + hint))
         }
         return result
     }
+}
 
-    /// The ends of other files that the first line of a file names.
-    private func openingHeads(of file: String) throws(EvidenceError) -> [KnownHead] {
-        var reader = try JournalReader(self, file)
-        guard let opening = try reader.next().flatMap(JournalLine.init)?.opening else { return [] }
-        return opening.others.map { KnownHead($0, from: "the first line of \(file)") }
+extension JournalVerification {
+    fileprivate mutating func add(_ check: FileCheck) {
+        files += 1
+        lines += check.lines
+        checkpoints += check.checkpoints
+        unsignedLines += check.unsignedLines
+        findings += check.findings
+        if let head = check.head { heads.append(head) }
     }
 }

@@ -16,7 +16,7 @@ struct WhyCommand: AsyncParsableCommand {
               interlock why restore-checkout-latency -n checkout-prod      # a task
               interlock why restore-checkout-latency --journal ./journal   # also after it was deleted
 
-            Exit codes: 2 if the object waits for approval, 3 if it was denied, otherwise 0.
+            Exit codes: 2 if the object waits for approval, 3 if it was denied, otherwise 4 if the journal is not whole, or 0.
             """)
 
     @OptionGroup var target: ObjectArguments
@@ -55,34 +55,42 @@ struct WhyCommand: AsyncParsableCommand {
             output.terminal.line(
                 output.output == .text ? JournalText.line(of: act.entry, output.terminal) : act.entry.json.text())
         }
+        try acts.damage.exitUnlessWhole()
         guard count > 0 else {
             throw CommandExit.error(
                 "neither the cluster nor the journal has \(printable(reference.description)) in namespace \(namespace)")
         }
     }
 
-    private func showCalls(of task: GuardedObject, _ folder: JournalFolder, _ terminal: Terminal) throws {
-        let calls = try folder.calls(of: task)
+    private func showCalls(of task: GuardedObject, _ folder: JournalFolder, _ terminal: Terminal) throws
+        -> JournalDamage
+    {
+        let (calls, damage) = try folder.calls(of: task)
         if !calls.isEmpty { terminal.line("\nWhat the agent did, in its own words:") }
         for call in calls { terminal.line("  " + JournalText.line(of: call, terminal)) }
+        return damage
     }
 
     func show(_ reference: ObjectReference, _ session: Session, _ terminal: Terminal) async throws {
         let object = try await session.guarded(reference)
         let task = try await session.task(behind: object)
         let reader = try await session.reader(of: object)
+        var damage = JournalDamage()
         switch output.output {
         case .json, .yaml:
             terminal.line(output.text(of: WhyDocument.json(for: object, broughtBy: task, reader: reader)))
         case .text:
             WhyReport(terminal: terminal, reader: reader).lines(for: object, broughtBy: task)
                 .forEach { terminal.line($0) }
-            if let journal { try showCalls(of: object, JournalFolder(journal), terminal) }
+            if let journal { damage = try showCalls(of: object, JournalFolder(journal), terminal) }
         }
-        switch object.state {
-        case "AwaitingApproval": throw CommandExit(code: .approvalNeeded, message: nil)
-        case "Denied": throw CommandExit(code: .denied, message: nil)
-        default: break
-        }
+        let code: CommandExit.Code? =
+            switch object.state {
+            case "AwaitingApproval": .approvalNeeded
+            case "Denied": .denied
+            default: nil
+            }
+        try damage.exitUnlessWhole(code: code ?? .journalNotWhole)
+        if let code { throw CommandExit(code: code, message: nil) }
     }
 }

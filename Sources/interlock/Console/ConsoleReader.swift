@@ -89,9 +89,10 @@ struct ConsoleReader: Sendable {
         guard let json = try await session.find(kind, namespace: namespace, name: name) else { return nil }
         let object = try GuardedObject(json: json, kind: kind)
         let task = try await place.task(behind: object)
+        let recorded = try journal?.calls(of: object)
         return ObjectPage(
             object: object, task: task, reader: try await place.reader(of: object),
-            calls: try journal?.calls(of: object) ?? [], now: .systemNow()
+            calls: recorded?.calls ?? [], journalWarning: recorded?.damage.warning, now: .systemNow()
         ).page
     }
 

@@ -12,6 +12,7 @@ struct ObjectPage {
     let reader: ReportReader?
     /// Of models and tools, from the journal.
     var calls: [JournalEntry] = []
+    var journalWarning: String?
     let now: Timestamp
 
     var page: ConsolePage {
@@ -22,6 +23,7 @@ struct ObjectPage {
         if let plan = object.plan { content += self.plan(plan) }
         if object.isWaiting, let plan = object.plan { content.append(answerForm(plan)) }
         content += approvals + timeline
+        if let journalWarning { content.append(HTML("p", [:], HTML("Warning: \(journalWarning)."))) }
         if let task {
             content.append(
                 HTML(

@@ -42,6 +42,7 @@ struct MonthFigures {
     private(set) var owners: [String: String] = [:]
     private(set) var rows: [Row]
     private(set) var total = Row(name: "all")
+    private(set) var damage = JournalDamage()
 
     /// Counts the tasks that were requested in the month, whenever they ended.
     init(_ month: CostMonth, by grouping: Grouping, _ folder: JournalFolder) throws {
@@ -61,6 +62,7 @@ struct MonthFigures {
             }
             records[uid, default: TaskRecord()].follow(act.entry)
         }
+        damage = acts.damage
         var rows: [String: Row] = [:]
         for record in records.values {
             let name = owner(of: record.agent)
@@ -76,6 +78,7 @@ struct MonthFigures {
     private static func owners(in folder: JournalFolder) throws -> [String: String] {
         var filter = JournalFilter()
         (filter.kind, filter.act) = (AgentConfig.kind.kind, "Admitted")
+        filter.restoresRemovedActs = true
         var acts = try folder.acts(filter)
         var owners: [String: String] = [:]
         while let act = try acts.next() {

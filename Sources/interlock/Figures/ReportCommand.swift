@@ -14,6 +14,8 @@ struct ReportCommand: AsyncParsableCommand {
 
               interlock report ./journal --month 2026-12
               interlock report ./journal --by owner -o html > december.html
+
+            \(JournalDamage.help)
             """)
 
     enum Format: String, ExpressibleByArgument, CaseIterable {
@@ -56,6 +58,7 @@ struct ReportCommand: AsyncParsableCommand {
         case .csv: print(FiguresDocument.csv(figures, spent: spent), terminator: "")
         case .html: print(FiguresDocument.page(figures, spent: spent), terminator: "")
         }
+        try figures.damage.exitUnlessWhole()
     }
 
     /// The spent money of each row, one amount for each currency.

@@ -12,6 +12,8 @@ struct JournalExportCommand: AsyncParsableCommand {
             their digests are included.
 
               interlock journal export ./journal triple-h100 -n shop --output triple-h100.tar
+
+            \(JournalDamage.help)
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -31,11 +33,16 @@ struct JournalExportCommand: AsyncParsableCommand {
             try EvidenceArchive(about: object.kind.kind, namespace: namespace, object.name, in: folder.journal)
         }
         guard !archive.acts.isEmpty else {
+            try archive.damage.exitUnlessWhole()
             throw CommandExit.error("the journal has no acts of \(printable(object.description))")
         }
         try UserFile.write(archive.tar, to: output)
         terminal.line("\(archive.acts.count) acts are in \(printable(output)).")
-        guard archive.unsigned > 0 else { return }
-        terminal.line("\(archive.unsigned) of them are not signed yet: export again after the next checkpoint.")
+        if archive.unsigned > 0 {
+            terminal.line(
+                "\(archive.unsigned) of them are not signed yet: export again after the next checkpoint or, after a crash, when a controller has started on this folder."
+            )
+        }
+        try archive.damage.exitUnlessWhole()
     }
 }

@@ -12,6 +12,8 @@ struct JournalShowCommand: AsyncParsableCommand {
 
               interlock journal show ./journal --act Approved --by alice --since 30d
               interlock journal show ./journal --policy gpu-production --act Decided
+
+            \(JournalDamage.help)
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -56,6 +58,7 @@ struct JournalShowCommand: AsyncParsableCommand {
                 case .json: terminal.line(act.entry.json.text())
                 }
             }
+            try acts.damage.exitUnlessWhole()
         }
     }
 }

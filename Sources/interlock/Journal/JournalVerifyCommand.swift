@@ -61,6 +61,9 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         let unsigned = result.unsignedLines > 0 ? ", \(result.unsignedLines) not signed yet" : ""
         terminal.line("Lines: \(result.lines)\(unsigned). Files: \(result.files). Checkpoints: \(result.checkpoints).")
         guard result.isIntact else {
+            if result.findings.allSatisfy({ $0.level == .note || $0.isConversion }) {
+                throw CommandExit.error("files of the journal were converted like text, so they cannot be verified")
+            }
             let isOnlyShort = cluster && result.findings.allSatisfy { $0.level == .note || $0.isMissingEnd }
             let other = isOnlyShort ? ", or this copy is older than the cluster's record; copy it again to tell" : ""
             throw CommandExit.error("the journal was changed" + other)

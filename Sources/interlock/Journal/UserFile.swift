@@ -1,13 +1,21 @@
 import Foundation
 import KubeClient
+import Text
 
 /// Files that the user names in an option.
 enum UserFile {
+    /// In UTF-8 or UTF-16, with any line ends: editors and shells on Windows write keys like that.
     static func text(of path: String) throws -> String {
+        let bytes: [UInt8]
         do throws(ConfigurationError) {
-            return String(decoding: try LocalFile.read(path, limit: 1 << 20), as: UTF8.self)
+            bytes = try LocalFile.read(path, limit: 1 << 20)
         } catch {
             throw CommandExit.error("\(error)")
+        }
+        do throws(TextDecodingError) {
+            return String(decoding: try TextDecoder.utf8(bytes), as: UTF8.self)
+        } catch {
+            throw CommandExit.error("\(printable(path)): \(error)")
         }
     }
 

@@ -38,7 +38,25 @@ struct JournalOptions: ParsableArguments {
             "Address of an S3-compatible server. Default: that of AWS in the region.", valueName: "url"))
     var journalEndpoint: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Remove files of the journal's folder this many days after their last line, such as 400d.",
+            discussion: "With --journal-bucket, only after the bucket has them. Default: all files stay.",
+            valueName: "days"))
+    var journalRetention: String?
+
+    private var retentionDays: Int64? {
+        guard let text = journalRetention, text.hasSuffix("d"), let days = Int64(text.dropLast()) else { return nil }
+        return (1...36_500).contains(days) ? days : nil
+    }
+
     func validate() throws {
+        guard journalRetention == nil || journal != nil else {
+            throw ValidationError("--journal-retention needs --journal")
+        }
+        guard journalRetention == nil || retentionDays != nil else {
+            throw ValidationError("--journal-retention must be a number of days from 1d to 36500d")
+        }
         guard journalBucket == nil || journal != nil else {
             throw ValidationError("--journal-bucket needs --journal: the bucket gets a copy of the folder")
         }
@@ -60,6 +78,7 @@ struct JournalOptions: ParsableArguments {
         try createFolder(journal)
         var settings = JournalSettings(folder: JournalFolder(journal), key: key)
         settings.bucket = try journalBucket.map(bucket)
+        settings.retention = retentionDays.map { .seconds($0 * 86_400) }
         return settings
     }
 

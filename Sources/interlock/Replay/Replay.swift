@@ -16,7 +16,19 @@ struct Replay {
         let hourlyDelta: Money
     }
 
+    /// A change for which the policies of its time give another verdict than the one on record.
+    struct Mismatch {
+        let entry: JournalEntry
+        let recorded: String
+        let replayed: Decision
+    }
+
     private(set) var judged = 0
+    /// For these changes the journal lacks something that the gate knew, so their results prove nothing.
+    private(set) var mismatches: [Mismatch] = []
+    /// Changes for which an earlier version recorded labels such as `env` as digests. No selector matches these.
+    private(set) var withHiddenLabels = 0
+    private(set) var damage = JournalDamage()
     private(set) var differences: [Difference] = []
     /// How many people would have been asked, beyond those that were.
     private(set) var approvals = 0
@@ -28,7 +40,9 @@ struct Replay {
 
     /// - Parameter since: earlier acts only tell how things were.
     mutating func run(_ folder: JournalFolder, since: Timestamp?) throws {
-        var acts = try folder.acts()
+        var filter = JournalFilter()
+        filter.restoresRemovedActs = true
+        var acts = try folder.acts(filter)
         while let act = try acts.next() {
             do throws(DecodingFailure) {
                 try follow(act.entry, isCounted: since.map { $0 <= act.entry.at } ?? true)
@@ -36,6 +50,7 @@ struct Replay {
                 throw CommandExit.error("\(act.file): line \(act.number) cannot be judged again: \(error)")
             }
         }
+        damage = acts.damage
     }
 
     private mutating func follow(_ entry: JournalEntry, isCounted: Bool) throws(DecodingFailure) {
@@ -47,6 +62,10 @@ struct Replay {
         judged += 1
         let before = state.assess(request, with: [], at: entry.at)
         let after = state.assess(request, with: proposed, at: entry.at)
+        if Self.hasHiddenLabels(json) { withHiddenLabels += 1 }
+        if let recorded = entry.details["decision"]?.stringValue, recorded != before.verdict.decision.rawValue {
+            mismatches.append(Mismatch(entry: entry, recorded: recorded, replayed: before.verdict.decision))
+        }
         let people = { (assessment: Assessment) in assessment.requirements.reduce(0) { $0 + $1.quorum } }
         if after.verdict.decision != .deny { approvals += people(after) - people(before) }
         guard before.verdict.decision != after.verdict.decision else { return }
@@ -57,6 +76,15 @@ struct Replay {
                 entry: entry, before: before.verdict.decision, after: after.verdict.decision,
                 reasons: reasons.map { "\($0.policy)/\($0.rule): \($0.message)" },
                 hourlyDelta: after.plan.cost?.hourlyDelta ?? .zero))
+    }
+
+    /// No value of a label can have a colon.
+    private static func hasHiddenLabels(_ json: JSONValue) -> Bool {
+        if let elements = json.arrayValue { return elements.contains(where: hasHiddenLabels) }
+        return (json.objectValue ?? [:]).contains { key, value in
+            guard key.lowercased().hasSuffix("labels") else { return hasHiddenLabels(value) }
+            return value.objectValue?.values.contains { $0.stringValue?.hasPrefix("sha256:") == true } == true
+        }
     }
 
     /// What the changes that are now denied, and were not before, would not have cost per hour.

@@ -16,6 +16,8 @@ struct ReplayCommand: AsyncParsableCommand {
               interlock replay ./journal --policy new-policy.yaml --since 30d
 
             The same journal has the same result on every machine.
+
+            \(JournalDamage.help)
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -45,5 +47,7 @@ struct ReplayCommand: AsyncParsableCommand {
         case .json, .yaml: output.write(ReplayReport.json(replay))
         case .text: ReplayReport.lines(replay).forEach { output.terminal.line($0) }
         }
+        for warning in ReplayReport.warnings(replay) { output.messages.line(warning) }
+        try replay.damage.exitUnlessWhole()
     }
 }

@@ -33,10 +33,35 @@ enum ReplayReport {
         return lines
     }
 
+    /// Why the result may be wrong.
+    static func warnings(_ replay: Replay) -> [String] {
+        var warnings: [String] = []
+        if let first = replay.mismatches.first {
+            warnings.append(
+                """
+                Warning: for \(replay.mismatches.count) of \(replay.judged) changes, the policies of their time give another \
+                verdict than the one on record, so their results prove nothing. The first is \
+                \(printable(first.entry.object.description)) at \(first.entry.at): \(printable(first.recorded)) on record, \
+                \(first.replayed.rawValue) here. The journal lacks the money that was spent, and values that it has as digests.
+                """)
+        }
+        if replay.withHiddenLabels > 0 {
+            warnings.append(
+                """
+                Warning: for \(replay.withHiddenLabels) of \(replay.judged) changes, an earlier version recorded labels such \
+                as env as digests, so no policy that selects by them matches. Leave these changes out with --since.
+                """)
+        }
+        return warnings
+    }
+
     static func json(_ replay: Replay) -> JSONValue {
         [
             "judged": .integer(Int64(replay.judged)), "moreApprovals": .integer(Int64(replay.approvals)),
             "deniedHourly": replay.avoided.json, "heldHourly": replay.held.json, "currency": .string(replay.currency),
+            "notReproduced": .integer(Int64(replay.mismatches.count)),
+            "withHiddenLabels": .integer(Int64(replay.withHiddenLabels)),
+            "isJournalWhole": .bool(replay.damage.isEmpty),
             "differences": .array(
                 replay.differences.map { difference in
                     [

@@ -16,6 +16,36 @@ struct JournalOptionsTests {
         #expect(attributes[.posixPermissions] as? Int == 0o700)
     }
 
+    @Test("a key is read with a byte-order mark, in UTF-16, and with CRLF")
+    func encodings() async throws {
+        let keys = try await OpenSSH()
+        let text = try keys.publicKey()
+        for data in [Data("\u{FEFF}\(text)\r\n".utf8), try #require("\(text)\r\n".data(using: .utf16))] {
+            try data.write(to: URL(filePath: keys.path("converted")))
+            #expect(try UserFile.text(of: keys.path("converted")) == text + "\n")
+        }
+    }
+
+    @Test("a retention is a number of days", arguments: ["0d", "12h", "d", "-3d", "99999999999999999d"])
+    func retention(_ text: String) {
+        #expect(throws: (any Error).self) {
+            try JournalOptions.parse(["--journal", "j", "--journal-key", "k", "--journal-retention=\(text)"])
+        }
+    }
+
+    @Test("a file with the tokens of agents has no other lines, and no token twice")
+    func tokens() async throws {
+        let files = try await OpenSSH()
+        func read(_ text: String) throws {
+            let path = try files.write(text, to: "tokens")
+            _ = try SpanOptions.parse(["--otlp-listen", "localhost:0", "--otlp-token-file", path]).settings()
+        }
+        for text in ["a/b+c==\n", "shop/a one\n\nshop/b two\n"] { try read(text) }
+        for text in ["shop/a one\nshop/b one", "shop/a one\ntwo"] {
+            #expect(throws: CommandExit.self) { try read(text) }
+        }
+    }
+
     @Test("a folder that cannot be created is an error before the controller starts")
     func unusable() async throws {
         let keys = try await OpenSSH()

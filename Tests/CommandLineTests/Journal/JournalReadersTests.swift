@@ -1,3 +1,4 @@
+import ArgumentParser
 import Controllers
 import Cryptography
 import Evidence
@@ -32,7 +33,7 @@ struct JournalReadersTests {
 
     private static func story(_ cluster: TestCluster) async throws {
         let place = "shop"
-        try await cluster.createNamespace(place)
+        try await cluster.createNamespace(place, labels: ["env": "live"])
         try await cluster.apply(PriceBook.make())
         try await cluster.apply(GuardPolicy.make("guard") { _ in })
         try await cluster.expectReason("Valid", of: GuardPolicy.self, ObjectKey(name: "guard"))
@@ -92,6 +93,56 @@ struct JournalReadersTests {
             // Two more nodes of 8 GPUs, at 10 each.
             #expect(stricter.avoided == Money(160))
             #expect(ReplayReport.lines(stricter).contains("The denied changes add 160 USD per hour."))
+        }
+    }
+
+    @Test("replay selects by the label env, and warns if a journal has it as a digest or gives other verdicts")
+    func labels() async throws {
+        try await withJournal { folder in
+            func stricter() throws -> Replay {
+                try replay(folder) {
+                    $0.match.namespaceSelector = LabelSelector(matchLabels: ["env": "live"])
+                    $0.bounds = PolicyBounds()
+                    $0.bounds?.maxNodesPerPool = 3
+                }
+            }
+            #expect(try stricter().differences.contains { $0.entry.object.name == "more" && $0.after == .deny })
+            #expect(try ReplayReport.warnings(stricter()) == [])
+            try edit(folder, #""env":"live""#, to: #""env":"sha256:00""#)
+            try edit(folder, #""maxNodesPerPool":6"#, to: #""maxNodesPerPool":60"#)
+            let old = try stricter()
+            #expect(old.withHiddenLabels == old.judged && old.mismatches.map(\.entry.object.name) == ["too-many"])
+            #expect(ReplayReport.warnings(old).count == 2)
+        }
+    }
+
+    private func edit(_ folder: JournalFolder, _ text: String, to new: String) throws {
+        for file in try folder.files() {
+            let path = "\(folder.path)/\(file).jsonl"
+            try String(contentsOfFile: path, encoding: .utf8).replacingOccurrences(of: text, with: new)
+                .write(toFile: path, atomically: false, encoding: .utf8)
+        }
+    }
+
+    @Test("each reader ends with exit code 4 and the number of lines that it could not read")
+    func damaged() async throws {
+        let scratch = try await OpenSSH()
+        let policy = try scratch.write(GuardPolicy.make("guard") { _ in }.json.text(), to: "policy.json")
+        try await withJournal { folder in
+            try edit(folder, #""act":"TaskDenied""#, to: #""act":TaskDenied"#)
+            for arguments in [
+                ["journal", "show", folder.path, "--act", "TaskDenied"], ["report", folder.path, "--offline"],
+                ["replay", folder.path, "--policy", policy],
+                ["journal", "export", folder.path, "too-many", "--output", scratch.path("out.tar")],
+            ] {
+                let exit = await #expect(throws: CommandExit.self) {
+                    var command = try #require(try Interlock.parseAsRoot(arguments) as? any AsyncParsableCommand)
+                    try await command.run()
+                }
+                #expect(
+                    exit?.code.rawValue == 4 && exit?.message?.contains("1 line cannot be read") == true, "\(arguments)"
+                )
+            }
         }
     }
 

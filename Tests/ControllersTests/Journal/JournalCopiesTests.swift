@@ -51,6 +51,31 @@ struct JournalCopiesTests {
         try result.get()
     }
 
+    @Test("a file that cannot be read is named, and newer files are copied")
+    func unreadable() async throws {
+        let paths = Mutex<[String]>([])
+        let server = HTTPServer(configuration: .init(limits: .init(shutdownTimeout: .zero))) { request in
+            paths.withLock { $0.append(request.path) }
+            return HTTPServer.Response(status: 200)
+        }
+        let address = try BucketAddress("s3://audit/j", endpoint: "http://127.0.0.1:\(try await server.start().port)")
+        let bucket = Bucket(address, now: { 1_798_000_000 }) { BucketCredentials(accessKey: "k", secretKey: "s") }
+        let local = try MountedFolder()
+        try Data("noise\n".utf8).write(to: URL(filePath: local.path + "/20200101T000000Z-00000000.jsonl"))
+        let folder = JournalFolder(local.path)
+        let key = try PrivateKey(SigningKey(.ed25519))
+        let files = JournalFiles(folder: folder, writer: JournalWriter(folder: folder, key: key, name: "test"))
+        let head = try await files.append([], signed: true, at: Timestamp(seconds: 1_798_000_000))
+        let error = await #expect(throws: EvidenceError.self) {
+            try await JournalCopies(bucket: bucket, files: files).update()
+        }
+        #expect(error?.description.contains("20200101T000000Z-00000000") == true)
+        #expect(paths.withLock { $0 } == ["/audit/j/\(head?.file ?? "")/0000000001.jsonl"])
+        withExtendedLifetime(local) {}
+        await bucket.shutdown()
+        await server.shutdown()
+    }
+
     private func copy(to bucket: FailingBucket, _ url: String) async throws {
         let (local, remote) = (try MountedFolder(), try MountedFolder())
         let key = try PrivateKey(SigningKey(.ed25519))

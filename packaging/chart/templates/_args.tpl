@@ -17,6 +17,7 @@
 {{- $set := dict "--prometheus-url" $values.prometheus.url "--otlp-endpoint" $values.traces.endpoint -}}
 {{- if $values.journal.enabled -}}
 {{- $_ := set $set "--journal" (include "interlock.journalFolder" .) -}}
+{{- $_ := set $set "--journal-retention" $values.journal.retention -}}
 {{- $bucket := $values.journal.bucket -}}
 {{- if $bucket.url -}}
 {{- $set = merge $set (dict "--journal-bucket" $bucket.url "--journal-region" $bucket.region "--journal-endpoint" $bucket.endpoint) -}}

@@ -9,7 +9,7 @@
 {{- end -}}
 
 {{- with $values.journal -}}
-{{- if and (kindIs "invalid" .enabled) (or .keySecret .volume.existingClaim .volume.emptyDir .bucket.url) -}}
+{{- if and (kindIs "invalid" .enabled) (or .keySecret .retention .volume.existingClaim .volume.emptyDir .bucket.url) -}}
 {{- fail "the journal has values, but is neither on nor off; set journal.enabled" -}}
 {{- end -}}
 {{- if .enabled -}}

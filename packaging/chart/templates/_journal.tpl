@@ -23,7 +23,7 @@
 {{- define "interlock.endedJournalFlags" -}}
 {{- $journal := .Values.journal -}}
 {{- $isOff := eq (toJson $journal.enabled) "false" -}}
-{{- $names := $isOff | ternary (list "--journal" "--journal-key") list -}}
+{{- $names := $isOff | ternary (list "--journal" "--journal-key" "--journal-retention") list -}}
 {{- range $value, $name := dict "url" "--journal-bucket" "region" "--journal-region" "endpoint" "--journal-endpoint" -}}
 {{- if or $isOff (has "" (list $journal.bucket.url (index $journal.bucket $value))) }}{{ $names = append $names $name }}{{ end -}}
 {{- end -}}
