@@ -36,7 +36,7 @@ tarball() {
     cp -a "$work/debian" "$work/with-tarball"
     cp dist/interlock-*-linux-*.tar.gz "$work/with-tarball/tmp/interlock.tar.gz"
     start=$(date +%s%N)
-    inside "$work/with-tarball" 0:0 apt-get install -q -y --no-install-recommends libcurl4 libyaml-0-2
+    inside "$work/with-tarball" 0:0 apt-get install -q -y --no-install-recommends libcurl4 libyaml-0-2 tzdata
     libraries=$((($(date +%s%N) - start) / 1000000))
     inside "$work/with-tarball" 0:0 tar -xzf /tmp/interlock.tar.gz -C /usr/local --strip-components 1
     inside "$work/with-tarball" 0:0 interlock demo --once | {

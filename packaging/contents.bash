@@ -65,7 +65,7 @@ Version: $2
 Architecture: $3
 Maintainer: The Interlock maintainers
 Installed-Size: $4
-Depends: $depends
+Depends: $depends, tzdata
 Recommends: ca-certificates
 Section: admin
 Priority: optional
@@ -101,20 +101,22 @@ chart_of() {
     tar_of "$2" interlock | gzip -n -9
 }
 
-# runtime_of PROGRAM FOLDER: all files besides the program that it needs, and no shell. Time zones are in the program.
+# runtime_of PROGRAM FOLDER: all files besides the program that it needs, and no shell.
 runtime_of() {
     local library packages package
-    mkdir -p "$2"/{etc/ssl/certs,tmp,var/lib/dpkg/status.d}
+    mkdir -p "$2"/{etc/ssl/certs,tmp,usr/share/zoneinfo,var/lib/dpkg/status.d}
     while IFS= read -r library; do
         install -D -m 755 "$library" "$2$library"
     done < <(libraries "$1")
     cp /etc/ssl/certs/ca-certificates.crt "$2/etc/ssl/certs/"
+    # The names of zones begin with a capital. The rest are copies, tables, and a link to this machine's own zone.
+    cp -RP /usr/share/zoneinfo/[[:upper:]]* "$2/usr/share/zoneinfo/"
     echo 'interlock:x:65532:65532::/nonexistent:/usr/sbin/nologin' >"$2/etc/passwd"
     echo 'interlock:x:65532:' >"$2/etc/group"
     echo 'hosts: files dns' >"$2/etc/nsswitch.conf"
     chmod 1777 "$2/tmp"
     # Scanners look there for the packages that an image was made from.
-    packages=$({ libraries "$1" | while IFS= read -r library; do package_of "$library"; done; echo ca-certificates; } | sort -u)
+    packages=$({ libraries "$1" | while IFS= read -r library; do package_of "$library"; done; echo ca-certificates; echo tzdata; } | sort -u)
     for package in $packages; do
         dpkg-query --status "$package" >"$2/var/lib/dpkg/status.d/$package"
         install -D -m 644 "/usr/share/doc/$package/copyright" "$2/usr/share/doc/$package/copyright"
@@ -145,7 +147,7 @@ spec:
     Shows the changes that wait for you, with their cost and impact. You approve or deny them, or stop all agents.
     Interlock must be installed in the cluster: kubectl interlock install --apply
   caveats: |
-    The program needs libcurl, libyaml and OpenSSL 3. On Debian: apt-get install libcurl4 libyaml-0-2
+    The program needs libcurl, libyaml, OpenSSL 3 and time zones. On Debian: apt-get install libcurl4 libyaml-0-2 tzdata
   platforms:
   - selector:
       matchLabels:

@@ -9,6 +9,7 @@ extension TimeZoneDatabase {
         if let place = Self.places[letters] {
             return "\"\(shown)\" does not define when clocks change; write a place, as in \(place)"
         }
+        if let failure = failure(readingZone: name) { return failure }
         let guess = Self.capitalized(name)
         if guess != name, zone(named: guess) != nil { return "write \(guess) instead of \"\(shown)\"" }
         return "\"\(shown)\" is not a time zone of the IANA database, as in Europe/Berlin or UTC"

@@ -11,6 +11,13 @@ public protocol TimeZoneRules: Sendable {
 public protocol TimeZoneDatabase: Sendable {
     /// Nil where there is no zone with this IANA name.
     func zone(named name: String) -> (any TimeZoneRules)?
+
+    /// Why the database cannot tell whether it has this zone, and what to do; nil where it can.
+    func failure(readingZone name: String) -> String?
+}
+
+extension TimeZoneDatabase {
+    public func failure(readingZone name: String) -> String? { nil }
 }
 
 /// A zone whose clocks never change.
