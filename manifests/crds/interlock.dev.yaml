@@ -3162,8 +3162,8 @@ spec:
                       minLength: 1
                       maxLength: 128
                       x-kubernetes-validations:
-                      - rule: "!self.startsWith('@')"
-                        message: 'write five fields: 0 * * * * for @hourly, 0 0 * * * for @daily, 0 0 * * 0 for @weekly, 0 0 1 * * for @monthly, 0 0 1 1 * for @yearly'
+                      - rule: "!self.startsWith('@') || self.matches('^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$')"
+                        message: write five fields, or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually
                       - rule: "!self.contains('=')"
                         message: write the time zone in timeZone
                       - rule: self.matches('^[ -~]*$')
@@ -7777,8 +7777,8 @@ spec:
                 minLength: 1
                 maxLength: 128
                 x-kubernetes-validations:
-                - rule: "!self.startsWith('@')"
-                  message: 'write five fields: 0 * * * * for @hourly, 0 0 * * * for @daily, 0 0 * * 0 for @weekly, 0 0 1 * * for @monthly, 0 0 1 1 * for @yearly'
+                - rule: "!self.startsWith('@') || self.matches('^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$')"
+                  message: write five fields, or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually
                 - rule: "!self.contains('=')"
                   message: write the time zone in timeZone
                 - rule: self.matches('^[ -~]*$')

@@ -4,6 +4,8 @@ struct CronField: Sendable {
     let range: ClosedRange<Int>
     /// From the lowest of `range` on.
     var names: [String] = []
+    /// Where `5/15` ends, if not at the end of `range`. Sunday's second number would add a day.
+    var openEnd: Int?
 
     static let minute = CronField(name: "minute", range: 0...59)
     static let hour = CronField(name: "hour", range: 0...23)
@@ -12,7 +14,7 @@ struct CronField: Sendable {
         name: "month", range: 1...12,
         names: ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"])
     static let weekday = CronField(
-        name: "day of week", range: 0...7, names: ["sun", "mon", "tue", "wed", "thu", "fri", "sat"])
+        name: "day of week", range: 0...7, names: ["sun", "mon", "tue", "wed", "thu", "fri", "sat"], openEnd: 6)
 
     /// The values of a text, one bit each.
     func bits(of text: Substring) throws(CronProblem) -> UInt64 {
@@ -31,13 +33,14 @@ struct CronField: Sendable {
             throw problem("a step is a number from 1, and \"\(halves[1].prefix(20))\" is none")
         }
         guard span.isRange else {
-            throw problem("a step needs a range; write \(halves[0].prefix(20))-\(range.upperBound)/\(step)")
+            let first = span.values.lowerBound
+            return Self.bits(first...max(first, openEnd ?? range.upperBound), every: step)
         }
         return Self.bits(span.values, every: step)
     }
 
     private func span(of text: Substring) throws(CronProblem) -> (values: ClosedRange<Int>, isRange: Bool) {
-        if text == "*" { return (range, true) }
+        if text == "*" || text == "?" { return (range, true) }
         let ends = text.split(separator: "-", omittingEmptySubsequences: false)
         guard ends.count <= 2 else { throw problem("\"\(text.prefix(20))\" is no range") }
         let first = try value(of: ends[0])
@@ -63,7 +66,6 @@ struct CronField: Sendable {
 
     /// Features of other crons get their own message, because a message about numbers would not help.
     private func rejectOtherSyntax(_ text: Substring) throws(CronProblem) {
-        if text.contains("?") { throw problem("? has no meaning here; write *") }
         if text.contains("#") {
             throw problem(
                 "# (the nth day of week in a month) is not available; list the days of the month")

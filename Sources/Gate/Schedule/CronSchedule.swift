@@ -1,10 +1,24 @@
 /// Start times in local time, as in crontab(5): minute, hour, day of month, month, day of week.
 ///
-/// Fields have numbers, names of months and days (`jan`, `mon`), ranges (`1-5`), steps of a range or of `*` (`9-17/2`,
-/// `*/15`), and lists of these. Sunday is 0 and 7. If day of month and day of week are both restricted, a day needs to
-/// match only one of them; as in Vixie's cron, a field that begins with `*` is not restricted. Extensions of other
-/// crons (`L`, `W`, `#`, `?`, `@daily`, `TZ=`) are errors.
+/// Fields have numbers, names of months and days (`jan`, `mon`), `*` or `?`, ranges (`1-5`), steps (`9-17/2`, `*/15`,
+/// `5/15`), and lists of these. Sunday is 0 and 7. Names such as `@daily` stand for five fields. If day of month and day
+/// of week are both restricted, a day needs to match only one of them. `L`, `W`, `#`, `@every` and `TZ=` are errors.
 public struct CronSchedule: Sendable, Hashable {
+    /// Crons disagree on whether `*/2` restricts a field of days.
+    public enum Dialect: Sendable {
+        /// It does not, like every field that begins with `*`. Stored freezes depend on this.
+        case crontab
+        /// It does. Only a field with a plain `*` in its list is not restricted.
+        case cronJob
+
+        fileprivate func restricts(_ field: Substring) -> Bool {
+            switch self {
+            case .crontab: !field.hasPrefix("*") && !field.hasPrefix("?")
+            case .cronJob: !field.split(separator: ",").contains { ["*", "?", "*/1", "?/1"].contains($0) }
+            }
+        }
+    }
+
     /// One bit for each value that matches.
     let minutes: UInt64
     let hours: UInt64
@@ -14,7 +28,8 @@ public struct CronSchedule: Sendable, Hashable {
     private let needsBothDays: Bool
 
     /// - Throws: an error with what to write.
-    public init(_ text: String) throws(CronProblem) {
+    public init(_ written: String, dialect: Dialect = .crontab) throws(CronProblem) {
+        let text = Self.nicknames[written] ?? written
         let fields = text.split(separator: " ", omittingEmptySubsequences: true)
         if text.contains("=") {
             throw CronProblem("cannot contain TZ=; write the zone into timeZone")
@@ -39,7 +54,7 @@ public struct CronSchedule: Sendable, Hashable {
         months = try CronField.month.bits(of: fields[3])
         let named = try CronField.weekday.bits(of: fields[4])
         weekdays = named & 1 << 7 == 0 ? named : named | 1
-        needsBothDays = fields[2].hasPrefix("*") || fields[4].hasPrefix("*")
+        needsBothDays = !dialect.restricts(fields[2]) || !dialect.restricts(fields[4])
         guard hasStart else { throw CronProblem("has days that none of its months has") }
     }
 

@@ -75,7 +75,7 @@ extension Freeze {
         do throws(CronProblem) {
             // Fractions of a second belong to the freeze.
             period = .scheduled(
-                try CronSchedule(text), seconds: (duration.milliseconds + 999) / 1_000, zone: zone)
+                try CronSchedule(text, dialect: .crontab), seconds: (duration.milliseconds + 999) / 1_000, zone: zone)
         } catch {
             throw PolicyProblem(field: ".schedule", message: error.description)
         }

@@ -16,7 +16,7 @@ public struct TaskSchedule: Sendable {
     public init(
         _ text: String, timeZone: String?, zones: any TimeZoneDatabase = SystemTimeZones()
     ) throws(CronProblem) {
-        schedule = try CronSchedule(text)
+        schedule = try CronSchedule(text, dialect: .cronJob)
         let name = timeZone ?? "UTC"
         guard let zone = zones.zone(named: name) else { throw CronProblem(zones.problem(withZone: name)) }
         self.zone = zone

@@ -19,7 +19,7 @@ public struct FreezeWindow: SchemaObject {
             "schedule", \.schedule,
             "When the freeze starts, as a cron expression: minute, hour, day of month, month, day of week.",
             .minimumLength(1),
-            .maximumLength(128), .rule(ScheduleSyntax.noNickname), .rule(ScheduleSyntax.noZone),
+            .maximumLength(128), .rule(ScheduleSyntax.knownNickname), .rule(ScheduleSyntax.noZone),
             .rule(ScheduleSyntax.plainBlanks), .rule(ScheduleSyntax.fiveFields)),
         .optional(
             "duration", \.duration,

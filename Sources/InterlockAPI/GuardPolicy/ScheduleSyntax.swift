@@ -1,11 +1,8 @@
 /// The syntax of schedules and their time zones. Each message says how to correct a frequent mistake.
 enum ScheduleSyntax {
-    static let noNickname = SchemaRule(
-        "!self.startsWith('@')",
-        message: """
-            write five fields: 0 * * * * for @hourly, 0 0 * * * for @daily, 0 0 * * 0 for @weekly, 0 0 1 * * for \
-            @monthly, 0 0 1 1 * for @yearly
-            """)
+    static let knownNickname = SchemaRule(
+        "!self.startsWith('@') || self.matches('^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$')",
+        message: "write five fields, or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually")
     static let noZone = SchemaRule("!self.contains('=')", message: "write the time zone in timeZone")
     static let plainBlanks = SchemaRule(
         "self.matches('^[ -~]*$')",

@@ -26,7 +26,7 @@ public struct ScheduledTaskSpec: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "schedule", \.schedule, "Cron schedule: minute, hour, day of month, month, day of week.",
-            .minimumLength(1), .maximumLength(128), .rule(ScheduleSyntax.noNickname), .rule(ScheduleSyntax.noZone),
+            .minimumLength(1), .maximumLength(128), .rule(ScheduleSyntax.knownNickname), .rule(ScheduleSyntax.noZone),
             .rule(ScheduleSyntax.plainBlanks), .rule(ScheduleSyntax.fiveFields)),
         .optional(
             "timeZone", \.timeZone, "IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.",

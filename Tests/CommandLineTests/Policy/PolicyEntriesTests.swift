@@ -46,8 +46,8 @@ struct PolicyEntriesTests {
                 "spec.match.namespaceSelector: Invalid value: a label's key and value contain only"
             ),
             (
-                "freeze: [{name: night, schedule: \"@hourly\", duration: 5m}]",
-                "spec.freeze[0].schedule: Invalid value: \"@hourly\": write five fields: 0 * * * * for @hourly"
+                "freeze: [{name: night, schedule: \"@reboot\", duration: 5m}]",
+                "spec.freeze[0].schedule: Invalid value: \"@reboot\": write five fields, or one of @hourly"
             ),
             (
                 "freeze: [{name: night, schedule: \"5\\t* * * *\", duration: 5m}]",

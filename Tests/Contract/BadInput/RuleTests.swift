@@ -164,10 +164,8 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
     private static let schedules: [BrokenRule] = [
         BrokenRule(
             GuardPolicy.kind,
-            """
-            write five fields: 0 * * * * for @hourly, 0 0 * * * for @daily, 0 0 * * 0 for @weekly, 0 0 1 * * for @monthly, \
-            0 0 1 1 * for @yearly
-            """, [add("/spec/freeze/1/schedule", "@weekly")]),
+            "write five fields, or one of @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually",
+            [add("/spec/freeze/1/schedule", "@every 2h")]),
         BrokenRule(
             GuardPolicy.kind, "write the time zone in timeZone",
             [add("/spec/freeze/1/schedule", "TZ=Europe/Rome 0 20 * * *")]),

@@ -13,6 +13,9 @@ struct TaskScheduleTests {
             ("0 20 * * *", "Europe/Berlin", "2026-12-01T12:00:00Z", "2026-12-01T19:00:00Z", "2026-11-30T19:00:00Z"),
             ("*/15 * * * *", "UTC", "2026-12-01T12:07:00Z", "2026-12-01T12:15:00Z", "2026-12-01T12:00:00Z"),
             ("0 0 29 2 *", "UTC", "2026-12-01T12:00:00Z", "2028-02-29T00:00:00Z", "2024-02-29T00:00:00Z"),
+            // As for a CronJob, a step restricts the days: the 1st, 4th, 7th and so on, and also each Wednesday.
+            ("0 6 */3 * wed", "UTC", "2026-12-01T12:00:00Z", "2026-12-02T06:00:00Z", "2026-12-01T06:00:00Z"),
+            ("0 6 3,* * wed", "UTC", "2026-12-01T12:00:00Z", "2026-12-02T06:00:00Z", "2026-11-25T06:00:00Z"),
             // Clocks skip 02:30 on 29 March: the task comes when they are put forward.
             ("30 2 * * *", "Europe/Berlin", "2026-03-28T12:00:00Z", "2026-03-29T01:00:00Z", "2026-03-28T01:30:00Z"),
         ])
