@@ -23,6 +23,11 @@ enum ScheduleMachine {
         var hasEnded: Bool
         var created: Timestamp
         var ended: Timestamp?
+        /// Whether its lease or one of its Jobs runs, which would end with the task.
+        var isAtWork = false
+        /// Of the version that all this was read from.
+        var uid = ""
+        var resourceVersion = ""
     }
 
     static func action(
@@ -32,10 +37,12 @@ enum ScheduleMachine {
         var earliest = last
         if let limit = spec.startingDeadlineSeconds { earliest = max(earliest, now + .seconds(-max(0, limit))) }
         guard let due = schedule.last(after: earliest, atOrBefore: now) else { return .rest }
+        // The task of this time exists if the status could not be written after it. It must not replace itself.
+        if runs.contains(where: { $0.name.hasSuffix(name(of: "", at: due)) }) { return .create(due) }
         let open = runs.filter { !$0.hasEnded }
         switch spec.concurrencyPolicy {
         case .allow: return .create(due)
-        case .replace where !open.contains { $0.phase?.isInProgress == true }:
+        case .replace where !open.contains { $0.phase?.isInProgress == true || $0.isAtWork }:
             return open.isEmpty ? .create(due) : .replace(open.map(\.name))
         // A task that is being applied is not deleted: nothing would finish what it began.
         case .replace, .forbid:
@@ -43,11 +50,11 @@ enum ScheduleMachine {
         }
     }
 
-    /// Ended tasks beyond the limits of the history, the oldest first.
+    /// Ended tasks beyond the limits of the history, the oldest first. A task that is still at work is not history.
     static func outdated(_ runs: [Run], _ spec: ScheduledTaskSpec) -> [String] {
         func beyond(_ limit: Int, _ isIncluded: (Run) -> Bool) -> [String] {
             // API servers record whole seconds. The name contains the scheduled time.
-            let ended = runs.filter { $0.hasEnded && isIncluded($0) }
+            let ended = runs.filter { $0.hasEnded && !$0.isAtWork && isIncluded($0) }
                 .sorted { ($0.created, $0.name) < ($1.created, $1.name) }
             return ended.dropLast(max(0, limit)).map(\.name)
         }

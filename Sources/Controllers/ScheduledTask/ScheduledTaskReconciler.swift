@@ -31,7 +31,7 @@ struct ScheduledTaskReconciler: Reconciler {
         } catch {
             return try await report("spec.schedule: \(error)", reason: "Invalid", on: object, object.status, now)
         }
-        let runs = runs(of: object)
+        let runs = try await runs(of: object, at: now)
         var status = object.status
         status.active = runs.filter { !$0.hasEnded }.map(\.name).sorted()
         // The last successful task may be deleted already.
@@ -50,25 +50,34 @@ struct ScheduledTaskReconciler: Reconciler {
         case .rest: break
         case .wait(let name): message = "a task is due, and waits until \(name) has ended"
         case .replace(let names):
-            for name in names { try await delete(name, of: object) }
+            for run in runs where names.contains(run.name) { try await delete(run, of: object) }
             return .requeue
         case .create(let time):
             if let reason = Self.unprovenReason(provenance) {
                 return try await report(reason, reason: "UnknownRequester", on: object, status, now)
             }
+            let name = ScheduleMachine.name(of: object.metadata.name, at: time)
             do {
                 try await create(object, at: time, askedBy: provenance)
+            } catch let answer as Status where answer.code == 409 {
+                // Its own task was created before the controller stopped.
+                guard let owners = try await owners(ofTask: name, of: object) else { return .requeue }
+                guard owners.contains(object.metadata.uid) else {
+                    return try await report(
+                        "no task could be created: AgentTask \(name) exists and is not of this schedule; delete it",
+                        reason: "Refused", on: object, status, now)
+                }
             } catch let answer as Status where [400, 403, 422].contains(answer.code) {
                 // Such as a halt, or a template that the API server does not accept.
                 return try await report(
                     "no task could be created: \(answer)", reason: "Refused", on: object, status, now)
             }
             status.lastScheduleTime = time
-            let name = ScheduleMachine.name(of: object.metadata.name, at: time)
             if !status.active.contains(name) { status.active.append(name) }
             context.record(object, reason: "Created", action: "Schedule", note: "created AgentTask \(name)")
         }
-        for name in ScheduleMachine.outdated(runs, object.spec) { try await delete(name, of: object) }
+        let outdated = Set(ScheduleMachine.outdated(runs, object.spec))
+        for run in runs where outdated.contains(run.name) { try await delete(run, of: object) }
         return try await report(message, reason: "Scheduled", on: object, status, now)
     }
 
@@ -99,18 +108,43 @@ struct ScheduledTaskReconciler: Reconciler {
 }
 
 extension ScheduledTaskReconciler {
-    private func runs(of schedule: ScheduledTask) -> [ScheduleMachine.Run] {
+    private func runs(of schedule: ScheduledTask, at now: Timestamp) async throws -> [ScheduleMachine.Run] {
         let value = TaskIndex.scheduleValue(schedule.metadata.uid)
-        return context.cluster.tasks.store.objects(index: TaskIndex.schedule, value: value).map { task in
-            func time(_ path: String...) -> Timestamp? {
-                (path.count == 2
-                    ? task.document.string(at: path[0], path[1]) : task.document.string(at: path[0], path[1], path[2]))
-                    .flatMap(Timestamp.init(parsing:))
+        var runs: [ScheduleMachine.Run] = []
+        for task in context.cluster.tasks.store.objects(index: TaskIndex.schedule, value: value) {
+            let created = task.document.string(at: "metadata", "creationTimestamp")
+            let ended = task.document.string(at: "status", "session", "lastProgressAt")
+            runs.append(
+                ScheduleMachine.Run(
+                    name: task.key.name, phase: task.phase, hasEnded: task.hasEnded,
+                    created: created.flatMap(Timestamp.init(parsing:)) ?? Timestamp(seconds: 0),
+                    ended: ended.flatMap(Timestamp.init(parsing:)), isAtWork: try await isAtWork(task, at: now),
+                    uid: task.uid, resourceVersion: task.resourceVersion))
+        }
+        return runs
+    }
+
+    private func isAtWork(_ cached: CachedObject<AgentTask>, at now: Timestamp) async throws -> Bool {
+        // A task that cannot be read may have a lease.
+        guard cached.phase?.isInProgress != true, case .success(let task) = cached.content else { return true }
+        if let lease = task.status.lease, lease.endedAt == nil, lease.term?.hasEnded(at: now) == false { return true }
+        // A task that rests does not follow its Jobs, so only they show whether they have ended.
+        for job in task.status.steps.compactMap(\.job) where job.endedAt == nil && !job.name.isEmpty {
+            let key = ObjectKey(namespace: cached.key.namespace, name: job.name)
+            guard let live = try await context.client.find(ResourceReference(kind: .job, key: key)) else { continue }
+            let hasEnded = (live[path: "status", "conditions"]?.arrayValue ?? []).contains { condition in
+                ["Complete", "Failed"].contains(condition["type"]?.stringValue ?? "") && condition["status"] == "True"
             }
-            return ScheduleMachine.Run(
-                name: task.key.name, phase: task.phase, hasEnded: task.hasEnded,
-                created: time("metadata", "creationTimestamp") ?? Timestamp(seconds: 0),
-                ended: time("status", "session", "lastProgressAt"))
+            if !hasEnded { return true }
+        }
+        return false
+    }
+
+    /// The UIDs of a task's owners, from the API server; nil if there is no such task.
+    private func owners(ofTask name: String, of schedule: ScheduledTask) async throws -> [String]? {
+        let key = ObjectKey(namespace: schedule.metadata.namespace, name: name)
+        return try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)).map { task in
+            (task[path: "metadata", "ownerReferences"]?.arrayValue ?? []).compactMap { $0["uid"]?.stringValue }
         }
     }
 
@@ -130,24 +164,23 @@ extension ScheduledTaskReconciler {
             ],
         ]
         if !template.metadata.labels.isEmpty { metadata["labels"] = template.metadata.labels.json }
-        do {
-            _ = try await context.client.create(
-                AgentTask.kind, in: schedule.metadata.namespace,
-                [
-                    "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
-                    "metadata": .object(metadata), "spec": template.spec.json,
-                ])
-        } catch let answer as Status where answer.code == 409 {
-            // It was created before the controller stopped.
-            return
-        }
+        _ = try await context.client.create(
+            AgentTask.kind, in: schedule.metadata.namespace,
+            [
+                "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
+                "metadata": .object(metadata), "spec": template.spec.json,
+            ])
     }
 
-    private func delete(_ name: String, of schedule: ScheduledTask) async throws {
-        let key = ObjectKey(namespace: schedule.metadata.namespace, name: name)
-        guard let uid = context.cluster.tasks.store[key]?.uid else { return }
-        try await context.client.delete(
-            ResourceReference(kind: AgentTask.kind, key: key), uid: uid, resourceVersion: nil)
+    private func delete(_ run: ScheduleMachine.Run, of schedule: ScheduledTask) async throws {
+        let key = ObjectKey(namespace: schedule.metadata.namespace, name: run.name)
+        do {
+            try await context.client.delete(
+                ResourceReference(kind: AgentTask.kind, key: key), uid: run.uid, resourceVersion: run.resourceVersion)
+        } catch let answer as Status where answer.code == 409 {
+            // It may have been admitted meanwhile. Its change reconciles the schedule again.
+            return
+        }
     }
 }
 

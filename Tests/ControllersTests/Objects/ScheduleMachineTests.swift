@@ -66,4 +66,26 @@ struct ScheduleMachineTests {
         // Each kind has its own limit, and a task that has not ended stays.
         #expect(ScheduleMachine.outdated([old, ended("11", .failed), ended("12", .applying)], spec) == [])
     }
+
+    @Test("a task whose lease or Job runs is neither history nor replaced")
+    func atWork() throws {
+        var spec = ScheduledTaskSpec()
+        spec.successfulTasksHistoryLimit = 0
+        spec.failedTasksHistoryLimit = 0
+        for phase in [TaskPhase.succeeded, .denied, .awaitingApproval, .suspended] {
+            var working = run(phase, hasEnded: phase.isEnd)
+            working.isAtWork = true
+            #expect(ScheduleMachine.outdated([working], spec) == [])
+            let next = try action(last: "2026-12-01T11:00:00Z", [working]) { $0.concurrencyPolicy = .replace }
+            #expect(next == (phase.isEnd ? .create(time("2026-12-01T12:00:00Z")) : .wait("earlier")))
+        }
+    }
+
+    @Test("a task does not replace itself if its creation was not recorded")
+    func itself() throws {
+        let due = time("2026-12-01T12:00:00Z")
+        var own = run(.awaitingApproval)
+        own.name = ScheduleMachine.name(of: "hourly", at: due)
+        #expect(try action(last: "2026-12-01T11:00:00Z", [own]) { $0.concurrencyPolicy = .replace } == .create(due))
+    }
 }

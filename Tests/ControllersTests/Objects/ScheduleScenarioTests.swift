@@ -59,4 +59,50 @@ struct ScheduleScenarioTests {
             #expect(object.status.message?.hasPrefix("spec.schedule: ") == true)
         }
     }
+
+    /// A schedule that is due once within the test, and the time at which it is.
+    private func once(
+        _ objects: ObjectScenario, _ edit: (inout ScheduledTaskSpec) -> Void = { _ in }
+    ) async throws -> Timestamp {
+        let hour = objects.clock.time.microseconds / 3_600_000_000 + 3
+        try await objects.cluster.apply(
+            schedule {
+                $0.schedule = "0 \(hour % 24) * * *"
+                edit(&$0)
+            })
+        try await objects.cluster.expectReason("Scheduled", of: ScheduledTask.self, objects.scenario.key("hourly"))
+        return Timestamp(seconds: hour * 3_600)
+    }
+
+    @Test("without any history, a task stays until its lease has ended")
+    func lease() async throws {
+        try await ObjectScenario.run { objects in
+            let due = try await once(objects) {
+                $0.successfulTasksHistoryLimit = 0
+                $0.taskTemplate.spec.lease = .hours(9)
+            }
+            objects.clock.advance(by: .seconds(3 * 3_600))
+            _ = try await objects.cluster.expect(ScheduledTask.self, objects.scenario.key("hourly"), to: "succeed") {
+                $0.status.lastSuccessfulTime != nil
+            }
+            #expect(try await tasks(objects).count == 1)
+            #expect(try await objects.scenario.admittedReplicas() == 3)
+            objects.clock.advance(by: .seconds(10 * 3_600))
+            let key = objects.scenario.key(ScheduleMachine.name(of: "hourly", at: due))
+            _ = try await objects.cluster.expectObject(AgentTask.kind, key, to: "be deleted") { $0 == nil }
+        }
+    }
+
+    @Test("another task with the name of the next one does not count as created")
+    func stranger() async throws {
+        try await ObjectScenario.run { objects in
+            let name = ScheduleMachine.name(of: "hourly", at: try await once(objects))
+            try await objects.scenario.submit([.scale("h100", to: 2)], as: name)
+            objects.clock.advance(by: .seconds(3 * 3_600))
+            let object = try await objects.cluster.expectReason(
+                "Refused", of: ScheduledTask.self, objects.scenario.key("hourly"))
+            #expect(object.status.message?.contains("\(name) exists and is not of this schedule") == true)
+            #expect(object.status.lastScheduleTime == nil)
+        }
+    }
 }
