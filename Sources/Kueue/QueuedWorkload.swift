@@ -24,6 +24,8 @@ struct QueuedWorkload: Sendable, Hashable {
 
     var key: ObjectKey
     var uid: String
+    /// Each write names it, so that no decision reaches a workload that has changed since.
+    var resourceVersion: String
     var queue: String
     var checks: [String: Check]
     var pods: [PodGroup]
@@ -43,6 +45,7 @@ struct QueuedWorkload: Sendable, Hashable {
         let metadata = try ObjectMeta(json: json["metadata"] ?? .null)
         key = ObjectKey(namespace: metadata.namespace, name: metadata.name)
         uid = metadata.uid
+        resourceVersion = metadata.resourceVersion
         queue = json[path: "spec", "queueName"]?.stringValue ?? ""
         func condition(_ type: String) -> JSONValue? {
             json[path: "status", "conditions"]?.arrayValue?.first { $0["type"]?.stringValue == type }

@@ -81,12 +81,11 @@ struct WorkloadReconciler: Reconciler {
     private func setActive(
         _ isActive: Bool, waitingFor reason: JSONValue, _ workload: QueuedWorkload
     ) async throws {
-        let version = caches.workloads.store[workload.key]?.resourceVersion ?? ""
         _ = try await client.mergePatch(
             kinds.workload, namespace: workload.key.namespace, name: workload.key.name,
             patch: [
                 "metadata": [
-                    "uid": .string(workload.uid), "resourceVersion": .string(version),
+                    "uid": .string(workload.uid), "resourceVersion": .string(workload.resourceVersion),
                     "annotations": .object([QueuedWorkload.waitsFor: reason]),
                 ],
                 "spec": ["active": .bool(isActive)],
@@ -119,7 +118,6 @@ struct WorkloadReconciler: Reconciler {
         _ tasks: WorkloadTask, _ state: QueuedWorkload.CheckState, _ message: String, _ wait: Duration?
     ) async throws {
         let key = tasks.workload.key
-        guard let cached = caches.workloads.store[key] else { return }
         let before = tasks.workload.checks[tasks.check.name]
         let changedAt = before?.state == state ? before?.changedAt : nil
         var entry: JSONObject = [
@@ -131,7 +129,9 @@ struct WorkloadReconciler: Reconciler {
         _ = try await client.apply(
             kinds.workload, namespace: key.namespace, name: key.name,
             object: [
-                "metadata": ["uid": .string(tasks.workload.uid), "resourceVersion": .string(cached.resourceVersion)],
+                "metadata": [
+                    "uid": .string(tasks.workload.uid), "resourceVersion": .string(tasks.workload.resourceVersion),
+                ],
                 "status": ["admissionChecks": [.object(entry)]],
             ], fieldManager: "interlock-kueue", force: true, subresource: "status")
         if before?.state != state {
