@@ -7,6 +7,8 @@ import JSON
 public struct MCPServer: Sendable {
     public static let revisions = ["2026-07-28"]
     public static let earlierRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+    /// For every transport.
+    public static let maximumMessageBytes = 1 << 20
 
     let name: String
     let version: String

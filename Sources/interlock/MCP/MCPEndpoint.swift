@@ -12,7 +12,7 @@ struct MCPEndpoint: Sendable {
     func run(host: String, port: Int) async throws {
         let server = HTTPServer(
             configuration: HTTPServer.Configuration(
-                host: host, port: port, limits: HTTPServer.Limits(maximumBodyBytes: 1 << 20))
+                host: host, port: port, limits: HTTPServer.Limits(maximumBodyBytes: MCPServer.maximumMessageBytes))
         ) { await answer($0) }
         let address = try await server.start()
         Terminal.writeError("interlock: listens at http://\(address.host):\(address.port)/mcp")

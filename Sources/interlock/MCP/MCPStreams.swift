@@ -14,14 +14,37 @@ final class MCPStreams: Sendable {
 
     /// Returns when the client closes standard input. Requests that it made in the cluster stay.
     func run() async {
-        for await line in Self.lines() { receive(line) }
+        await withCheckedContinuation { (end: CheckedContinuation<Void, Never>) in
+            // Reading blocks, so it has a thread of its own.
+            Thread.detachNewThread { [self] in
+                receiveAll()
+                end.resume()
+            }
+        }
         running.withLock { $0 }.values.forEach { $0.cancel() }
     }
 
-    private func receive(_ line: String) {
+    private func receiveAll() {
+        var lines = MCPLines()
+        var buffer = [UInt8](repeating: 0, count: 64 << 10)
+        while true {
+            let count = read(STDIN_FILENO, &buffer, buffer.count)
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { break }
+            for message in lines.read(buffer[..<count]) {
+                switch message {
+                case .success(let line): receive(line)
+                case .failure(let error): write(MCPServer.message(.null, error: error))
+                }
+            }
+        }
+        if let line = lines.endLine() { receive(line) }
+    }
+
+    private func receive(_ line: [UInt8]) {
         let message: JSONValue
         do throws(JSONError) {
-            message = try JSONValue(parsing: Array(line.utf8))
+            message = try JSONValue(parsing: line)
         } catch {
             return write(
                 MCPServer.message(.null, error: MCPError(.invalidJSON, "the message is not valid JSON: \(error)")))
@@ -42,15 +65,5 @@ final class MCPStreams: Sendable {
 
     private func write(_ message: JSONValue) {
         output.withLock { $0.write(Data(message.bytes() + [UInt8(ascii: "\n")])) }
-    }
-
-    /// Reading blocks, so it has a thread of its own.
-    private static func lines() -> AsyncStream<String> {
-        let (lines, continuation) = AsyncStream<String>.makeStream()
-        Thread.detachNewThread {
-            while let line = readLine() { if !line.isEmpty { continuation.yield(line) } }
-            continuation.finish()
-        }
-        return lines
     }
 }
