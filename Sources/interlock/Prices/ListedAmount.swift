@@ -74,7 +74,10 @@ struct ListedAmount {
         return isGrouped && exponent == nil ? .ambiguous(separator) : .certain(separator)
     }
 
-    /// Nil if the amount does not fit the decimal separator, or has more than six places.
+    /// Whether the amount has this mark between its thousands, and so shows how its list uses it.
+    func hasGroups(by mark: Separator) -> Bool { evidence == .certain(mark.other) && digits.contains(mark.rawValue) }
+
+    /// Nil if the amount does not fit the decimal separator, or has more than six places that are meant.
     func money(_ separator: Separator) -> Money? {
         let parts = digits.split(separator: separator.rawValue, omittingEmptySubsequences: false)
         guard parts.count <= 2 else { return nil }
@@ -96,7 +99,17 @@ struct ListedAmount {
             whole.removeLast(-exponent)
         }
         whole = String(whole.drop { $0 == "0" })
-        return Money(parsing: (whole.isEmpty ? "0" : whole) + (places.isEmpty ? "" : ".\(places)"))
+        let kept = places.isEmpty ? "" : ".\(places.prefix(6))"
+        guard let money = Money(parsing: (whole.isEmpty ? "0" : whole) + kept) else { return nil }
+        return Self.rounded(money, before: places.dropFirst(6))
+    }
+
+    /// Programs that compute in binary print 0.8048 as 0.8047999999999999 or 0.8048000000000001.
+    private static func rounded(_ money: Money, before rest: Substring) -> Money? {
+        if rest.allSatisfy({ $0 == "0" }) { return money }
+        guard rest.count > 4, rest.allSatisfy(\.isNumber) else { return nil }
+        if rest.hasPrefix("9999") { return Money(millionths: money.millionths + 1) }
+        return rest.hasPrefix("0000") && money != .zero ? money : nil
     }
 }
 

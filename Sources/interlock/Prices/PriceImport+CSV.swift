@@ -4,7 +4,7 @@ extension PriceImport {
         case instanceType, gpuClass, gpus, gpuName, region, capacityType, hourly, from, until
     }
 
-    /// Reads a price list as users and spreadsheets save it. Every wrong line causes an error. Nothing is rounded, and
+    /// Reads a price list as users and spreadsheets save it. Every wrong line causes an error. Only binary noise is rounded, and
     /// ambiguous amounts and days are errors.
     static func reading(
         csv text: SourceText, name: String, currency: String

@@ -62,12 +62,6 @@ struct PriceImport {
 }
 
 extension Price {
-    /// Whether both prices are for the same nodes.
-    func isAboutTheSame(as other: Price) -> Bool {
-        gpuClass == other.gpuClass && instanceType == other.instanceType && region == other.region
-            && capacityType == other.capacityType
-    }
-
     /// Whether both prices are valid at some time.
     func overlaps(_ other: Price) -> Bool {
         let endsBefore = until.map { end in other.from.map { end <= $0 } ?? false } ?? false

@@ -38,8 +38,13 @@ struct PriceListForms {
     private mutating func findSeparator(_ amounts: [Cell], _ currency: String) -> Question? {
         var certain: [ListedAmount.Separator: Cell] = [:]
         var open: [ListedAmount.Separator: Cell] = [:]
+        var grouping: Set<ListedAmount.Separator> = []
         for cell in amounts {
-            switch ListedAmount(cell.text, currency: currency)?.evidence {
+            let amount = ListedAmount(cell.text, currency: currency)
+            for mark in [ListedAmount.Separator.point, .comma] where amount?.hasGroups(by: mark) == true {
+                grouping.insert(mark)
+            }
+            switch amount?.evidence {
             case .certain(let separator): certain[separator] = certain[separator] ?? cell
             case .ambiguous(let separator): open[separator] = open[separator] ?? cell
             case .nothing, nil: continue
@@ -55,13 +60,15 @@ struct PriceListForms {
         }
         // In a comma-separated list, the documented decimal separator is the point.
         separator = certain.keys.first ?? .point
-        guard certain.isEmpty, let cell = open[.comma] ?? (isCommaSeparated ? nil : open[.point]) else { return nil }
+        // Beside 0.8048, 1,006 may be a slip. It is a thousand only if another amount groups its thousands so.
+        let slip = grouping.contains(separator.other) ? nil : open[separator.other]
+        guard let cell = slip ?? (certain.isEmpty && !isCommaSeparated ? open[.point] : nil) else { return nil }
         let digits = cell.text.filter { $0.isNumber }
         return Question(
             line: cell.line,
             message: """
                 hourly: is "\(cell.text.prefix(40))" \(digits.prefix(16)) or \(digits.dropLast(3).prefix(16)).\
-                \(digits.suffix(3))? Write it as \(digits.prefix(16)) or \(digits.dropLast(3).prefix(16)).\
+                \(digits.suffix(3))? Write it as \(digits.prefix(16)) or \(digits.dropLast(3).prefix(16))\(separator.rawValue)\
                 \(digits.suffix(3))0
                 """)
     }

@@ -32,6 +32,15 @@ extension PriceListReader {
             report(row.line, "hourly: is missing")
             return nil
         }
+        if let whole = spilledAmount(text, row) {
+            report(
+                row.line,
+                """
+                hourly: "\(whole.prefix(40))" may be one amount that its comma splits into two cells; write the amount \
+                with a point and no comma, as in 1255.00
+                """)
+            return nil
+        }
         guard let amount = forms.amount(text, currency: book.currency) else {
             report(
                 row.line,
@@ -42,6 +51,22 @@ extension PriceListReader {
             return nil
         }
         return amount
+    }
+
+    /// The amount together with the beginning of the next cell, if they could be one number with a comma.
+    private func spilledAmount(_ text: String, _ row: CSVDocument.Row) -> String? {
+        guard forms.isCommaSeparated, text.last?.isNumber == true, let index = columns[.hourly].map({ $0 + 1 }),
+            index < row.cells.count, row.cells[index].first?.isNumber == true
+        else { return nil }
+        let next = row.cells[index].cellText
+        // Other columns refuse a number by themselves, and `55,8` is a price and its GPUs.
+        guard
+            remarkColumns.contains(index) || index == columns[.gpuName]
+                || index == columns[.gpus] && next.hasPrefix("0")
+        else { return nil }
+        let whole = "\(text),\(next.prefix { !$0.isWhitespace && $0 != "/" })"
+        guard let amount = ListedAmount(whole, currency: book.currency) else { return nil }
+        return amount.money(.point) != nil || amount.money(.comma) != nil ? whole : nil
     }
 
     mutating func capacityType(_ row: CSVDocument.Row) -> CapacityType? {

@@ -10,9 +10,10 @@ struct PriceListReader {
     private(set) var columns: [PriceImport.Column: Int] = [:]
     private(set) var forms = PriceListForms()
     /// Columns with remarks, which are ignored.
-    private var remarkColumns: Set<Int> = []
+    private(set) var remarkColumns: Set<Int> = []
     private var lines: [Int] = []
-    private var factLines: [String: Int] = [:]
+    private var periods = PricePeriods()
+    private var knownFacts: [String: (facts: InstanceTypeFacts, line: Int)] = [:]
 
     private static let remarks = ["remark", "remarks", "note", "notes", "comment", "comments", "description"]
 
@@ -45,6 +46,7 @@ struct PriceListReader {
                 a PriceBook can contain \(PriceImport.maximumPrices) prices and \(PriceImport.maximumFacts) instance types; \
                 split the list
                 """)
+            return
         }
         for error in book.schemaErrors { report(line(of: error.field), "\(error.field): \(error.message)") }
     }
@@ -131,8 +133,9 @@ struct PriceListReader {
             report(row.line, "until is not after from")
         }
         guard errors.count == before else { return }
-        let twin = zip(book.prices, lines).first { $0.0.isAboutTheSame(as: price) && $0.0.overlaps(price) }
-        if let twin { return report(row.line, "this price is for the same nodes and time as line \(twin.1)") }
+        if let twin = periods.insert(price, line: row.line) {
+            return report(row.line, "this price is for the same nodes and time as line \(twin)")
+        }
         book.prices.append(price)
         lines.append(row.line)
     }
@@ -155,12 +158,12 @@ struct PriceListReader {
         price.gpuClass = nil
         var facts = InstanceTypeFacts()
         (facts.name, facts.gpuClass, facts.gpus, facts.gpuName) = (name, gpuClass, count, gpuName)
-        guard let other = book.facts.first(where: { $0.name == name }) else {
-            factLines[name] = row.line
+        guard let other = knownFacts[name] else {
+            knownFacts[name] = (facts: facts, line: row.line)
             return book.facts.append(facts)
         }
-        if other != facts {
-            report(row.line, "the GPUs of \(name) differ from those in line \(factLines[name] ?? 0)")
+        if other.facts != facts {
+            report(row.line, "the GPUs of \(name) differ from those in line \(other.line)")
         }
     }
 }

@@ -159,4 +159,49 @@ struct PriceListFormTests {
             errors(Array("instanceType,hourly\na,1\nb".utf8) + [0xA0])
                 == ["p.csv:3: the text is neither UTF-8 nor UTF-16; save the file as UTF-8"])
     }
+
+    @Test(
+        "an amount whose comma spills into the next column is an error",
+        arguments: [
+            ("comment", "2,140.50"), ("comment", "31,75"), ("notes", "$2,140.50 per hour"), ("notes", "2.140,50"),
+            ("gpuName", "31,75"), ("gpus", "31,08"),
+        ])
+    func spilled(column: String, cells: String) {
+        let errors = Self.reading("instanceType,hourly,\(column)\na,\(cells)\n").errors
+        #expect(errors.count == 1 && errors[0].contains("splits into two cells"), "\(errors)")
+    }
+
+    @Test(
+        "zeros and binary noise after the sixth place, and notes that begin with a digit, change no amount",
+        arguments: [
+            ("31.7500000000,", "31.75"), ("0.30000000000000004,", "0.3"), ("2.9999999999999996,", "3"),
+            ("31.75,8 GPUs", "31.75"), ("31,8x H100", "31"), ("31,2026-02-01", "31"), ("0.1234567,", nil),
+            ("0.00000000001,", nil), ("0.3333333333333333,", nil),
+        ] as [(String, String?)])
+    func places(cells: String, hourly: String?) {
+        let prices = Self.reading("instanceType,hourly,notes\na,\(cells)\n").book.prices
+        #expect(prices.first?.hourly.description == hourly)
+    }
+
+    @Test("the other mark before three digits is a thousand only if the list groups its thousands so")
+    func slip() {
+        #expect(
+            Self.reading("instanceType;hourly\na;0.526\nb;3,912").errors == [
+                "p.csv:3: hourly: is \"3,912\" 3912 or 3.912? Write it as 3912 or 3.9120"
+            ])
+        #expect(Self.reading("instanceType;hourly\na;0,526\nb;3.912").errors.first?.hasSuffix("or 3,9120") == true)
+        let prices = Self.reading("instanceType;hourly\na;1,200.5\nb;3,912").book.prices
+        #expect(prices.map(\.hourly.description) == ["1200.5", "3912"])
+    }
+
+    @Test("prices for the same nodes and time are found in any order of the lines")
+    func periods() {
+        let rows = [2030, 2026, 2034, 2028, 2032].map { "a,1,\($0)-01-01,\($0 + 1)-01-01" }
+        let text =
+            (["instanceType,hourly,from,until"] + rows + ["a,1,2027-01-01,2028-01-01", "a,1,2032-06-01,2033-06-01"])
+        #expect(
+            Self.reading(text.joined(separator: "\n")).errors == [
+                "p.csv:8: this price is for the same nodes and time as line 6"
+            ])
+    }
 }
