@@ -37,7 +37,7 @@ struct YAMLComposer: ~Copyable {
                 let first = try events.next()
                 if first.isEmpty { continue }
                 let node = try node(first)
-                documents.append(YAMLDocument(value: node.value, source: source, places: .tree(node.place)))
+                documents.append(YAMLDocument(value: node.value, source: source, place: node.place))
             default: continue
             }
         }
@@ -100,7 +100,8 @@ struct YAMLComposer: ~Copyable {
         expansion += node.weight
         guard expansion <= limits.maximumExpansion else {
             throw error(
-                "aliases and merges make this text too long; write out the values", at: position)
+                "aliases and merges add more than the limit of \(limits.maximumExpansion) bytes; write out the values",
+                at: position)
         }
         guard depth + node.depth <= limits.maximumDepth else { throw tooDeep(at: position) }
     }

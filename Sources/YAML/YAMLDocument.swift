@@ -5,39 +5,29 @@ public struct YAMLDocument: Sendable {
     public let value: JSONValue
     /// The source that the caller named, usually a file.
     public let source: String
-    private let places: Places
+    private let place: YAMLPlace
 
-    enum Places: Sendable {
-        case tree(YAMLPlace)
-        /// JSON is searched again on request, because positions are rarely needed.
-        case json([UInt8])
-    }
-
-    init(value: JSONValue, source: String, places: Places) {
+    init(value: JSONValue, source: String, place: YAMLPlace) {
         self.value = value
         self.source = source
-        self.places = places
+        self.place = place
     }
 
     /// Where the value at `pointer` begins; nil if there is none.
     ///
     /// For a value from an alias or a merge, the position where it was written.
     public func position(of pointer: JSONPointer) -> SourcePosition? {
-        find(pointer.tokens)?.value
+        find(pointer)?.value
     }
 
     /// Where the key of the member at `pointer` begins; nil if there is none, or if it is not a member.
     public func keyPosition(of pointer: JSONPointer) -> SourcePosition? {
-        find(pointer.tokens)?.key
+        find(pointer)?.key
     }
 
     /// Where the value at `pointer` begins, or else its closest existing parent: for errors about missing fields.
     public func nearestPosition(of pointer: JSONPointer) -> SourcePosition {
-        var tokens = pointer.tokens[...]
-        while true {
-            if let found = find(Array(tokens)) { return found.value }
-            if tokens.popLast() == nil { return SourcePosition(line: 1, column: 1) }
-        }
+        place.nearest(to: pointer.tokens, in: value).place.value
     }
 
     /// The error `message` at `pointer`, or at its closest existing parent.
@@ -45,12 +35,9 @@ public struct YAMLDocument: Sendable {
         YAMLError(source: source, position: nearestPosition(of: pointer), message: message)
     }
 
-    private func find(_ tokens: [String]) -> (key: SourcePosition?, value: SourcePosition)? {
-        guard value.value(at: JSONPointer(tokens)) != nil else { return nil }
-        switch places {
-        case .tree(let root): return root.find(tokens, in: value)
-        case .json(let bytes): return JSONText.find(tokens, in: bytes)
-        }
+    private func find(_ pointer: JSONPointer) -> YAMLPlace? {
+        let found = place.nearest(to: pointer.tokens, in: value)
+        return found.isExact ? found.place : nil
     }
 }
 
@@ -82,19 +69,18 @@ struct YAMLPlace: Sendable {
         return SourcePosition(line: Int(keyLine), column: Int(keyColumn))
     }
 
-    func find(_ tokens: [String], in root: JSONValue) -> (key: SourcePosition?, value: SourcePosition)? {
-        var (place, value) = (self, root)
+    /// The place at `tokens`, or that of its closest existing parent.
+    func nearest(to tokens: [String], in root: JSONValue) -> (place: YAMLPlace, isExact: Bool) {
+        var place = self
+        var value = root
         for token in tokens {
-            let index: Int?
-            switch value {
-            case .object(let object): index = object.index(ofKey: token)
-            case .array: index = Int(token)
-            default: return nil
-            }
-            guard let index, place.parts.indices.contains(index), let inner = value[pointer: token] else { return nil }
-            (place, value) = (place.parts[index], inner)
+            guard let inner = value[pointer: token], let index = value.objectValue?.index(ofKey: token) ?? Int(token),
+                place.parts.indices.contains(index)
+            else { return (place, false) }
+            place = place.parts[index]
+            value = inner
         }
-        return (place.key, place.value)
+        return (place, true)
     }
 }
 

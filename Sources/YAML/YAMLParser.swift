@@ -42,7 +42,7 @@ public enum YAMLParser {
         }
         // As kubectl does; otherwise a literal block at the end would have another value there.
         if bytes.last != UInt8(ascii: "\n") { bytes.append(UInt8(ascii: "\n")) }
-        if let document = JSONText.document(bytes, source: source, limits: limits) { return [document] }
+        if let documents = try JSONText.documents(bytes, source: source, limits: limits) { return documents }
         return try bytes.withUnsafeBufferPointer { (buffer) throws(YAMLError) in
             var composer = try YAMLComposer(buffer, source: source, limits: limits)
             return try composer.documents()

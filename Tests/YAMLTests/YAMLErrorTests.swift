@@ -120,7 +120,7 @@ struct YAMLErrorTests {
         ])
     func refusesExpansion(text: String) {
         let error = #expect(throws: YAMLError.self) { try YAMLParser.documents(in: text, source: "a.yaml") }
-        #expect(error?.message == "aliases and merges make this text too long; write out the values")
+        #expect(error?.message == "aliases and merges add more than the limit of 1048576 bytes; write out the values")
     }
 
     @Test("aliases that nest deeper than allowed are rejected")

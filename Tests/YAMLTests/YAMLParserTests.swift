@@ -126,4 +126,17 @@ struct YAMLParserTests {
         #expect(document.position(of: try JSONPointer(parsing: "/d/b"))?.description == "1:11")
         #expect(document.position(of: try JSONPointer(parsing: "/d/e"))?.description == "3:16")
     }
+
+    @Test("JSON objects that follow each other are documents, with their own lines and errors")
+    func jsonStream() throws {
+        let text = "{\"é\": \"}\"}{\"a\": [1, {}]}\n{\n  \"a\": [true, 7]\n}\n"
+        let documents = try YAMLParser.documents(in: text, source: "a.json")
+        #expect(documents.map(\.value) == [["é": "}"], ["a": [1, [:]]], ["a": [true, 7]]])
+        #expect(documents.map { $0.position(of: JSONPointer(["a", "1"]))?.description } == [nil, "1:21", "3:15"])
+        for (rest, message) in [("{\"é\" 1}", "5:6: expected ':'"), ("done", "5:1: expected another JSON object")] {
+            let error = #expect(throws: YAMLError.self) { try YAMLParser.documents(in: text + rest, source: "a.json") }
+            #expect(error?.description.hasPrefix("a.json:" + message) == true)
+        }
+        #expect(try YAMLParser.documents(in: "{\"a\": 1}\n---\n{b: 2} # YAML", source: "a").count == 2)
+    }
 }

@@ -36,7 +36,8 @@ struct PolicyTestFile: Sendable {
     init(_ source: SourceText) throws {
         let documents: [YAMLDocument]
         do throws(YAMLError) {
-            documents = try YAMLParser.documents(in: source.bytes, source: source.name)
+            documents = try YAMLParser.documents(
+                in: source.bytes, source: source.name, limits: YAMLLimits(maximumBytes: InputFiles.maximumBytes))
         } catch {
             throw CommandExit.error("\(error)")
         }

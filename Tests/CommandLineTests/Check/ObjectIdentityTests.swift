@@ -18,6 +18,8 @@ struct ObjectIdentityTests {
                 "apiVersion: \"Interlock.dev/v1alpha1\" is mistyped; GuardPolicy has interlock.dev/v1alpha1"
             ),
             ("apiVersion: interlok.dev/v1alpha1\nkind: PriceBook\n", "PriceBook has interlock.dev/v1alpha1"),
+            ("apiVersion: interlock.com/v1\nkind: GPUNodePool\n", "GPUNodePool has interlock.dev/v1alpha1"),
+            ("apiVersion: policy.interlock.k8s.io/v1alpha1\nkind: GuardPolicy\n", "is mistyped"),
             ("apiVersion: v1\nkind: GuardPolicy\n", "\"v1\" is mistyped; GuardPolicy has interlock.dev/v1alpha1"),
             ("apiVersion: interlock.dev/v1alpha1\n", "kind: is required"),
             ("apiVersion: interlock.dev/v1alpha1\nkind: GaurdPolicy\n", "GaurdPolicy is not known"),

@@ -28,7 +28,7 @@ struct CheckInput: Sendable {
         self.policies = rules.texts.filter { !names.contains($0.name) }
         var named = names.union(self.policies.map(\.name))
         skipped = (all.skipped + rules.skipped).filter { named.insert($0.path).inserted }
-        self.plans = try plans.map { PlanInput(try InputFiles.text(of: $0, limit: PlanLimits().maximumBytes)) }
+        self.plans = try plans.map { try PlanInput(path: $0) }
         self.source = try source.map { try TerraformSource(folder: $0) }
     }
 

@@ -7,7 +7,7 @@ struct InputFiles {
     static let maximumFiles = 10_000
     /// What `-` is called.
     static let standardInput = "standard input"
-    private static let maximumDepth = 64
+    static let maximumDepth = 64
 
     private(set) var texts: [SourceText] = []
     /// Files in the folders that were not read.
@@ -58,12 +58,18 @@ struct InputFiles {
 
     /// Reads one text, of at most `limit` bytes.
     static func text(of path: String, limit: Int = maximumBytes) throws -> SourceText {
-        if path == "-" { return try text(of: .standardInput, name: standardInput, limit: limit) }
+        SourceText(name: name(of: path), bytes: try bytes(of: path, limit: limit))
+    }
+
+    static func name(of path: String) -> String { path == "-" ? standardInput : path }
+
+    static func bytes(of path: String, limit: Int) throws -> [UInt8] {
+        if path == "-" { return try bytes(of: .standardInput, name: standardInput, limit: limit) }
         guard let handle = FileHandle(forReadingAtPath: path) else {
             throw CommandExit.error("\(printable(path)): cannot be read; check the path and its permissions")
         }
         defer { try? handle.close() }
-        return try text(of: handle, name: path, limit: limit)
+        return try bytes(of: handle, name: path, limit: limit)
     }
 
     mutating func add(_ path: String) throws {
@@ -116,7 +122,8 @@ struct InputFiles {
     private mutating func addFound(_ path: String) throws {
         guard read.insert(Self.identity(of: path)).inserted else { return }
         guard texts.count < Self.maximumFiles else {
-            throw CommandExit.error("\(printable(path)): there are more than \(Self.maximumFiles) files")
+            throw CommandExit.error(
+                "\(printable(path)): there are more than \(Self.maximumFiles) files; name fewer folders")
         }
         var text = try Self.text(of: path)
         text.isNamed = false
@@ -137,7 +144,7 @@ struct InputFiles {
         return read.contains { $0.hasPrefix(prefix) }
     }
 
-    private static func text(of handle: FileHandle, name: String, limit: Int) throws -> SourceText {
+    private static func bytes(of handle: FileHandle, name: String, limit: Int) throws -> [UInt8] {
         let data: Data
         do {
             data = try handle.read(upToCount: limit + 1) ?? Data()
@@ -147,7 +154,7 @@ struct InputFiles {
         guard data.count <= limit else {
             throw CommandExit.error("\(printable(name)): is larger than the limit of \(limit >> 20) MiB")
         }
-        return SourceText(name: name, bytes: Array(data))
+        return Array(data)
     }
 
     private static func isLink(_ path: String) -> Bool {

@@ -61,11 +61,12 @@ struct ManifestObject: Sendable {
         if wanted.isEmpty { return start }
         // The text of a YAML block begins in the next line.
         for number in [first + line - 1, first + line] {
-            guard let written = source.line(number).map({ Array($0.unicodeScalars) }),
-                let found = written.firstRange(of: wanted)?.lowerBound,
-                number > first || found + 1 >= start.column ?? 1
+            let from = number == first ? start.column ?? 1 : 1
+            // Indentation, quotes or an anchor can be before the text.
+            guard let written = source.characters(ofLine: number, from: from, count: wanted.count + 256),
+                let found = written.firstRange(of: wanted)?.lowerBound
             else { continue }
-            return SourcePlace(source: source.name, line: number, column: found + column)
+            return SourcePlace(source: source.name, line: number, column: from - 1 + found + column)
         }
         return start
     }
@@ -102,8 +103,8 @@ enum FieldPath {
                 token = rest.dropFirst().prefix { $0 != "]" }
                 rest = rest.dropFirst(token.count + 2)
             } else {
-                let known = value?.objectValue?.keys.filter { Self.leads(rest, with: $0) }.max { $0.count < $1.count }
-                token = known.map { rest.prefix($0.count) } ?? rest.prefix { !".[".contains($0) }
+                let known = value?.objectValue.flatMap { longestKey(of: $0, beginning: rest) }
+                token = known ?? rest.prefix { !".[".contains($0) }
                 rest = rest.dropFirst(token.count)
             }
             tokens.append(String(token))
@@ -112,8 +113,9 @@ enum FieldPath {
         return tokens
     }
 
-    private static func leads(_ text: Substring, with key: String) -> Bool {
-        guard text.hasPrefix(key) else { return false }
-        return text.dropFirst(key.count).first.map { ".[".contains($0) } ?? true
+    /// Looks up each possible end, because an object can have many keys. No key of a label is longer than 317 characters.
+    private static func longestKey(of object: JSONObject, beginning text: Substring) -> Substring? {
+        let ends = text.prefix(318).indices.filter { ".[".contains(text[$0]) } + [text.endIndex]
+        return ends.last { object[String(text[..<$0])] != nil }.map { text[..<$0] }
     }
 }

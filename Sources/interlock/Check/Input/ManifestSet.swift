@@ -40,12 +40,18 @@ struct ManifestSet {
     /// Whether the user gave files only for their policies.
     private(set) var wasGivenPolicies = false
     private var seen: [String: SourcePlace] = [:]
+    /// The places in `subjects`, by title.
+    private var subjectIndex: [String: Int] = [:]
     private let defaultNamespace: String
 
     static let schemas = ManifestSchemas(definitions: CustomResourceDefinition.all)
 
     init(defaultNamespace: String) {
         self.defaultNamespace = defaultNamespace
+    }
+
+    func subject(ofKind kind: String, _ key: ObjectKey) -> Subject? {
+        subjectIndex["\(kind) \(key)"].map { subjects[$0] }
     }
 
     mutating func add(_ texts: [SourceText], for purpose: Purpose) {
@@ -217,6 +223,7 @@ struct ManifestSet {
         guard isFirst(object, "\(object.kind) \(metadata.key)") else { return }
         subjects.append(
             Subject(content: try decode(json), object: object, json: json, key: metadata.key, kind: object.kind))
+        subjectIndex["\(object.kind) \(metadata.key)"] = subjects.count - 1
     }
 
     private mutating func isFirst(_ object: ManifestObject, _ title: String) -> Bool {

@@ -31,7 +31,8 @@ enum ObjectIdentity: Hashable {
 /// The `apiVersion` and `kind` of an object, also if the keys are mistyped.
 private struct ObjectHeading {
     private static let kinds = [
-        GuardPolicy.kind, PriceBook.kind, AgentTask.kind, GPUNodePool.kind, AgentConfig.kind, ResourceKind.namespace,
+        GuardPolicy.kind, PriceBook.kind, AgentTask.kind, GPUNodePool.kind, AgentConfig.kind, ScheduledTask.kind,
+        ResourceKind.namespace,
     ]
 
     let apiVersion: String
@@ -77,7 +78,13 @@ private struct ObjectHeading {
     private var isMistyped: Bool {
         if group.lowercased() == InterlockGroup.name { return true }
         guard let similar, apiVersion != similar.apiVersion else { return false }
-        if similar != .namespace, Spelling.areAlike(group, InterlockGroup.name) { return true }
+        if similar != .namespace, namesInterlock { return true }
         return !group.contains(".") && similar != AgentConfig.kind
+    }
+
+    /// Whether the group is almost Interlock's, or has its name with another domain: `interlock.io`.
+    private var namesInterlock: Bool {
+        Spelling.areAlike(group, InterlockGroup.name)
+            || group.split(separator: ".").contains { Spelling.areAlike(String($0), "interlock") }
     }
 }

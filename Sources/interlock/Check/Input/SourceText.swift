@@ -8,28 +8,28 @@ struct SourceText: Sendable {
     let bytes: [UInt8]
     /// Whether the user named the file itself, and not its folder. Only then it must contain an object.
     var isNamed: Bool
-    private let isText: Bool
+    /// Nil if the bytes are no text.
+    private let index: LineIndex?
 
     init(name: String, bytes: [UInt8], isNamed: Bool = true) {
         self.name = name
         self.isNamed = isNamed
         do throws(TextDecodingError) {
-            (self.bytes, isText) = (try TextDecoder.utf8(bytes), true)
+            let text = try TextDecoder.utf8(bytes)
+            self.bytes = text
+            index = LineIndex(text)
         } catch {
-            (self.bytes, isText) = (bytes, false)
+            self.bytes = bytes
+            index = nil
         }
     }
 
-    /// The text of a line, from 1.
-    func line(_ number: Int) -> String? {
-        guard number > 0, isText else { return nil }
-        var rest = bytes[...]
-        for _ in 1..<number {
-            guard let end = rest.firstIndex(of: UInt8(ascii: "\n")) else { return nil }
-            rest = rest[(end + 1)...]
-        }
-        let line = rest.prefix { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") }
-        return line.isEmpty && rest.isEmpty ? nil : String(decoding: line, as: UTF8.self)
+    /// At most `count` characters of a line, from a column on; nil if the text does not have that position.
+    func characters(ofLine line: Int, from column: Int, count: Int) -> [Unicode.Scalar]? {
+        guard let start = index?.offset(ofLine: line, column: column, in: bytes) else { return nil }
+        // A character has at most four bytes.
+        let part = bytes[start...].prefix(4 * count).prefix { $0 != UInt8(ascii: "\n") }
+        return Array(String(decoding: part, as: UTF8.self).unicodeScalars.prefix(count))
     }
 }
 

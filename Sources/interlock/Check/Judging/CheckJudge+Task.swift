@@ -28,7 +28,7 @@ extension CheckJudge {
     ) -> RequestingAgent {
         let name = task.spec.agent
         let key = ObjectKey(namespace: subject.key.namespace, name: name)
-        for case .agent(let config) in set.subjects.filter({ $0.key == key }).map(\.content) {
+        if case .agent(let config)? = set.subject(ofKind: AgentConfig.kind.kind, key)?.content {
             return withKnownUser(RequestingAgent(config, admitted: config.spec), subject, &checked)
         }
         if let config = live?.snapshot.agents[key] {

@@ -49,7 +49,7 @@ struct CheckJudge {
 
     /// The object from a file, or else from the cluster.
     func object(_ kind: TargetKind, _ key: ObjectKey) -> JSONValue? {
-        if let subject = set.subjects.first(where: { $0.kind == kind.rawValue && $0.key == key }) {
+        if let subject = set.subject(ofKind: kind.rawValue, key) {
             var json = subject.json
             json["status"] = ["admitted": json["spec"] ?? [:], "observedGeneration": 1]
             return json

@@ -17,10 +17,8 @@ struct CheckReport: Sendable {
     /// All findings, sorted by file and position.
     var findings: [Finding] {
         let all = remarks.filter { $0.place.line != nil } + changes.flatMap(\.findings)
-        let sources = (all.map(\.place.source)).reduce(into: [String]()) { names, name in
-            if !names.contains(name) { names.append(name) }
-        }
-        let rank = Dictionary(uniqueKeysWithValues: zip(sources, sources.indices))
+        var rank: [String: Int] = [:]
+        for finding in all where rank[finding.place.source] == nil { rank[finding.place.source] = rank.count }
         let placed = all.enumerated().sorted { left, right in
             func key(_ entry: (offset: Int, element: Finding)) -> (Int, Int, Int, Int) {
                 let place = entry.element.place

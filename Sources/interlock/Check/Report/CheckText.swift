@@ -36,15 +36,14 @@ struct CheckText {
     /// The line of the finding, with a caret below the position.
     private func excerpt(of finding: Finding) -> [String] {
         guard let number = finding.place.line, let column = finding.place.column,
-            let text = texts[finding.place.source], !Self.mayHoldSecrets(text, finding),
-            let line = text.line(number)
+            let text = texts[finding.place.source], !Self.mayHoldSecrets(text, finding)
         else { return [] }
-        let characters = Array(line.unicodeScalars)
-        guard column >= 1, column <= characters.count + 1 else { return [] }
         let start = column > Self.maximumLine ? column - 40 : 1
-        let shown = characters[(start - 1)..<min(characters.count, start - 1 + Self.maximumLine)]
+        guard let shown = text.characters(ofLine: number, from: start, count: Self.maximumLine),
+            let rest = text.characters(ofLine: number, from: column, count: Self.maximumLine)
+        else { return [] }
         let label = String(repeating: " ", count: max(0, 5 - String(number).count)) + String(number)
-        let width = Self.width(of: characters[(column - 1)...])
+        let width = Self.width(of: rest[...])
         let caret = "^" + String(repeating: "~", count: max(0, min(width, Self.maximumLine) - 1))
         // A tab counts as one character in both lines.
         return [

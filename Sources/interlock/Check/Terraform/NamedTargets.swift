@@ -7,13 +7,13 @@ struct NamedTargets {
     private let changes: [TargetChange]
     private let names: Set<String>
     /// The messages of the gate with their targets, by `policy/rule`.
-    private let messages: [String: [(message: String, targets: [String])]]
+    private let messages: [String: [String: [String]]]
 
     init(_ changes: [TargetChange], subjects: [RuleVerdict: [String]] = [:]) {
         self.changes = changes
         names = Set(changes.map(\.target))
         messages = Dictionary(grouping: subjects) { "\($0.key.policy)/\($0.key.rule)" }.mapValues { rules in
-            rules.map { (message: $0.key.message, targets: $0.value) }
+            Dictionary(rules.map { ($0.key.message, $0.value) }) { first, _ in first }
         }
     }
 
@@ -21,13 +21,13 @@ struct NamedTargets {
     func subject(of finding: Finding) -> String? {
         if let name = longestName(in: finding.message) { return name }
         // The message of a policy that is not enforced has an addition at its end.
-        if let rule = messages[finding.rule]?.filter({ finding.message.hasPrefix($0.message) })
-            .max(by: { $0.message.utf8.count < $1.message.utf8.count })
-        {
-            return Self.summary(of: rule.targets)
+        let plain = finding.message.lastIndex(of: "(").map { String(finding.message[..<$0].dropLast()) }
+        if let known = messages[finding.rule], let targets = known[finding.message] ?? plain.flatMap({ known[$0] }) {
+            return Self.summary(of: targets)
         }
         let rule = finding.rule.split(separator: "/").last.map(String.init) ?? ""
         let fields = ["gpuClasses": "gpuClass", "instanceTypes": "instanceType", "capacityTypes": "capacityType"]
+        guard rule == "regions" || fields[rule] != nil else { return nil }
         let holders = changes.filter { change in
             guard let after = change.after else { return false }
             func begins(_ text: String?) -> Bool { text.map { finding.message.hasPrefix("\($0) ") } ?? false }

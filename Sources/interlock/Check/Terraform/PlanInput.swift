@@ -6,11 +6,20 @@ struct PlanInput: Sendable {
     let name: String
     let content: Result<TerraformPlan, TerraformError>
 
-    /// The text itself is not kept, because it may contain secrets.
+    init(path: String) throws {
+        self.init(
+            name: InputFiles.name(of: path), bytes: try InputFiles.bytes(of: path, limit: PlanLimits().maximumBytes))
+    }
+
     init(_ text: SourceText) {
-        name = text.name
+        self.init(name: text.name, bytes: text.bytes)
+    }
+
+    /// The text itself is not kept, because it may contain secrets.
+    private init(name: String, bytes: [UInt8]) {
+        self.name = name
         do throws(TerraformError) {
-            content = .success(try TerraformPlan.read(parsing: text.bytes))
+            content = .success(try TerraformPlan.read(parsing: bytes))
         } catch {
             content = .failure(error)
         }

@@ -23,6 +23,8 @@ struct PlanRequest {
     /// For changes that represent all instances of a resource: its address without keys.
     private(set) var pools: [String: String] = [:]
     private var names: Set<String> = []
+    /// The last number that made a name unique.
+    private var repeats: [String: Int] = [:]
     private let wording: GPUClassWording
 
     init(_ plan: TerraformPlan, wording: GPUClassWording) {
@@ -76,10 +78,9 @@ struct PlanRequest {
     private mutating func name(_ address: String, _ part: String?) -> String {
         let base = part.map { "\(address) \($0)" } ?? address
         var name = base
-        var count = 1
         while !names.insert(name).inserted {
-            count += 1
-            name = "\(base) (\(count))"
+            repeats[base, default: 1] += 1
+            name = "\(base) (\(repeats[base, default: 1]))"
         }
         return name
     }

@@ -22,7 +22,7 @@ struct TerraformSource: Sendable {
     private let root: String
 
     static let maximumFiles = 2_000
-    private static let maximumBytes = 4 << 20
+    static let maximumBytes = 4 << 20
 
     /// Reads the root module, and all modules that it calls by a relative path.
     init(folder: String) throws {
