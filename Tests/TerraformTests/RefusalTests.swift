@@ -129,7 +129,7 @@ struct RefusalTests {
         var json = Self.minimal
         json["variables"] = deep
         #expect(Self.readingError(of: json)?.reason == .tooLarge)
-        #expect(Self.readingError(of: json.canonicalBytes())?.reason == .notJSON)
+        #expect(Self.readingError(of: json.canonicalBytes())?.description == "the plan nests deeper than 128 levels")
     }
 
     @Test(
@@ -163,5 +163,30 @@ struct RefusalTests {
         let error = Self.readingError(of: json)
         #expect(error?.reason == .malformed)
         #expect(error?.description.hasPrefix(beginning) == true)
+    }
+
+    @Test("values, changes and GPU machines are limited, and the error names the number")
+    func counts() {
+        func plan(_ action: String) -> [UInt8] {
+            var json = Self.minimal
+            let values: JSONValue = ["instance_type": "p5.48xlarge"]
+            json["resource_changes"] = .array(
+                ["a", "b", "c"].map { (name: String) -> JSONValue in
+                    [
+                        "address": .string("aws_instance.\(name)"), "type": "aws_instance", "name": .string(name),
+                        "change": ["actions": [.string(action)], "before": values, "after": values],
+                    ]
+                })
+            return json.canonicalBytes()
+        }
+        #expect(Self.readingError(of: plan("update"), limits: PlanLimits(maximumChanges: 3)) == nil)
+        for (action, limits, words) in [
+            ("update", PlanLimits(maximumChanges: 2), "2 resources that change"),
+            ("no-op", PlanLimits(maximumChanges: 2), "2 GPU machines and groups of them"),
+            ("no-op", PlanLimits(maximumValues: 20), "20 values"),
+        ] {
+            let error = Self.readingError(of: plan(action), limits: limits)
+            #expect(error?.description == "the plan has more than the limit of \(words); split the configuration")
+        }
     }
 }

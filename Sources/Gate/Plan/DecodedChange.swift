@@ -4,7 +4,8 @@ import KubeCore
 
 /// A change with decoded specs, or the reason why they cannot be decoded.
 struct DecodedChange: Sendable {
-    enum Content: Sendable {
+    /// Indirect: specs are large, and every policy has a copy of each change.
+    indirect enum Content: Sendable {
         case pool(before: GPUNodePoolSpec?, after: GPUNodePoolSpec?)
         case agent(before: AgentConfigSpec?, after: AgentConfigSpec?)
         case cloudResource(before: CloudResourceSpec?, after: CloudResourceSpec?)

@@ -59,6 +59,9 @@ final class RuleEvaluator {
         return text
     }
 
+    /// Frees the values that expressions have read, after the last one.
+    func finish() { activations = [:] }
+
     private func value(of program: Program, ofChange index: Int) -> Value {
         guard rest > 0 else {
             return .failure(

@@ -2,9 +2,16 @@ import InterlockAPI
 import KubeCore
 
 /// A pool that a request changes, as it counts before and after. It is made once for all policies that add it to a total.
-struct ChangedPool: Sendable {
+///
+/// A class, because a dictionary reserves room for up to three times its values, and these have kilobytes.
+final class ChangedPool: Sendable {
     let before: Commitments.Entry
     let after: Commitments.Entry
+
+    init(before: Commitments.Entry, after: Commitments.Entry) {
+        self.before = before
+        self.after = after
+    }
 
     static func all(
         in changes: [DecodedChange], of request: ChangeRequest, _ context: GateContext

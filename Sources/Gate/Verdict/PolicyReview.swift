@@ -11,6 +11,8 @@ struct PolicyReview {
     static let maximumPerRule = 8
 
     private(set) var rules: [RuleVerdict] = []
+    private var listed: Set<RuleVerdict> = []
+    private var listedDenials: [String: Int] = [:]
     private var unlisted: [String: Int] = [:]
     /// The targets that a message is about, for rules that are checked for each change.
     private(set) var subjects: [RuleVerdict: [String]] = [:]
@@ -35,6 +37,7 @@ struct PolicyReview {
         reviewBounds()
         reviewValidations()
         reviewApprovals()
+        scope.evaluator?.finish()
         countUnlisted()
     }
 
@@ -71,11 +74,13 @@ struct PolicyReview {
     mutating func add(_ rule: String, _ decision: Decision, _ message: String, of change: DecodedChange? = nil) {
         let verdict = RuleVerdict(policy: policy.name, rule: rule, decision: decision, message: message)
         if let change { subjects[verdict, default: []].append(change.change.target) }
-        if rules.contains(verdict) { return }
-        if decision == .deny, rules.count(where: { $0.rule == rule && $0.decision == .deny }) >= Self.maximumPerRule {
+        if listed.contains(verdict) { return }
+        if decision == .deny, listedDenials[rule, default: 0] >= Self.maximumPerRule {
             unlisted[rule, default: 0] += 1
         } else {
             rules.append(verdict)
+            listed.insert(verdict)
+            if decision == .deny { listedDenials[rule, default: 0] += 1 }
         }
     }
 

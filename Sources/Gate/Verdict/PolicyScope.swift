@@ -3,8 +3,9 @@ import InterlockAPI
 /// A policy that may match a request, and the changes that it matches.
 struct PolicyScope {
     let policy: CompiledPolicy
-    /// With their places in the request, in its order.
-    let placed: [(index: Int, change: DecodedChange)]
+    /// All changes of the request, which the policies share, and the places of those that this one matches.
+    private let all: [DecodedChange]
+    private let places: [Int]
     /// Nil where the policy has no expressions.
     let evaluator: RuleEvaluator?
     /// The places of changes that match for certain, with nothing unknown.
@@ -16,7 +17,7 @@ struct PolicyScope {
         let evaluator = input.facts.flatMap {
             policy.rules.isEmpty ? nil : RuleEvaluator(policy, facts: $0, input: input)
         }
-        var placed: [(index: Int, change: DecodedChange)] = []
+        var places: [Int] = []
         var sure: Set<Int> = []
         for (index, change) in input.changes.enumerated() {
             var answer = policy.answer(for: change.change, of: input.request)
@@ -26,13 +27,18 @@ struct PolicyScope {
             case .possibly: break
             case .surely: sure.insert(index)
             }
-            placed.append((index, change))
+            places.append(index)
         }
-        if placed.isEmpty { return nil }
-        (self.placed, self.sure, self.evaluator) = (placed, sure, evaluator)
+        if places.isEmpty { return nil }
+        all = input.changes
+        self.places = places
+        self.sure = sure
+        self.evaluator = evaluator
     }
 
-    var changes: [DecodedChange] { placed.map(\.change) }
+    /// With their places in the request, in its order.
+    var placed: [(index: Int, change: DecodedChange)] { places.map { (index: $0, change: all[$0]) } }
+    var changes: [DecodedChange] { places.map { all[$0] } }
 }
 
 extension RuleEvaluator {

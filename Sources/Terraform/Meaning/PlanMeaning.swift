@@ -12,9 +12,19 @@ struct PlanMeaning {
             inventory: inventory, follower: ReferenceFollower(inventory), scalers: AutoscalerIndex())
     }
 
-    func changes() -> [ResourceChange] {
+    func changes(limits: PlanLimits) throws(TerraformError) -> [ResourceChange] {
         let managed = inventory.changes.filter { !$0.isData }
-        var capacities = managed.map(capacity)
+        var capacities: [FoundCapacity] = []
+        var count = 0
+        for record in managed {
+            let found = capacity(record)
+            // One resource can allow hundreds of machine types.
+            count += found.changes.count
+            guard count <= limits.maximumChanges else {
+                throw .tooMany("GPU machines and groups of them", limit: limits.maximumChanges)
+            }
+            capacities.append(found)
+        }
         removeReferredTemplates(&capacities, of: managed)
         var next = 0
         return inventory.changes.map { record in

@@ -16,15 +16,18 @@ struct PlanReader {
         header = try PlanHeader(json)
     }
 
-    func plan() throws(TerraformError) -> TerraformPlan {
+    func plan(limits: PlanLimits) throws(TerraformError) -> TerraformPlan {
         let records = try entries("resource_changes").map { record throws(TerraformError) in
             try ResourceRecord(record, in: "resource_changes")
+        }
+        guard records.count(where: { $0.operation != .noOp && $0.operation != .read }) <= limits.maximumChanges else {
+            throw .tooMany("resources that change", limit: limits.maximumChanges)
         }
         let inventory = Inventory(records: records, document: json)
         return TerraformPlan(
             formatVersion: header.formatVersion, terraformVersion: header.terraformVersion,
             hasConfiguration: inventory.configuration.isPresent,
-            changes: PlanMeaning(inventory).changes(),
+            changes: try PlanMeaning(inventory).changes(limits: limits),
             drift: try entries("resource_drift").map { record throws(TerraformError) in
                 DriftedResource(try ResourceRecord(record, in: "resource_drift"))
             }.filter { $0.operation != .update || !$0.attributes.isEmpty },

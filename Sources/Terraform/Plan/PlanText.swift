@@ -15,10 +15,37 @@ enum PlanText {
         guard text.contains(where: { $0 != 0x20 && $0 != 0x0A && $0 != 0x09 }) else {
             throw TerraformError(.notJSON, "the plan is empty; run `terraform show -json plan.out`")
         }
+        try checkExtent(of: text, limits: limits)
         do throws(JSONError) {
             return try JSONValue(parsing: text, limits: JSONLimits(maximumDepth: maximumDepth))
         } catch {
             throw syntaxError(of: text, error)
+        }
+    }
+
+    /// Counts values and levels before they take memory.
+    private static func checkExtent(of text: [UInt8], limits: PlanLimits) throws(TerraformError) {
+        var values = 0
+        var depth = 0
+        var isInString = false
+        var offset = 0
+        while offset < text.count {
+            switch text[offset] {
+            case UInt8(ascii: "\""): isInString.toggle()
+            case UInt8(ascii: "\\"): offset += 1
+            case _ where isInString: break
+            case UInt8(ascii: ","): values += 1
+            case UInt8(ascii: "{"), UInt8(ascii: "["):
+                values += 1
+                depth += 1
+            case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
+            default: break
+            }
+            offset += 1
+            guard values <= limits.maximumValues else { throw .tooMany("values", limit: limits.maximumValues) }
+            guard depth <= maximumDepth else {
+                throw TerraformError(.tooLarge, "the plan nests deeper than \(maximumDepth) levels")
+            }
         }
     }
 
@@ -48,13 +75,20 @@ enum PlanText {
                 """)
         }
         let advice = "keep only what `terraform show -json plan.out` prints to standard output, without `2>&1`"
-        let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        // The text could contain a secret, so the message does not quote it.
-        if let first = lines.firstIndex(where: { $0.first == UInt8(ascii: "{") }), first >= error.line {
-            return TerraformError(
-                .notJSON, "there is text before the plan, which starts in line \(first + 1); \(advice)")
+        var line = 1
+        var start = 0
+        var end = error.column - 1
+        while start < text.count, text[start] != UInt8(ascii: "{") || line < error.line,
+            let feed = text[start...].firstIndex(of: UInt8(ascii: "\n"))
+        {
+            start = feed + 1
+            line += 1
+            if line == error.line { end += start }
         }
-        let end = lines[error.line - 1].startIndex + error.column - 1
+        // The text could contain a secret, so the message does not quote it.
+        if line > error.line, start < text.count, text[start] == UInt8(ascii: "{"), text.first != UInt8(ascii: "{") {
+            return TerraformError(.notJSON, "there is text before the plan, which starts in line \(line); \(advice)")
+        }
         if (try? JSONValue(parsing: text[..<end], limits: JSONLimits(maximumDepth: maximumDepth))) != nil {
             return TerraformError(.notJSON, "there is text after the plan, in line \(error.line); \(advice)")
         }

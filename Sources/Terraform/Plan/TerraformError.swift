@@ -19,4 +19,8 @@ public struct TerraformError: Error, Sendable, Hashable, CustomStringConvertible
         self.reason = reason
         self.description = description.printable()
     }
+
+    static func tooMany(_ things: String, limit: Int) -> TerraformError {
+        TerraformError(.tooLarge, "the plan has more than the limit of \(limit) \(things); split the configuration")
+    }
 }

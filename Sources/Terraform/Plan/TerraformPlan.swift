@@ -24,24 +24,30 @@ public struct TerraformPlan: Sendable {
     ///
     /// Throws for formats other than 1.x, failed or incomplete plans, and other documents.
     public static func read(_ json: JSONValue) throws(TerraformError) -> TerraformPlan {
-        try PlanReader(json).plan()
+        try PlanReader(json).plan(limits: PlanLimits())
     }
 
     /// Reads the text of a plan. For a binary plan or another command's output, the error names the correct command.
     public static func read(
         parsing bytes: some Collection<UInt8>, limits: PlanLimits = PlanLimits()
     ) throws(TerraformError) -> TerraformPlan {
-        try read(PlanText.parse(bytes, limits: limits))
+        try PlanReader(PlanText.parse(bytes, limits: limits)).plan(limits: limits)
     }
 }
 
-/// Limits on the text of one plan.
+/// Limits on one plan. A plan at all of them is checked within 2 GB of memory.
 public struct PlanLimits: Sendable {
     /// In bytes.
     public var maximumBytes: Int
+    /// Parsed, a value takes far more memory than its shortest text.
+    public var maximumValues: Int
+    /// Resources that change, and kinds of GPU nodes, each on their own. The gate keeps kilobytes for each.
+    public var maximumChanges: Int
 
-    public init(maximumBytes: Int = 256 << 20) {
+    public init(maximumBytes: Int = 128 << 20, maximumValues: Int = 5_000_000, maximumChanges: Int = 25_000) {
         self.maximumBytes = maximumBytes
+        self.maximumValues = maximumValues
+        self.maximumChanges = maximumChanges
     }
 }
 
