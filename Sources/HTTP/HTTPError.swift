@@ -118,13 +118,13 @@ extension HTTPError: CustomStringConvertible {
         case .timeout(.connect):
             "\(origin) did not accept a connection within the connect time limit; check the network"
         case .timeout(.idle): "\(origin) sent nothing within the idle time limit; the connection counts as dead"
-        case .timeout(.total): "\(origin) did not answer within the total time limit; try again or raise the limit"
+        case .timeout(.total): "\(origin) did not answer within the total time limit; try again"
         case .heldBack: "the request to \(origin) was refused before it was sent\(because)"
         case .cancelled: "the request to \(origin) was cancelled"
         case .streamOverflow(let limit):
             "the stream from \(origin) was not read fast enough and exceeded its buffer of \(limit) bytes; start it again"
         case .bodyTooLarge(let limit):
-            "the answer of \(origin) is larger than \(limit) bytes; ask for less at a time or raise the limit"
+            "the answer of \(origin) is larger than \(limit) bytes; ask for less at a time"
         case .truncated: "the answer of \(origin) broke off before its end; try again\(words)"
         case .connectionLost: "the connection to \(origin) was lost before an answer came; \(outcome)\(words)"
         case .protocolViolation: "\(origin) violates the HTTP protocol; check which program listens there\(words)"

@@ -3,6 +3,8 @@ import JSON
 
 /// Asks a model behind an OpenAI-compatible server, such as vLLM, llama.cpp or a cloud's.
 struct ModelClient: Sendable {
+    static let maximumAnswerBytes = 4 << 20
+
     private let url: String
     private let model: String
     private let key: String?
@@ -32,7 +34,7 @@ struct ModelClient: Sendable {
         let client = HTTPClient(
             configuration: .init(
                 proxy: HTTPProxy(environment: environment, scheme: scheme),
-                limits: HTTPTimeLimits(connect: .seconds(10), total: limit), maximumBodyBytes: 4 << 20))
+                limits: HTTPTimeLimits(connect: .seconds(10), total: limit), maximumBodyBytes: Self.maximumAnswerBytes))
         let response: HTTPResponse
         do {
             response = try await client.send(
