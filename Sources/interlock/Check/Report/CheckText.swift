@@ -36,22 +36,21 @@ struct CheckText {
     /// The line of the finding, with a caret below the position.
     private func excerpt(of finding: Finding) -> [String] {
         guard let number = finding.place.line, let column = finding.place.column,
-            let text = texts[finding.place.source], !Self.mayHoldSecrets(text, finding),
-            let line = text.line(number)
+            let text = texts[finding.place.source], !Self.mayHoldSecrets(text, finding)
         else { return [] }
-        let characters = Array(line.unicodeScalars)
-        guard column >= 1, column <= characters.count + 1 else { return [] }
         let start = column > Self.maximumLine ? column - 40 : 1
-        let shown = characters[(start - 1)..<min(characters.count, start - 1 + Self.maximumLine)]
+        guard let shown = text.characters(ofLine: number, from: start, count: Self.maximumLine),
+            let rest = text.characters(ofLine: number, from: column, count: Self.maximumLine)
+        else { return [] }
         let label = String(repeating: " ", count: max(0, 5 - String(number).count)) + String(number)
-        let width = Self.width(of: characters[(column - 1)...])
+        let width = Self.width(of: rest[...])
         // A tab counts as one character in both lines, and a mark as many as it has.
         func marked(_ part: ArraySlice<Unicode.Scalar>) -> String { printable(String(String.UnicodeScalarView(part))) }
-        let value = marked(characters[(column - 1)...].prefix(min(width, Self.maximumLine)))
+        let value = marked(rest.prefix(min(width, Self.maximumLine)))
         let caret = "^" + String(repeating: "~", count: max(0, value.unicodeScalars.count - 1))
         let indent = marked(shown.prefix(column - start)).unicodeScalars.count
         return [
-            terminal.styled("\(label) | ", .dim) + marked(shown),
+            terminal.styled("\(label) | ", .dim) + marked(shown[...]),
             terminal.styled("      | ", .dim) + String(repeating: " ", count: indent)
                 + terminal.styled(caret, Self.style(of: finding.level)),
         ]
