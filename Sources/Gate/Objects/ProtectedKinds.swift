@@ -14,6 +14,8 @@ public enum ProtectedKinds {
     /// Pools have a price; their provider's objects have none.
     private static let providers = ["karpenter", "cluster.x-k8s.io"]
     private static let suffixes = [".gatekeeper.sh", ".kyverno.io"]
+    /// Users write these labels, to say which model or index an object serves.
+    private static let usersLabels: Set<String> = ["interlock.dev/model", "interlock.dev/index"]
 
     /// Why no task can change this kind; nil where policies and roles decide.
     public static func reason(_ kind: TargetKind) -> String? {
@@ -41,7 +43,7 @@ public enum ProtectedKinds {
         if namespace == controllerNamespace {
             return "tasks can change only pools and agents in \(namespace), the controller's namespace"
         }
-        return labels.keys.contains { $0.hasPrefix(InterlockGroup.name + "/") }
+        return labels.keys.contains { $0.hasPrefix(InterlockGroup.name + "/") && !usersLabels.contains($0) }
             ? "Interlock wrote this \(kind.name); change the AgentConfig or GPUNodePool that it belongs to" : nil
     }
 }

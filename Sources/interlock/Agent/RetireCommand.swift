@@ -16,7 +16,8 @@ struct RetireCommand: AsyncParsableCommand {
 
               interlock agent retire checkout-assistant -n shop
 
-            In label values, a hyphen replaces each character that labels cannot have.
+            In label values, a hyphen replaces each character that labels cannot have. An object stays if one of its two labels \
+            names something that is in use.
             """)
 
     @OptionGroup var agent: AgentArgument
@@ -60,7 +61,9 @@ struct RetireCommand: AsyncParsableCommand {
             }
             let task = try await session.create(Self.task(through ?? agent.name, deleting: found).json)
             let name = printable(task[path: "metadata", "name"]?.stringValue ?? "")
-            terminal.line("Created: AgentTask \(name). See \(Invocation.command("why \(name)"))")
+            terminal.line(
+                "Created: AgentTask \(name). See \(Invocation.command("why \(name) -n \(printable(session.namespace))"))"
+            )
         }
     }
 
@@ -89,9 +92,10 @@ extension Session {
     func unusedObjects(of name: String, kinds: [String]) async throws -> [UnusedObject] {
         let agent = try AgentConfig(
             json: try await named(AgentConfig.kind, ObjectKey(namespace: namespace, name: name)))
+        let unused = UnusedLabels(of: agent)
         var found: [UnusedObject] = []
-        for part in agent.status.unused where part.kind != .revision {
-            let selector = "interlock.dev/\(part.kind.rawValue.lowercased())=\(Self.label(part.name))"
+        for part in agent.status.unused {
+            guard let selector = unused.selector(for: part) else { continue }
             for text in kinds {
                 let (version, kindName) = try Self.kind(text)
                 guard let kind = try await APIClusterClient(client).resourceKind(kindName, apiVersion: version) else {
@@ -99,8 +103,12 @@ extension Session {
                 }
                 let list = try await client.list(
                     kind, namespace: namespace, options: ListOptions(labelSelector: selector))
-                found += list.objects.compactMap { $0[path: "metadata", "name"]?.stringValue }.map { name in
-                    UnusedObject(part: part, target: ChangeTarget(apiVersion: version, kind: kindName, name: name))
+                for object in list.objects {
+                    let metadata = try ObjectMeta(json: object["metadata"] ?? [:])
+                    let target = ChangeTarget(apiVersion: version, kind: kindName, name: metadata.name)
+                    if unused.areAll(in: metadata.labels), !found.contains(where: { $0.target == target }) {
+                        found.append(UnusedObject(part: part, target: target))
+                    }
                 }
             }
         }
@@ -112,11 +120,5 @@ extension Session {
             throw CommandExit.error("\"\(printable(text))\" is no kind; write it as apps/v1/Deployment")
         }
         return (String(text[..<slash]), String(text[text.index(after: slash)...]))
-    }
-
-    private static func label(_ name: String) -> String {
-        let text = String(
-            name.prefix(63).map { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) ? $0 : "-" })
-        return text
     }
 }
