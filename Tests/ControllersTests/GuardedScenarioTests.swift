@@ -268,6 +268,7 @@ struct AgentScenarioTests {
             let agent = try await scenario.cluster.expectReason(
                 "NameTaken", of: AgentConfig.self, scenario.key("other"))
             #expect(agent.status.message?.contains("other-agent") == true)
+            #expect(agent.status.rollout == nil && agent.status.revision == nil, "nothing claims a delivery")
             #expect(try await scenario.cluster.access.get(address)?["data"] == ["mine": "yes"])
         }
     }

@@ -387,7 +387,11 @@ enum FullObjects {
             step: 2, startedAt: "2026-11-21T10:08:59Z", stepAt: "2026-11-21T10:09:59Z", message: pauses, rolledBack: [old], command: retry a b,
             shares: [{from: "2026-11-21T10:08:59Z", stable: a, canary: b, weight: 10}],
             metrics: [{name: errors, phase: Passing, value: "0.01", stableValue: "0.02", failures: 1, measuredAt: "2026-11-21T10:08:59Z", message: m}],
-            evaluations: [{name: guard/safety, phase: Passed, score: "0.93", message: m}]}
+            evaluations: [{name: guard/safety, phase: Passed, score: "0.93", message: m}],
+            riskClass: Advisory, required: [guard/safety], previous: {name: devops-assistant-2e2e, digest: \(digest)},
+            failed: [{content: \(digest), reason: m, evaluations: [guard/safety]}],
+            guards: [{steps: [{setWeight: 10, pause: {duration: 10m}}], analysis: {interval: 30s, failureLimit: 2, metrics: [
+              {name: errors, prometheus: {address: "https://p", query: up}, min: "-1", max: "0.05", noWorseThan: 10%, better: Lower, slack: "0.01"}]}}]}
         """
 
     private static let agent = """

@@ -6473,8 +6473,182 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   command:
-                    description: Last value of the annotation interlock.dev/rollout that was carried out.
+                    description: Last value of the annotation interlock.dev/rollout that was read.
                     type: string
+                  riskClass:
+                    description: Risk class that is in effect. A higher one waits until its release is complete.
+                    type: string
+                    enum:
+                    - Advisory
+                    - ChangeMaking
+                    - Autonomous
+                  required:
+                    description: Evaluations that were required at any time since the stable revision. A new content needs all of them.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
+                  guards:
+                    description: 'Each other value that spec.rollout had since the stable revision. A new content has to pass all of them. Maximum: 4 entries.'
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        steps:
+                          description: 'Steps of the rollout, in order. After the last step, every new session gets the new revision. Maximum: 32 entries.'
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              setWeight:
+                                description: Percentage of new sessions that get the new revision. From 0 to 100.
+                                type: integer
+                                format: int64
+                                minimum: 0
+                                maximum: 100
+                              pause:
+                                description: Waits before the next step.
+                                type: object
+                                properties:
+                                  duration:
+                                    description: Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.
+                                    type: string
+                                    maxLength: 32
+                                    x-kubernetes-validations:
+                                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            x-kubernetes-validations:
+                            - rule: has(self.setWeight) != has(self.pause)
+                              message: a step has either setWeight or pause
+                          x-kubernetes-list-type: atomic
+                          maxItems: 32
+                        analysis:
+                          description: Metrics of the new revision. Interlock takes the revision back if they are outside their limits.
+                          type: object
+                          properties:
+                            metrics:
+                              description: 'Metrics, each with its limits. Maximum: 16 entries.'
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  name:
+                                    description: 'Name of the metric. Maximum: 63 characters.'
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 63
+                                  prometheus:
+                                    description: Prometheus query for the value. $revision in the query becomes the name of the revision. Without data, the rollout waits.
+                                    type: object
+                                    properties:
+                                      address:
+                                        description: "URL of the Prometheus server. It must be the controller's own, which is also the default. Maximum: 2048 characters."
+                                        type: string
+                                        minLength: 1
+                                        maxLength: 2048
+                                      query:
+                                        description: 'PromQL expression that returns one value. Maximum: 4096 characters.'
+                                        type: string
+                                        minLength: 1
+                                        maxLength: 4096
+                                    required:
+                                    - query
+                                  min:
+                                    description: Lowest value that passes.
+                                    type: string
+                                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                                    maxLength: 20
+                                  max:
+                                    description: Highest value that passes.
+                                    type: string
+                                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                                    maxLength: 20
+                                  noWorseThan:
+                                    description: How much worse than the stable revision the value may be, as in 10%. The query needs $revision.
+                                    type: string
+                                    pattern: ^[0-9]{1,4}(\.[0-9]{1,2})?%$
+                                    maxLength: 8
+                                  better:
+                                    description: 'For noWorseThan: whether lower or higher values are better. Default: Lower.'
+                                    type: string
+                                    enum:
+                                    - Lower
+                                    - Higher
+                                    default: Lower
+                                  slack:
+                                    description: 'For noWorseThan: a difference that always passes, for values near zero.'
+                                    type: string
+                                    pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                                    maxLength: 20
+                                required:
+                                - name
+                                - prometheus
+                                x-kubernetes-validations:
+                                - rule: has(self.min) || has(self.max) || has(self.noWorseThan)
+                                  message: a metric needs min, max or noWorseThan
+                                - rule: '!has(self.min) || !has(self.max) || double(self.min) <= double(self.max)'
+                                  message: min must not be higher than max
+                                - rule: "!has(self.noWorseThan) || self.prometheus.query.contains('$revision')"
+                                  message: noWorseThan compares two revisions, so the query needs $revision
+                                - rule: '!has(self.slack) || has(self.noWorseThan)'
+                                  message: slack needs noWorseThan
+                              x-kubernetes-list-type: map
+                              x-kubernetes-list-map-keys:
+                              - name
+                              maxItems: 16
+                            interval:
+                              description: 'Time between two measurements. At least 10s. Default: 1m.'
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              default: 1m
+                            failureLimit:
+                              description: 'Interlock takes the revision back when more measurements of one metric than this are outside the limits. Default: 0. From 0 to 1000.'
+                              type: integer
+                              format: int64
+                              minimum: 0
+                              maximum: 1000
+                              default: 0
+                    x-kubernetes-list-type: atomic
+                    maxItems: 4
+                  failed:
+                    description: 'Contents that were rolled back, latest first. Only a retry releases them again. Maximum: 128 entries.'
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        content:
+                          description: Digest of the model, prompt, tools and retrieval indexes, in sorted order.
+                          type: string
+                        reason:
+                          description: Why they were rolled back.
+                          type: string
+                        evaluations:
+                          description: Evaluations that they needed then. A retry needs them in any risk class.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - content
+                      - reason
+                    x-kubernetes-list-type: atomic
+                    maxItems: 128
+                  previous:
+                    description: Revision to which interlock rollback goes back after a rollout.
+                    type: object
+                    properties:
+                      name:
+                        description: ConfigMap with the revision.
+                        type: string
+                      digest:
+                        description: Digest of its configuration. A ConfigMap with another one does not count.
+                        type: string
+                    required:
+                    - name
+                    - digest
                 required:
                 - phase
                 - revision

@@ -16,67 +16,85 @@ struct AgentActuator: Actuator {
     ) async throws -> ReadyState {
         autonomy.closeBreakers(of: agent, &status)
         let now = context.now()
-        let before = delivery(of: agent, status)
-        let halt = haltMessage(of: agent, status, at: now)
-        let rollout = try await rollouts.rollout(of: agent, admitted, status, halt: halt, now: now)
-        status.rollout = rollout.summarized(at: now)
-        status.markFlags(admitted, halt, generation: agent.metadata.generation, at: now)
-        let nextMeasurement = await AgentEndpoints(rollouts: rollouts).divide(admitted, of: agent, &status, at: now)
-        let delivery = delivery(of: agent, status)
-        let wasDelivered = status.revision == delivery.revisionKey.name
-        if !admitted.enabled, !wasDelivered { try await stop(delivery.pointerMap) }
+        var current = agent
+        current.status = status
+        let facts = ClusterReleaseFacts(rollouts: rollouts, agent: agent, now: now)
+        var holds = rollouts.holds(of: current, admitted, at: now)
+        let own = AgentDelivery(agent: agent.key, uid: agent.metadata.uid, admitted: admitted)
+        if status.revision != own.revisionKey.name {
+            if !admitted.enabled { try await stop(own.pointerMap) }
+            // Before its release begins, so that a Job can read it, and no share names a ConfigMap of somebody else.
+            if holds.halt == nil, try await ensure(own.revisionMap) == .foreign {
+                holds.takenName = Self.takenName(own.revisionMap)
+            }
+        }
+        guard var release = AgentRelease(admitted, of: current, holds: holds, facts: facts, at: now) else {
+            return held(own.revision, by: holds, &status)
+        }
+        let before = complete(release.delivery, from: status)
+        try await release.decide()
+        // Progress is recorded when the sessions have it. A failure counts even if no write succeeds.
+        if release.rollout.phase == .rolledBack {
+            release.record(in: &status)
+            status.rollout?.serving = agent.status.rollout?.serving ?? ""
+            status.rollout?.since = agent.status.rollout?.since
+        }
+        status.markFlags(
+            release.delivery.settings, holds.halt ?? holds.disabled, generation: agent.metadata.generation, at: now)
+        let nextMeasurement = await AgentEndpoints(rollouts: rollouts).divide(
+            release.newest.spec, of: agent, &status, isHalted: holds.halt != nil, at: now)
+        let delivery = complete(release.delivery, from: status)
         // The revisions first, so that the pointer never names a missing one.
         for wanted in delivery.maps {
-            if isInPlace(wanted) { continue }
-            switch try await OwnedObjects(client: context.client).ensure(wanted).effect {
-            case .foreign:
-                return ReadyState(
-                    progress: .stalled, reason: "NameTaken",
-                    message:
-                        "ConfigMap \(wanted.reference.key.name) exists and does not belong to this agent; rename or delete it"
-                )
+            switch try await ensure(wanted) {
+            case .foreign: return held(own.revision, by: ReleaseHolds(takenName: Self.takenName(wanted)), &status)
             case .created, .corrected:
-                if wasDelivered, before.maps.contains(wanted) { recordDrift(agent, wanted) }
+                if status.revision == delivery.revisionKey.name, before.maps.contains(wanted) {
+                    recordDrift(agent, wanted)
+                }
             case .none: break
             }
         }
+        release.record(in: &status)
         status.revision = delivery.revisionKey.name
-        status.unused = rollouts.unusedParts(of: agent, admitted, rollout, at: now)
-        try await prune(agent, delivery)
-        var ready = rollout.readyState(delivered: delivery.revision, by: admitted.rollout, at: now)
-        ready.retry = [ready.retry, nextMeasurement].compactMap(\.self).min()
+        let unused = rollouts.unusedParts(of: agent, admitted, release.rollout, at: now)
+        status.unused = unused.parts
+        if holds.halt == nil { try await prune(agent, delivery) }
+        var ready = release.rollout.readyState(delivered: delivery.revision, by: release.strictestRollout, at: now)
+        let times = [ready.retry, nextMeasurement, unused.next, release.rollout.timeUntilNextShare(at: now)]
+        if release.isHeld { ready = held(own.revision, by: holds, &status) }
+        ready.retry = (times + [ready.retry]).compactMap(\.self).min()
         return ready
     }
 
-    /// What the status says that the agent's sessions have.
-    private func delivery(of agent: AgentConfig, _ status: AgentConfigStatus) -> AgentDelivery {
-        var delivery = AgentDelivery(
-            agent: agent.key, uid: agent.metadata.uid, admitted: status.admitted ?? AgentConfigSpec())
-        delivery.rollout = status.rollout
+    /// The state while the admitted revision cannot be delivered.
+    private func held(_ revision: String, by holds: ReleaseHolds, _ status: inout AgentConfigStatus) -> ReadyState {
+        guard let taken = holds.takenName else {
+            return ReadyState(
+                progress: .reconciling, reason: "Halted",
+                message: "no session gets revision \(revision) yet: \(holds.halt ?? "")")
+        }
+        status.rollout?.serving = ""
+        status.rollout?.since = nil
+        // No cache shows when the other ConfigMap goes away.
+        return ReadyState(progress: .stalled, reason: "NameTaken", message: taken, retry: .seconds(30))
+    }
+
+    private static func takenName(_ map: ProvidedObject) -> String {
+        "ConfigMap \(map.reference.key.name) exists and does not belong to this agent; rename or delete it"
+    }
+
+    /// With what the status says about endpoints and dangerous flags.
+    private func complete(_ delivery: AgentDelivery, from status: AgentConfigStatus) -> AgentDelivery {
+        var delivery = delivery
         delivery.endpoints = status.endpoints
         delivery.isRestricted = status.conditions[ConditionType.flagsOff] != nil
-        if let rollout = status.rollout, let earlier = status.earlier,
-            rollout.shares.last?.stable != delivery.revisionKey.name
-        {
-            delivery.stable = earlier
-        }
         return delivery
     }
 
-    /// Why nothing new may begin for this agent: it is disabled, or a policy has a halt.
-    private func haltMessage(of agent: AgentConfig, _ status: AgentConfigStatus, at now: Timestamp) -> String? {
-        let (metadata, spec) = (agent.metadata, status.admitted?.json)
-        let change = TargetChange(
-            name: "spec", kind: .agentConfig, target: metadata.name, labels: metadata.labels, before: spec, after: spec)
-        let request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: nil, changes: [change])
-        var current = agent
-        current.status = status
-        return rollouts.admission.haltMessage(
-            for: request,
-            agent: AgentEligibility(name: metadata.name, namespace: metadata.namespace, config: .success(current)),
-            at: now)
+    private func ensure(_ wanted: ProvidedObject) async throws -> OwnedObjects.Effect {
+        if isInPlace(wanted) { return .none }
+        return try await OwnedObjects(client: context.client).ensure(wanted).effect
     }
 
     /// Disables the agent before its next revision exists, so that it stops even if that revision cannot be written.

@@ -5,8 +5,10 @@ import KubeCore
 extension RequestingAgent {
     /// The agent as it is admitted. If the current spec takes rights away, that counts at once.
     public init(_ config: AgentConfig, admitted: AgentConfigSpec) {
+        // A higher risk class counts when its release is complete.
+        let riskClass = min(admitted.riskClass, config.status.rollout?.riskClass ?? admitted.riskClass)
         self.init(
-            name: config.metadata.name, riskClass: admitted.riskClass,
+            name: config.metadata.name, riskClass: riskClass,
             isEnabled: admitted.enabled && config.spec.enabled, users: Self.users(admitted, config.spec),
             owners: Self.owners(admitted, config.spec), labels: config.metadata.labels, spec: admitted.json)
     }

@@ -44,9 +44,10 @@ extension AgentConfig {
         var acts = ObjectActs(Self.kind, metadata, now: now)
         if let rollout = status.rollout {
             let place = "\(rollout.revision)/\(rollout.startedAt?.microTime ?? "")/\(rollout.step)"
+            let next = rollout.announced.map { "; from \($0.from?.description ?? "") on \($0.summary)" }
             acts.add(
-                "Rollout\(rollout.phase.rawValue)", place, at: rollout.since,
-                "\(rollout.serving)" + (rollout.message.map { ": \($0)" } ?? ""),
+                "Rollout\(rollout.phase.rawValue)", place + (next ?? ""), at: next == nil ? rollout.since : nil,
+                rollout.serving + (next ?? "") + (rollout.message.map { ": \($0)" } ?? ""),
                 ["revision": .string(rollout.revision)])
         }
         for flag in status.flags {

@@ -19,6 +19,15 @@ extension Gate {
         }
     }
 
+    /// An evaluation of an enforced policy, whatever the policy matches now; nil if there is none with this name.
+    public static func evaluation(named name: String, in context: GateContext) -> PolicyEvaluation? {
+        context.policies.policies.filter { $0.enforcement == .enforce }
+            .flatMap { policy in
+                (policy.spec?.evaluations ?? []).map { PolicyEvaluation(policy: policy.name, evaluation: $0) }
+            }
+            .first { $0.name == name }
+    }
+
     /// After which time parts of an agent are unused: the longest that a policy sets. Nil if none sets one.
     public static func retirement(of agent: AdmittedObject, in context: GateContext) -> DurationString? {
         policies(matching: agent, in: context) { $0.retireUnusedAfter != nil }.compactMap(\.spec.retireUnusedAfter)

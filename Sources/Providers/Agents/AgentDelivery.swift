@@ -16,6 +16,8 @@ public struct AgentDelivery: Sendable, Hashable {
     public let spec: AgentConfigSpec
     /// The spec of the stable revision, if it is another one.
     public var stable: AgentConfigSpec?
+    /// A later spec that may not be delivered yet. What it takes away counts already.
+    public var limit: AgentConfigSpec?
     /// Nil if all sessions get `spec`.
     public var rollout: AgentRolloutStatus?
     /// The shares of the endpoints.
@@ -59,10 +61,18 @@ public struct AgentDelivery: Sendable, Hashable {
         return configMap(revisionKey, data: ["config.json": .string(text)], isImmutable: true)
     }
 
+    /// What counts for all sessions at once.
+    public var settings: AgentConfigSpec {
+        var settings = limit.map(spec.limited(to:)) ?? spec
+        settings.riskClass = min(settings.riskClass, rollout?.riskClass ?? settings.riskClass)
+        return settings
+    }
+
     /// The pointer ConfigMap: the revisions of new sessions, and the settings that a runtime reads often.
     ///
     /// `AgentPointer` reads it.
     public var pointerMap: ProvidedObject {
+        let spec = settings
         let features = String(decoding: spec.features.json.canonicalBytes(), as: UTF8.self)
         let share = rollout?.shares.last
         var data: JSONObject = [
@@ -96,10 +106,11 @@ public struct AgentDelivery: Sendable, Hashable {
         return [earlier, revisionMap, pointer].compactMap(\.self)
     }
 
-    /// The names of the revisions that sessions may have.
+    /// The names of the revisions that sessions may have, or get by a rollback.
     public var revisionsInUse: Set<String> {
         let shares = rollout?.shares ?? []
-        return Set([revisionKey.name] + shares.map(\.stable) + shares.compactMap(\.canary))
+        let named = [revisionKey.name, rollout?.previous?.name].compactMap(\.self)
+        return Set(named + shares.map(\.stable) + shares.compactMap(\.canary))
     }
 
     private func configMap(_ key: ObjectKey, data: JSONObject, isImmutable: Bool) -> ProvidedObject {

@@ -17,41 +17,43 @@ struct PromoteCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await connection.withSession { session in
-            let revision = try await session.command(.promote, agent.name) { rollout in
+            let command = try await session.command(.promote, agent.name) { rollout in
                 rollout.phase == .progressing || rollout.phase == .paused
                     ? nil : "has no rollout in progress"
             }
             Terminal.standardOutput(environment: ConnectionOptions.environment)
-                .line("The rollout of \(printable(revision)) continues.")
+                .line("The rollout of \(printable(command.revision)) continues.")
         }
     }
 }
 
 struct RetryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "retry", abstract: "Begin a rollout again that was rolled back.")
+        commandName: "retry", abstract: "Begin a rollout again that was rolled back.",
+        discussion: "The revision has to pass its evaluations and metrics again. Sign a new result first if one failed."
+    )
 
     @OptionGroup var agent: AgentArgument
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
         try await connection.withSession { session in
-            let revision = try await session.command(.retry, agent.name) { rollout in
+            let command = try await session.command(.retry, agent.name) { rollout in
                 rollout.phase == .rolledBack ? nil : "was not rolled back"
             }
             Terminal.standardOutput(environment: ConnectionOptions.environment)
-                .line("The rollout of \(printable(revision)) begins again.")
+                .line("The rollout of \(printable(command.revision)) begins again.")
         }
     }
 }
 
 extension Session {
-    /// Asks the controller to do something with the rollout of the agent's newest revision, and returns that revision.
+    /// Asks the controller to do something with the rollout of the agent's newest revision.
     ///
     /// - Parameter refusal: why this rollout cannot do it; nil if it can.
     func command(
         _ verb: RolloutCommand.Verb, _ name: String, refusal: (AgentRolloutStatus) -> String?
-    ) async throws -> String {
+    ) async throws -> RolloutCommand {
         let agent = try AgentConfig(
             json: try await named(AgentConfig.kind, ObjectKey(namespace: namespace, name: name)))
         guard let rollout = agent.status.rollout else {
@@ -63,6 +65,17 @@ extension Session {
             AgentConfig.kind, namespace: namespace, name: name,
             patch: ["metadata": ["annotations": [InterlockKey.rollout: .string(command.text)]]],
             fieldManager: "kubectl-interlock")
-        return rollout.revision
+        return command
+    }
+
+    /// The rollout when the controller has read the command; nil if it has not after five seconds.
+    func rollout(of name: String, after command: RolloutCommand) async throws -> AgentRolloutStatus? {
+        for _ in 0..<50 {
+            let agent = try AgentConfig(
+                json: try await named(AgentConfig.kind, ObjectKey(namespace: namespace, name: name)))
+            if agent.status.rollout?.command == command.text { return agent.status.rollout }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        return nil
     }
 }

@@ -14,7 +14,8 @@ struct RollbackCommand: AsyncParsableCommand {
 
               interlock rollback more-gpus -n shop
 
-            The sessions of an agent get its earlier revision at once. The object keeps its spec, and no approval is needed:
+            The sessions of an agent get its earlier model, prompt, tools and indexes at once. The object keeps its spec, and no \
+            approval is needed:
 
               interlock rollback agentconfig/checkout-assistant -n shop
 
@@ -59,9 +60,8 @@ struct RollbackCommand: AsyncParsableCommand {
                 }
                 for step in open {
                     try await session.apply(step, in: session.namespace)
-                    let name =
-                        "\(step.kind.kind.lowercased())/\(printable(step.name)) -n \(printable(session.namespace))"
-                    terminal.line("Written: \(printable(step.title)). See \(Invocation.command("why \(name)"))")
+                    let next = step.followUp(in: session.namespace).map { " See \($0)" } ?? ""
+                    terminal.line("Written: \(printable(step.title)).\(next)")
                 }
             }
             let kept = steps.filter { if case .keep = $0.action { true } else { false } }.count
@@ -77,10 +77,20 @@ struct RollbackCommand: AsyncParsableCommand {
         guard yes || confirmation.agrees(to: "Give all sessions of \(printable(agent)) its earlier revision?") else {
             throw CommandExit.error("nothing was written")
         }
-        let revision = try await session.command(.rollback, agent) { rollout in
+        let command = try await session.command(.rollback, agent) { rollout in
             rollout.phase == .rolledBack ? "was rolled back already" : nil
         }
-        terminal.line("Rolled back: \(printable(revision)). See \(Invocation.command("why agent/\(printable(agent))"))")
+        let why = Invocation.command("why agent/\(printable(agent)) -n \(printable(session.namespace))")
+        let revision = printable(command.revision)
+        guard let rollout = try await session.rollout(of: agent, after: command) else {
+            return terminal.line("Asked to roll back \(revision); the controller has not done it yet. See \(why)")
+        }
+        guard rollout.phase == .rolledBack else {
+            let reason = rollout.revision == command.revision ? rollout.message : nil
+            throw CommandExit.error(
+                "AgentConfig \(printable(agent)) \(printable(reason ?? "changed meanwhile; run the command again"))")
+        }
+        terminal.line("Rolled back: \(revision). See \(why)")
     }
 
     private static func text(of action: TaskRollback.Action) -> String {

@@ -10,8 +10,8 @@ extension WhyReport {
         var lines = [
             label("serves") + printable(rollout.serving) + (rollout.since.map { " since \($0)" } ?? "")
         ]
-        if let next = rollout.shares.last, let from = next.from, let since = rollout.since, from > since {
-            lines[0] += "; sessions that begin at \(from) or later"
+        if let next = rollout.announced, let from = next.from {
+            lines[0] += "; sessions that begin at \(from) or later get \(printable(next.summary))"
         }
         lines += rollout.evaluations.map(evaluation)
         lines += rollout.metrics.map { metric in

@@ -26,6 +26,15 @@ struct TaskRollback {
 
     var title: String { "\(kind.kind) \(name)" }
 
+    /// The command that shows how the object fares after the rollback; nil if it is deleted.
+    func followUp(in namespace: String) -> String? {
+        guard action != .delete else { return nil }
+        let place = "\(printable(name)) -n \(printable(namespace))"
+        return kind.group == InterlockGroup.name
+            ? Invocation.command("why \(kind.kind.lowercased())/\(place)")
+            : "kubectl get \(printable(kind.qualifiedPlural))/\(place)"
+    }
+
     /// - Parameters:
     ///   - changed: the fields that the change set.
     ///   - live: the target; nil if it does not exist.

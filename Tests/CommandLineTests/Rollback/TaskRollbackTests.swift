@@ -33,6 +33,18 @@ struct TaskRollbackTests {
         #expect(try action(pool { $0.ceiling = 4 }) == .none)
     }
 
+    @Test("the command that is named after a rollback knows the kind")
+    func followUp() throws {
+        var target = AdmittedTarget()
+        target.name = "p"
+        func command(_ kind: ResourceKind) throws -> String? {
+            try TaskRollback(target, kind, changed: [:], live: pool { _ in }.json).followUp(in: "shop")
+        }
+        let sets = ResourceKind(group: "apps", version: "v1", kind: "StatefulSet", plural: "statefulsets")
+        #expect(try command(sets) == "kubectl get statefulsets.apps/p -n shop")
+        #expect(try command(GPUNodePool.kind)?.hasSuffix(" why gpunodepool/p -n shop") == true)
+    }
+
     @Test("approvers see the checks of a task, and what a failure does")
     func report() {
         var spec = AgentTaskSpec()

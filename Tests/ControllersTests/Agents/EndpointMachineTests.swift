@@ -69,14 +69,44 @@ struct EndpointMachineTests {
         #expect(divided([Self.measured(1), Self.measured(1.1)], before).endpoints.map(\.weight) == [50, 50])
     }
 
-    @Test("the weights of a route change for these backends only, and never all to 0")
-    func route() {
+    @Test("during a halt, the shares stay unless an endpoint fails")
+    func halt() {
+        let before = divided([Self.measured(1), Self.measured(1)]).endpoints
+        func halted(_ second: EndpointMeasurement) -> [Int] {
+            EndpointMachine.divided(
+                [Self.endpoint("a"), Self.endpoint("b")], [Self.measured(1), second], before,
+                maxErrors: FixedDecimal(millionths: 50_000), isHalted: true, at: now
+            ).endpoints.map(\.weight)
+        }
+        #expect(halted(Self.measured(9)) == [50, 50] && halted(Self.measured(1, errors: 1)) == [100, 0])
+    }
+
+    private static let weights = RouteWeights(
+        [endpoint("a"), endpoint("b")],
+        shares: [EndpointStatus(name: "a", weight: 60), EndpointStatus(name: "b", weight: 40)])
+
+    @Test("the weights of a route change in the rules that divide between the endpoints")
+    func route() throws {
         let rules: JSONValue = [
-            ["backendRefs": [["name": "a", "weight": 1], ["name": "other", "weight": 7]]],
+            ["backendRefs": [["name": "a", "weight": 1], ["name": "b"], ["name": "other", "weight": 0]]],
             ["backendRefs": [["name": "b"]]], ["filters": []],
         ]
-        let changed = RouteWeights.changed(rules, to: ["a": 60, "b": 0])
-        #expect(changed[0]?["backendRefs"] == [["name": "a", "weight": 60], ["name": "other", "weight": 7]])
+        let changed = try Self.weights.applied(to: rules)
+        #expect(changed[0]?["backendRefs"]?.arrayValue?.map { $0["weight"]?.integerValue } == [60, 40, 0])
         #expect(changed[1] == rules[1] && changed[2] == rules[2])
+    }
+
+    @Test(
+        "a route whose weights would mean other shares is not written",
+        arguments: [
+            (["a", "c"], "has no backend b for endpoint b"), (["a", "b", "c"], "also sends requests to c"),
+            (["a", "b", "a"], "more than once"), (["c", "d"], "no rule has the backends a, b"),
+        ])
+    func mismatch(backends: [String], message: String) {
+        let references = backends.map { name -> JSONValue in ["name": .string(name)] }
+        let error = #expect(throws: RouteWeights.Mismatch.self) {
+            try Self.weights.applied(to: [["backendRefs": .array(references)]])
+        }
+        #expect(error?.description.contains(message) == true)
     }
 }

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import InterlockTestKit
 import JSON
@@ -111,6 +112,25 @@ struct EvaluationScenarioTests {
             try await objects.cluster.edit(AgentConfig.self, agent, ["spec": ["prompt": before?.json ?? .null]])
             _ = try await objects.cluster.expectReason("Delivered", of: AgentConfig.self, agent)
             #expect(try await stable(objects, agent) == first)
+        }
+    }
+
+    @Test("an agent's tasks have a higher risk class only after its evaluations")
+    func higherClass() async throws {
+        try await ObjectScenario.run { objects in
+            let key = objects.scenario.key(objects.scenario.agent)
+            try await require(objects) {
+                $0.job = Self.job
+                $0.riskClasses = [.autonomous]
+            }
+            func riskClass(_ agent: AgentConfig) -> RiskClass { RequestingAgent(agent, admitted: agent.spec).riskClass }
+            try await objects.cluster.edit(AgentConfig.self, key, ["spec": ["riskClass": "Autonomous"]])
+            let waiting = try await objects.cluster.expectReason("Evaluating", of: AgentConfig.self, key)
+            #expect(riskClass(waiting) == .changeMaking)
+            _ = try await objects.cluster.expectAny(.job, "the Job") { _ in true }
+            try await JobScenarioTests.end(objects, "Complete", exitCode: 0, "0.95")
+            let delivered = try await objects.cluster.expectReason("Delivered", of: AgentConfig.self, key)
+            #expect(riskClass(delivered) == .autonomous)
         }
     }
 

@@ -17,15 +17,15 @@ struct RolloutMachineTests {
         return rollout
     }
 
-    private func release(_ name: String, content: String? = nil, _ rollout: AgentRollout? = rollout()) -> AgentRelease {
-        AgentRelease(revision: name, content: content ?? name, rollout: rollout)
-    }
-
-    /// The first revision, and then a second one with steps.
-    private func begun(_ rollout: AgentRollout = rollout()) -> AgentRolloutStatus {
-        let first = RolloutMachine.begun(nil, release("a"), after: nil, at: start)
-        #expect(first.phase == .completed && first.shares.map(\.stable) == ["a"])
-        return RolloutMachine.begun(first, release("b", rollout), after: release("a"), at: start)
+    /// Revision b before its first step, after revision a.
+    private func begun() -> AgentRolloutStatus {
+        var status = AgentRolloutStatus()
+        status.serve("a", from: start)
+        status.revision = "b"
+        status.phase = .progressing
+        status.startedAt = start
+        status.stepAt = start
+        return status
     }
 
     private func advanced(
@@ -66,7 +66,7 @@ struct RolloutMachineTests {
             analysis.metrics = [metric]
             rollout.analysis = analysis
         }
-        var status = advanced(begun(rollout), rollout, after: .zero)
+        var status = advanced(begun(), rollout, after: .zero)
         #expect(status.shares.last?.weight == 5)
         func measure(_ phase: CheckPhase, at time: Duration) {
             var metric = RolloutMetricStatus(name: "errors")
@@ -82,44 +82,13 @@ struct RolloutMachineTests {
         }
     }
 
-    @Test("a revision that was rolled back does not begin again with the next edit, but with another content")
-    func rolledBack() {
-        let running = advanced(begun(), after: .zero)
-        let status = RolloutMachine.rolledBack(running, to: "a", because: "errors", at: start + .seconds(300))
-        #expect(status.phase == .rolledBack && status.rolledBack == ["b"] && status.shares.last?.stable == "a")
-        #expect(advanced(status, after: .seconds(10_000)) == status)
-        let edited = RolloutMachine.begun(status, release("b2", content: "b"), after: release("a"), at: start)
-        #expect(edited.phase == .rolledBack && edited.rolledBack == ["b", "b2"])
-        let other = RolloutMachine.begun(edited, release("c"), after: release("a"), at: start)
-        #expect(other.phase == .progressing && other.rolledBack == ["b", "b2"])
-    }
-
-    @Test("what is not part of a revision changes for all sessions at once, and a revert in Git is a rollback")
-    func otherChanges() {
-        let first = RolloutMachine.begun(nil, release("a"), after: nil, at: start)
-        let features = RolloutMachine.begun(first, release("a2", content: "a"), after: release("a"), at: start)
-        #expect(features.phase == .completed && features.shares.map(\.stable) == ["a", "a2"])
-        let reverted = RolloutMachine.begun(
-            advanced(begun(), after: .zero), release("a3", content: "a"), after: release("a"), at: start + .seconds(300)
-        )
-        #expect(reverted.phase == .completed && reverted.rolledBack == ["b"] && reverted.shares.last?.stable == "a3")
-    }
-
-    @Test("without a rollout, all sessions change at once")
-    func atOnce() {
-        let status = RolloutMachine.begun(
-            advanced(begun(), after: .zero), release("c", nil), after: release("a"), at: start)
-        #expect(status.phase == .completed)
-        #expect(status.shares == [RevisionShare(from: start, stable: "c")])
-    }
-
     /// Reconciles each minute. New sessions begin all the time, and ask for their revision again and again.
     @Test("10,000 sessions: shares are as wanted, and no session changes its revision before a rollback")
     func sessions() {
         let rollout = Self.rollout { rollout in
             rollout.steps = [5, 20, 50, 80, 100].flatMap { [.weight($0), .pause(.minutes(18))] }
         }
-        var (status, sessions) = (begun(rollout), [(id: String, started: Timestamp, revision: String)]())
+        var (status, sessions) = (begun(), [(id: String, started: Timestamp, revision: String)]())
         var shares: [Int: (canary: Int, all: Int)] = [:]
         func pointer() -> AgentPointer {
             var delivery = AgentDelivery(
@@ -151,7 +120,8 @@ struct RolloutMachineTests {
             let count = sessions.count { AgentPointer.bucket("support" + $0.id) < weight }
             #expect(abs(count - weight * 100) <= 100, "\(count) of 10000 at \(weight)%")
         }
-        status = RolloutMachine.rolledBack(status, to: "a", because: "errors", at: start + .seconds(6_000))
+        status.serveOnly("a", at: start + .seconds(6_000))
+        status.rolledBack = ["b"]
         let after = pointer()
         #expect(sessions.allSatisfy { after.revision(ofSession: $0.id, started: $0.started.description) == "a" })
     }

@@ -38,7 +38,8 @@ struct RolloutScenarioTests {
             checks.prometheus.answer(.value("0"))
             try await cluster.edit(AgentConfig.self, agent, Self.change("Be careful."))
             let paused = try await cluster.expectReason("RolloutPaused", of: AgentConfig.self, agent)
-            #expect(paused.status.rollout?.serving.contains("20%") == true)
+            #expect(
+                paused.status.rollout?.announced?.weight == 20 && paused.status.rollout?.serving.contains("%") == false)
             let canary = try await pointer(checks, agent)
             #expect(canary?["stable"] == first && canary?["weight"] == "20")
             checks.prometheus.answer(.value("0.5"))

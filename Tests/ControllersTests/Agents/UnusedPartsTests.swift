@@ -26,10 +26,12 @@ struct UnusedPartsTests {
         ]
         func found(_ others: [AgentConfigSpec] = [], after days: Int = 10) -> [String] {
             UnusedParts.found(revisions, rollout, others: others, after: .seconds(days * 86_400), at: now)
-                .map { "\($0.kind.rawValue) \($0.name)" }
+                .parts.map { "\($0.kind.rawValue) \($0.name)" }
         }
         #expect(found() == ["Index old", "Model small", "Revision a"])
         #expect(found([Self.spec("small", "new")]) == ["Index old", "Revision a"])
         #expect(found(after: 30).isEmpty)
+        rollout.revision = "a"
+        #expect(found().isEmpty, "a revision that waits for its first session is wanted")
     }
 }

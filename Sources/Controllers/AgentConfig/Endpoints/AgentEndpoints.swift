@@ -18,7 +18,8 @@ struct AgentEndpoints: Sendable {
     ///
     /// - Returns: when to measure again; nil without endpoints.
     func divide(
-        _ spec: AgentConfigSpec, of agent: AgentConfig, _ status: inout AgentConfigStatus, at now: Timestamp
+        _ spec: AgentConfigSpec, of agent: AgentConfig, _ status: inout AgentConfigStatus, isHalted: Bool,
+        at now: Timestamp
     ) async -> Duration? {
         guard !spec.endpoints.isEmpty else {
             (status.endpoints, status.endpointsMeasuredAt) = ([], nil)
@@ -38,7 +39,7 @@ struct AgentEndpoints: Sendable {
             measured.append(measurement)
         }
         let result = EndpointMachine.divided(
-            spec.endpoints, measured, status.endpoints, maxErrors: spec.routing?.maxErrors, at: now)
+            spec.endpoints, measured, status.endpoints, maxErrors: spec.routing?.maxErrors, isHalted: isHalted, at: now)
         status.endpoints = result.endpoints
         status.endpointsMeasuredAt = now
         let problem = await write(result.endpoints, spec, agent)
@@ -79,10 +80,6 @@ struct AgentEndpoints: Sendable {
     /// Writes the shares into the weights of the route. Returns why that is not possible.
     private func write(_ endpoints: [EndpointStatus], _ spec: AgentConfigSpec, _ agent: AgentConfig) async -> String? {
         guard let name = spec.routing?.httpRoute else { return nil }
-        var weights: [String: Int] = [:]
-        for (endpoint, status) in zip(spec.endpoints, endpoints) {
-            weights[endpoint.backend ?? endpoint.name] = status.weight
-        }
         do {
             guard
                 let kind = try await context.client.resourceKind(
@@ -96,7 +93,7 @@ struct AgentEndpoints: Sendable {
                 return "HTTPRoute \(name) needs the label \(InterlockKey.agent): \(agent.metadata.name)"
             }
             let rules = route[path: "spec", "rules"] ?? []
-            let wanted = RouteWeights.changed(rules, to: weights)
+            let wanted = try RouteWeights(spec.endpoints, shares: endpoints).applied(to: rules)
             guard wanted != rules else { return nil }
             _ = try await context.client.merge(
                 reference, OwnedObjects.conditional(["spec": ["rules": wanted]], on: route), into: .object)
@@ -104,26 +101,5 @@ struct AgentEndpoints: Sendable {
         } catch {
             return "the weights of HTTPRoute \(name) cannot be written: \(error)"
         }
-    }
-}
-
-/// The weights in the rules of an HTTPRoute.
-enum RouteWeights {
-    /// Other backends keep theirs. A rule whose weights would all be 0 stays as it is: gateways disagree what that means.
-    static func changed(_ rules: JSONValue, to weights: [String: Int]) -> JSONValue {
-        .array(
-            (rules.arrayValue ?? []).map { rule in
-                guard let backends = rule["backendRefs"]?.arrayValue else { return rule }
-                let changed = backends.map { backend -> JSONValue in
-                    guard let weight = backend["name"]?.stringValue.flatMap({ weights[$0] }) else { return backend }
-                    var next = backend
-                    next["weight"] = .integer(Int64(weight))
-                    return next
-                }
-                guard changed.contains(where: { $0["weight"]?.integerValue != 0 }) else { return rule }
-                var next = rule
-                next["backendRefs"] = .array(changed)
-                return next
-            })
     }
 }

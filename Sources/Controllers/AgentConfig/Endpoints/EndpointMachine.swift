@@ -23,21 +23,23 @@ enum EndpointMachine {
         var problem: String?
     }
 
+    /// - Parameter isHalted: then the shares stay, except that an endpoint that fails loses its own.
     static func divided(
         _ endpoints: [ModelEndpoint], _ measured: [EndpointMeasurement], _ earlier: [EndpointStatus],
-        maxErrors: FixedDecimal?, at now: Timestamp
+        maxErrors: FixedDecimal?, isHalted: Bool = false, at now: Timestamp
     ) -> Result {
         let candidates = zip(endpoints, measured).map { endpoint, measured in
             Candidate(endpoint, measured, earlier.first { $0.name == endpoint.name }, maxErrors, at: now)
         }
         let fastest = candidates.compactMap(\.latency).min()
+        let hasShares = earlier.map(\.name) == endpoints.map(\.name) && earlier.contains { $0.weight > 0 }
         let wanted = zip(endpoints, candidates).map { endpoint, candidate -> Double in
             guard candidate.isUsable else { return 0 }
+            if isHalted, hasShares { return Double(earlier.first { $0.name == endpoint.name }?.weight ?? 0) }
             let factor = candidate.latency.flatMap { latency in fastest.map { $0 / latency } } ?? 1
             return Double(endpoint.weight) * factor
         }
         var states = candidates.map(\.status)
-        let hasShares = earlier.map(\.name) == endpoints.map(\.name) && earlier.contains { $0.weight > 0 }
         guard wanted.contains(where: { $0 > 0 }) else {
             let last = hasShares ? earlier.map(\.weight) : percentages(of: endpoints.map { Double(max(1, $0.weight)) })
             for index in states.indices { states[index].weight = last[index] }
@@ -45,7 +47,7 @@ enum EndpointMachine {
             return Result(endpoints: states, problem: "no endpoint works, so the last shares stay; \(reasons)")
         }
         var shares = percentages(of: wanted)
-        for (index, candidate) in candidates.enumerated() where candidate.mayTryAgain(at: now) {
+        for (index, candidate) in candidates.enumerated() where !isHalted && candidate.mayTryAgain(at: now) {
             guard let largest = shares.indices.max(by: { shares[$0] < shares[$1] }) else { continue }
             shares[index] += 1
             shares[largest] -= 1

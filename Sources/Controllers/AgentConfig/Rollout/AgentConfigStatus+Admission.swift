@@ -26,7 +26,9 @@ extension AgentConfigStatus: GuardedStatus {
 
     /// Whether the sessions have this spec, and not the one before it.
     private func isServing(_ spec: AgentConfigSpec) -> Bool {
-        guard let revision, revision.hasSuffix("-" + AgentDelivery.revision(of: spec)) else { return false }
+        guard let name = rollout?.revision ?? revision, name.hasSuffix("-" + AgentDelivery.revision(of: spec)) else {
+            return false
+        }
         return rollout.map { $0.phase == .completed } ?? true
     }
 }

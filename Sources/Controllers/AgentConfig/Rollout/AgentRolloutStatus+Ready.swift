@@ -9,15 +9,16 @@ extension AgentRolloutStatus {
 
     /// With the revisions of new sessions in short, for tables.
     func summarized(at now: Timestamp) -> AgentRolloutStatus {
-        guard let share = shares.last else { return self }
+        guard let share = shares.last(where: { ($0.from ?? now) <= now }) ?? shares.first else { return self }
         var next = self
-        let stable = String(share.stable.suffix(10))
-        next.serving = stable
-        if let canary = share.canary, share.weight > 0 {
-            next.serving = "\(stable) \(100 - share.weight)%, \(canary.suffix(10)) \(share.weight)%"
-        }
-        if next.serving != serving { next.since = now }
+        next.serving = share.summary
+        if next.serving != serving { next.since = min(share.from ?? now, now) }
         return next
+    }
+
+    /// How long until the next published share begins; nil if all have begun.
+    func timeUntilNextShare(at now: Timestamp) -> Duration? {
+        shares.compactMap(\.from).filter { $0 > now }.min().map { $0 - now }
     }
 
     /// The state of the agent while its sessions have this rollout.
@@ -26,10 +27,11 @@ extension AgentRolloutStatus {
     func readyState(delivered revision: String, by rollout: AgentRollout?, at now: Timestamp) -> ReadyState {
         let detail = message.map { "; \($0)" } ?? ""
         let share = shares.last
+        let start = share?.from.flatMap { $0 > now ? " from \($0) on" : nil } ?? ""
         switch phase {
         case .completed:
             return ReadyState(
-                progress: .ready, reason: "Delivered", message: "revision \(revision) is delivered\(detail)")
+                progress: .ready, reason: "Delivered", message: "revision \(revision) is delivered\(start)\(detail)")
         case .evaluating:
             return ReadyState(
                 progress: .reconciling, reason: "Evaluating",
@@ -45,7 +47,7 @@ extension AgentRolloutStatus {
             let next = rollout.flatMap { nextEvent(by: $0, after: now) }
             return ReadyState(
                 progress: .reconciling, reason: phase == .paused ? "RolloutPaused" : "RollingOut",
-                message: "\(share?.weight ?? 0)% of new sessions get revision \(revision)\(detail)",
+                message: "\(share?.weight ?? 0)% of new sessions get revision \(revision)\(start)\(detail)",
                 retry: next.map { max($0 - now, .seconds(1)) })
         }
     }
@@ -55,8 +57,8 @@ extension AgentRolloutStatus {
         var times = [RolloutMachine.nextStep(self, by: rollout, after: now)]
         if let analysis = rollout.analysis, let begun = firstCanary {
             times += analysis.metrics.map { metric in
-                AgentRollouts.nextMeasurement(
-                    metrics.first { $0.name == metric.name }, metric, analysis, since: begun)
+                metric.nextMeasurement(
+                    after: metrics.first { $0.name == metric.name }, every: analysis.interval, since: begun)
             }
         }
         return times.compactMap(\.self).min()

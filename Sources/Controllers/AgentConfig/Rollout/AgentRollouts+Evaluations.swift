@@ -6,35 +6,27 @@ import Providers
 
 /// Evaluations of a revision before its first session.
 extension AgentRollouts {
-    func requiredEvaluations(of spec: AgentConfigSpec, _ agent: AgentConfig, at now: Timestamp) -> [PolicyEvaluation] {
-        let gateContext = admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
-        return Gate.evaluations(of: admittedObject(spec, agent), in: gateContext)
-    }
-
-    /// The rollout with the results that there are. If one has failed, the revision is rolled back.
-    func evaluated(
-        _ rollout: AgentRolloutStatus, _ agent: AgentConfig, _ spec: AgentConfigSpec, _ required: [PolicyEvaluation],
-        at now: Timestamp
-    ) async throws -> AgentRolloutStatus {
-        var next = rollout
-        next.evaluations = []
-        for evaluation in required {
-            let earlier = rollout.evaluations.first { $0.name == evaluation.name }
-            if let earlier, earlier.phase.isEnd {
-                next.evaluations.append(earlier)
-            } else if let job = evaluation.evaluation.job {
-                next.evaluations.append(try await result(of: job, evaluation, rollout, agent))
-            } else {
-                next.evaluations.append(signedResult(of: evaluation, rollout, agent))
-            }
+    /// The result for the newest revision of the rollout.
+    ///
+    /// - Parameter hold: why no Job may be created now.
+    func result(
+        of evaluation: PolicyEvaluation, for rollout: AgentRolloutStatus, of agent: AgentConfig, hold: String?
+    ) async throws -> EvaluationStatus {
+        let passed = rollout.evaluations.first { $0.name == evaluation.name && $0.phase == .passed }
+        guard let job = evaluation.evaluation.job else {
+            // A later result counts, too, as long as the release runs.
+            let signed = signedResult(of: evaluation, rollout, agent)
+            return signed.phase.isEnd ? signed : passed ?? signed
         }
-        if let failed = next.evaluations.first(where: { $0.phase == .failed }) {
-            (next.phase, next.message) = (.rolledBack, "evaluation \(failed.name): \(failed.message ?? "")")
-            return next
+        if let passed { return passed }
+        do {
+            return try await result(of: job, evaluation, rollout, agent, hold: hold)
+        } catch let refusal as Status {
+            // The pointer must be written all the same: it may have to take a revision back.
+            var status = EvaluationStatus(name: evaluation.name)
+            status.message = "the API server refused a request for its Job, which is tried again: \(refusal)"
+            return status
         }
-        let open = next.evaluations.filter { $0.phase != .passed }
-        next.message = open.isEmpty ? nil : open.map { "\($0.name): \($0.message ?? "")" }.joined(separator: "; ")
-        return next
     }
 
     private func signedResult(
@@ -57,7 +49,8 @@ extension AgentRollouts {
 
     /// Creates the Job once, and reads its score when it has ended.
     private func result(
-        of spec: JSONObject, _ evaluation: PolicyEvaluation, _ rollout: AgentRolloutStatus, _ agent: AgentConfig
+        of spec: JSONObject, _ evaluation: PolicyEvaluation, _ rollout: AgentRolloutStatus, _ agent: AgentConfig,
+        hold: String?
     ) async throws -> EvaluationStatus {
         var status = EvaluationStatus(name: evaluation.name)
         // The same for each attempt, so that a restarted controller finds the Job. A retry has another time.
@@ -75,6 +68,10 @@ extension AgentRollouts {
         }
         let reference = ResourceReference(kind: .job, key: ObjectKey(namespace: agent.metadata.namespace, name: name))
         guard let job = try await context.client.get(reference) else {
+            if let hold {
+                status.message = "Job \(name) is not created yet: \(hold)"
+                return status
+            }
             let owner: JSONValue = [
                 "apiVersion": .string(AgentConfig.kind.apiVersion), "kind": .string(AgentConfig.kind.kind),
                 "name": .string(agent.metadata.name), "uid": .string(agent.metadata.uid),

@@ -16,20 +16,17 @@ extension AgentRollouts {
     /// What no session has used for longer than the policies set.
     func unusedParts(
         of agent: AgentConfig, _ admitted: AgentConfigSpec, _ rollout: AgentRolloutStatus, at now: Timestamp
-    ) -> [UnusedPart] {
+    ) -> UnusedParts.Result {
         let gateContext = admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
-        guard let limit = Gate.retirement(of: admittedObject(admitted, agent), in: gateContext) else { return [] }
-        var revisions: [String: AgentConfigSpec] = [:]
-        for map in deliveredMaps(of: agent) {
-            guard case .success(let json) = map.content, let text = json[path: "data", "config.json"]?.stringValue,
-                let spec = try? AgentConfigSpec(json: JSONValue(parsing: text))
-            else { continue }
-            revisions[map.key.name] = spec
+        guard let limit = Gate.retirement(of: admittedObject(admitted, agent), in: gateContext)?.duration else {
+            return UnusedParts.Result()
         }
+        var revisions: [String: AgentConfigSpec] = [:]
+        for map in deliveredMaps(of: agent) { revisions[map.key.name] = Self.spec(in: map) }
         let others = context.cluster.agents.store.objects.filter { $0.key != agent.key }.flatMap { other in
             guard case .success(let config) = other.content else { return [AgentConfigSpec]() }
-            return [config.status.admitted, config.status.earlier].compactMap(\.self)
+            return UnusedParts.specsInUse(by: config, within: limit, at: now)
         }
-        return UnusedParts.found(revisions, rollout, others: others, after: limit.duration, at: now)
+        return UnusedParts.found(revisions, rollout, others: others + [admitted, agent.spec], after: limit, at: now)
     }
 }

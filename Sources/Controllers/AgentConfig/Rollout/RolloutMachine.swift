@@ -1,70 +1,11 @@
 import InterlockAPI
 import KubeCore
 
-/// What an admitted configuration delivers, as far as a rollout needs to know it.
-struct AgentRelease: Sendable, Hashable {
-    /// Name of the revision's ConfigMap.
-    var revision: String
-    /// Digest of what a rollout is about. A change of anything else needs no steps.
-    var content: String
-    /// Nil if all sessions change at once.
-    var rollout: AgentRollout?
-}
-
-/// The rollout of an agent's revisions as a value.
+/// The steps of a rollout as a value.
 enum RolloutMachine {
     /// Mounted ConfigMaps can be this old. A share begins later than it is published, so that it begins for all
     /// runtimes at the same time, and no session changes its revision.
     static let publication = Duration.seconds(120)
-
-    /// - Parameters:
-    ///   - current: nil if nothing was delivered yet, or by an older version.
-    ///   - earlier: the release before this one that sessions still have or had last.
-    ///   - isEvaluated: whether a new content needs no evaluation.
-    static func begun(
-        _ current: AgentRolloutStatus?, _ release: AgentRelease, after earlier: AgentRelease?,
-        isEvaluated: Bool = true, at now: Timestamp
-    ) -> AgentRolloutStatus {
-        if let current, current.revision == release.revision { return current }
-        let isRolledBack = current?.phase == .rolledBack && current?.content == release.content
-        if isEvaluated || isRolledBack || release.content == earlier?.content {
-            return released(current, release, after: earlier, at: now)
-        }
-        var next = current ?? AgentRolloutStatus()
-        // Nothing would measure the sessions of an unfinished rollout any more, so no further ones begin with it.
-        if next.phase.isOpen, let stable = next.shares.last?.stable {
-            next.append(RevisionShare(from: now, stable: stable))
-        }
-        (next.revision, next.content, next.phase) = (release.revision, release.content, .evaluating)
-        (next.startedAt, next.metrics, next.evaluations) = (now, [], [])
-        return next
-    }
-
-    /// Gives the release to its first sessions.
-    static func released(
-        _ current: AgentRolloutStatus?, _ release: AgentRelease, after earlier: AgentRelease?, at now: Timestamp
-    ) -> AgentRolloutStatus {
-        var next = current ?? AgentRolloutStatus()
-        (next.revision, next.content) = (release.revision, release.content)
-        next.rolledBack.removeAll { $0 == release.revision }
-        guard let earlier, let rollout = release.rollout else {
-            next.shares = []
-            next.rolledBack = []
-            return next.completed(with: release.revision, from: now)
-        }
-        if next.shares.isEmpty { next.shares = [RevisionShare(from: now, stable: earlier.revision)] }
-        if release.content == earlier.content {
-            // As before the rollout: whoever takes the change back in Git wants no session to keep it.
-            if let current, current.phase.isOpen { next = next.withoutSessions(of: current, at: now) }
-            return next.completed(with: release.revision, from: now)
-        }
-        if let current, current.phase == .rolledBack, release.content == current.content {
-            next.rolledBack.append(release.revision)
-            return next
-        }
-        next.restart(at: now)
-        return rollout.steps.isEmpty ? next.completed(with: release.revision, from: now) : next
-    }
 
     /// Takes the steps that are due.
     ///
@@ -101,7 +42,8 @@ enum RolloutMachine {
             }
             let from = now + publication
             guard rollout.steps.indices.contains(next.step) else {
-                return next.completed(with: next.revision, from: from)
+                next.complete(from: from)
+                return next
             }
             let weight = rollout.steps[next.step].setWeight ?? 0
             next.append(
@@ -110,19 +52,6 @@ enum RolloutMachine {
             next.stepAt = from
             next.message = nil
         }
-        return next
-    }
-
-    /// Takes the newest revision back from all its sessions.
-    ///
-    /// - Parameter stable: the revision that they get.
-    static func rolledBack(
-        _ status: AgentRolloutStatus, to stable: String, because reason: String, at now: Timestamp
-    ) -> AgentRolloutStatus {
-        var next = status.withoutSessions(of: status, at: now)
-        next.append(RevisionShare(from: now, stable: stable))
-        next.phase = .rolledBack
-        next.message = reason
         return next
     }
 
@@ -139,41 +68,10 @@ enum RolloutMachine {
 extension RolloutPhase {
     /// Whether old and new sessions have different revisions.
     var isOpen: Bool { self == .progressing || self == .paused }
+    var isUnfinished: Bool { self == .evaluating || isOpen }
 }
 
 extension AgentRolloutStatus {
-    /// Begins with the first step.
-    mutating func restart(at now: Timestamp) {
-        (phase, step, startedAt, stepAt, message, metrics) = (.progressing, 0, now, now, nil, [])
-        rolledBack.removeAll { $0 == revision }
-    }
-
-    fileprivate mutating func append(_ share: RevisionShare) {
-        shares.append(share)
-        if shares.count > Self.maximumShares { shares.removeFirst(shares.count - Self.maximumShares) }
-    }
-
-    fileprivate func completed(with revision: String, from time: Timestamp) -> AgentRolloutStatus {
-        var next = self
-        next.append(RevisionShare(from: time, stable: revision))
-        (next.phase, next.step, next.stepAt, next.message) = (.completed, 0, time, nil)
-        return next
-    }
-
-    /// Also without the shares that have not begun.
-    fileprivate func withoutSessions(of rollout: AgentRolloutStatus, at now: Timestamp) -> AgentRolloutStatus {
-        var next = self
-        next.shares.removeAll { $0.from.map { $0 > now } ?? false }
-        let revisions = rollout.shares.filter { share in
-            guard let from = share.from, let start = rollout.startedAt else { return false }
-            return from >= start
-        }.compactMap(\.canary)
-        for revision in revisions + [rollout.revision] where !next.rolledBack.contains(revision) {
-            next.rolledBack.append(revision)
-        }
-        return next
-    }
-
     /// Why the metrics do not allow the next share yet. They must have passed with values from the current one.
     fileprivate func missingMeasurement(_ analysis: RolloutAnalysis?) -> String? {
         guard let analysis, let share = shares.last, share.canary == revision, share.weight > 0, let from = share.from

@@ -18,6 +18,8 @@ public enum RolloutPhase: String, SchemaEnum {
 public struct AgentRolloutStatus: SchemaObject {
     /// Older entries are removed.
     public static let maximumShares = 32
+    /// A release waits if its `spec.rollout` has more versions than this.
+    public static let maximumGuards = 4
 
     public var phase = RolloutPhase.completed
     public var serving = ""
@@ -33,8 +35,19 @@ public struct AgentRolloutStatus: SchemaObject {
     public var metrics: [RolloutMetricStatus] = []
     public var evaluations: [EvaluationStatus] = []
     public var command: String?
+    public var riskClass: RiskClass?
+    public var required: [String] = []
+    public var guards: [AgentRollout] = []
+    public var failed: [FailedContent] = []
+    public var previous: PreviousRevision?
 
     public init() {}
+
+    /// The share that is published and that no session has yet; nil if `serving` is the last one.
+    public var announced: RevisionShare? {
+        guard let last = shares.last, !serving.isEmpty, last.summary != serving else { return nil }
+        return last
+    }
 
     public static let fields: [Field<Self>] = [
         .required("phase", \.phase, "Progress of the newest revision."),
@@ -57,7 +70,21 @@ public struct AgentRolloutStatus: SchemaObject {
         .collection(
             "evaluations", \.evaluations, "Evaluations that the revision needs before its first session.",
             .itemsByKey(["name"])),
-        .optional("command", \.command, "Last value of the annotation interlock.dev/rollout that was carried out."),
+        .optional("command", \.command, "Last value of the annotation interlock.dev/rollout that was read."),
+        .optional(
+            "riskClass", \.riskClass, "Risk class that is in effect. A higher one waits until its release is complete."),
+        .collection(
+            "required", \.required,
+            "Evaluations that were required at any time since the stable revision. A new content needs all of them.",
+            .atomicItems),
+        .collection(
+            "guards", \.guards,
+            "Each other value that spec.rollout had since the stable revision. A new content has to pass all of them.",
+            .atomicItems, .maximumItems(maximumGuards)),
+        .collection(
+            "failed", \.failed, "Contents that were rolled back, latest first. Only a retry releases them again.",
+            .atomicItems, .maximumItems(FailedContent.maximumKept)),
+        .optional("previous", \.previous, "Revision to which interlock rollback goes back after a rollout."),
     ]
 }
 
@@ -72,6 +99,12 @@ public struct RevisionShare: SchemaObject {
 
     public init(from: Timestamp, stable: String, canary: String? = nil, weight: Int = 0) {
         (self.from, self.stable, self.canary, self.weight) = (from, stable, canary, weight)
+    }
+
+    /// The revisions by the end of their names, with their percentages.
+    public var summary: String {
+        guard let canary, weight > 0 else { return String(stable.suffix(10)) }
+        return "\(stable.suffix(10)) \(100 - weight)%, \(canary.suffix(10)) \(weight)%"
     }
 
     public static let fields: [Field<Self>] = [

@@ -1,0 +1,30 @@
+import InterlockAPI
+
+/// What a release asks of the cluster about one agent. Evaluations are named `policy/suite`.
+protocol ReleaseFacts {
+    /// The configuration in a revision's ConfigMap; nil if there is none.
+    func spec(ofRevision name: String) -> AgentConfigSpec?
+    /// The evaluations that the policies require of the agent with this spec.
+    func evaluations(of spec: AgentConfigSpec) -> [String]
+    /// Why the current policies would deny a spec that was admitted earlier.
+    func denial(of spec: AgentConfigSpec) -> String?
+    /// The result for the newest revision of the rollout; nil if no policy has this evaluation any more.
+    ///
+    /// - Parameter hold: why no Job may be created now.
+    func result(of evaluation: String, for rollout: AgentRolloutStatus, hold: String?) async throws -> EvaluationStatus?
+    func value(of metric: RolloutMetric, for revision: String) async -> MeasuredValue
+}
+
+/// Why no session may get anything new. What takes something away goes on.
+struct ReleaseHolds: Sendable {
+    /// A policy has a halt.
+    var halt: String?
+    /// Another ConfigMap has the name of the admitted revision.
+    var takenName: String?
+    /// The policies are not known, so neither are the evaluations.
+    var unknownPolicies: String?
+    /// The agent is disabled. No session would show how a step went.
+    var disabled: String?
+
+    var reason: String? { halt ?? takenName ?? unknownPolicies }
+}
