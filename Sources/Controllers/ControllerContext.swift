@@ -4,7 +4,7 @@ import Logging
 
 /// What all controllers share.
 struct ControllerContext: Sendable {
-    var client: any ClusterClient
+    private var access: any ClusterClient
     let cluster: ClusterCache
     let now: @Sendable () -> Timestamp
     let events: EventRecorder
@@ -17,4 +17,25 @@ struct ControllerContext: Sendable {
     var role = ReconcileRole.all
     /// Whether any process makes admissions now, by the last known state of its leader-election lease.
     var hasAdmittingLeader: @Sendable () -> Bool = { true }
+
+    init(
+        client: any ClusterClient, cluster: ClusterCache, now: @escaping @Sendable () -> Timestamp,
+        events: EventRecorder, metrics: InterlockMetrics, logger: Logger
+    ) {
+        access = client
+        self.cluster = cluster
+        self.now = now
+        self.events = events
+        self.metrics = metrics
+        self.logger = logger
+    }
+
+    /// Cannot change an object. Tasks, rollbacks and schedules write through `WriteGate`.
+    var client: ReadingClient { ReadingClient(access) }
+
+    /// For the objects that belong to Interlock itself.
+    func client(of owner: some ObjectOwner) -> any ClusterClient { access }
+
+    /// Replaces the client, for one term of a leader.
+    mutating func use(_ client: any ClusterClient) { access = client }
 }

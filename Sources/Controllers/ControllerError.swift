@@ -3,6 +3,7 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
     private enum Code: Sendable, Hashable {
         case statusCannotBeWritten
         case outdatedRead(String)
+        case outdatedPolicies
         case undecodable(String)
         case blocked(String)
         case notAdmitting(String)
@@ -15,6 +16,8 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
     static let statusCannotBeWritten = ControllerError(code: .statusCannotBeWritten)
     /// The object has changed since it was read. The next reconcile reads it again.
     static func outdatedRead(_ object: String) -> ControllerError { ControllerError(code: .outdatedRead(object)) }
+    /// The cache lacks the newest version of a policy.
+    static let outdatedPolicies = ControllerError(code: .outdatedPolicies)
     /// The API server's answer is not an object of the requested kind.
     static func undecodable(_ message: String) -> ControllerError { ControllerError(code: .undecodable(message)) }
     /// Nothing can be admitted now.
@@ -28,6 +31,7 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
         case .statusCannotBeWritten:
             "the status contains a null, which cannot be written; remove null fields from the object's spec"
         case .outdatedRead(let object): "\(object) changed during its reconcile; the controller reconciles it again"
+        case .outdatedPolicies: "a GuardPolicy has just changed; nothing is written until the controller has read it"
         case .undecodable(let message), .blocked(let message): message
         case .notAdmitting(let object):
             "this process must not admit \(object); nothing was written"
@@ -45,7 +49,7 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
     public var label: String {
         switch code {
         case .statusCannotBeWritten: "status"
-        case .outdatedRead: "outdated"
+        case .outdatedRead, .outdatedPolicies: "outdated"
         case .undecodable: "undecodable"
         case .blocked: "blocked"
         case .notAdmitting: "not-admitting"

@@ -103,7 +103,7 @@ extension Controllers {
     /// Policies, prices and namespaces reconcile the objects whose verdict may change. Changes of their status do not.
     private func connectRules(_ cluster: ClusterCache) {
         tasks.watch(cluster.policies) { change in
-            change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval, .applying]) : []
+            change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack]) : []
         }
         tasks.watch(cluster.prices) { change in
             change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval]) : []

@@ -28,7 +28,9 @@ struct PrometheusAnswer: Sendable, Hashable {
         let words = document.map(words) ?? ""
         switch status {
         case 400, 422:
-            return PrometheusError(.failed, "Prometheus cannot evaluate the query (\(status))\(words)")
+            // 422 depends on the data, as when a join finds several series.
+            return PrometheusError(
+                .failed, "Prometheus cannot evaluate the query (\(status))\(words)", isInvalidQuery: status == 400)
         case 401, 403:
             return PrometheusError(
                 .refused, "Prometheus refused the credentials (\(status)); check the file of its token\(words)")

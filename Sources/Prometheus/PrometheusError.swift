@@ -29,7 +29,13 @@ public struct PrometheusError: Error, Sendable, Hashable, CustomStringConvertibl
     /// Bounded and on one line; parts of it come from the server.
     public let description: String
 
-    public init(_ kind: Kind, _ message: String) {
+    /// Whether the query can never have a number, whatever the data are.
+    public let isInvalidQuery: Bool
+
+    public init(_ kind: Kind, _ message: String) { self.init(kind, message, isInvalidQuery: kind == .wrongType) }
+
+    init(_ kind: Kind, _ message: String, isInvalidQuery: Bool) {
+        self.isInvalidQuery = isInvalidQuery
         self.kind = kind
         description = TerminalText.line(message, limit: 600)
     }

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 
@@ -10,38 +11,58 @@ struct AdmissionService: Sendable {
     let lock: AdmissionLock
     let denials: DenialLog
 
-    /// Why an admitted change must wait: its agent was disabled, or a matching policy has a halt. Nil if it may
-    /// continue.
-    ///
-    /// Approvals stay valid meanwhile.
-    func haltMessage(for request: ChangeRequest, agent: AgentEligibility, at now: Timestamp) -> String? {
-        var request = request
-        switch agent {
-        case .known(let agent): request.agent = agent
-        case .waiting(let message), .denied(let message): return message
-        }
-        // Called for every step of every change: without a halt, it does not need the gate.
-        guard context.cluster.policySetNow.policies.contains(where: { $0.spec?.halt == true }) else { return nil }
-        return Gate.denials(of: request, in: lock.assumed.gateContext(for: request.uid, at: now))
-            .first { $0.rule == "halt" }?.message
+    /// The request of an admitted task for these changes. Every question about such a task is built here.
+    func request(of task: AgentTask, for changes: [TargetChange]) -> ChangeRequest {
+        let metadata = task.metadata
+        let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
+        return ChangeRequest(
+            uid: metadata.uid, namespace: metadata.namespace,
+            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: provenance.requester,
+            requesterGroups: provenance.requesterGroups, changes: changes, task: task.expressionDocument,
+            lease: task.spec.lease)
     }
 
-    /// Why an admitted change must not take effect now: a halt, or anything else that the current policies would deny.
-    /// Nil if it may take effect.
+    /// What speaks against a request now, by the current policies; nil if nothing does. Approvals stay valid meanwhile.
     ///
-    /// It does not ask for approvals again.
-    ///
-    /// - Parameter policies: those whose freezes a break-glass overrides for this change.
-    func denialMessage(
-        for request: ChangeRequest, overriding policies: Set<String> = [], agent: AgentEligibility, at now: Timestamp
-    ) -> String? {
+    /// An agent that is disabled holds everything but upkeep: that is how people stop one agent.
+    func objection(
+        to request: ChangeRequest, for purpose: WritePurpose, agent: AgentEligibility, at now: Timestamp
+    ) -> WriteObjection? {
         var request = request
         switch agent {
         case .known(let agent): request.agent = agent
-        case .waiting(let message), .denied(let message): return message
+        case .waiting(let message), .denied(let message):
+            guard purpose == .upkeep else { return .held(message) }
+            let name = request.task?[path: "spec", "agent"]?.stringValue ?? ""
+            request.agent = RequestingAgent(name: name, riskClass: .autonomous, isEnabled: false)
         }
-        let denials = Gate.denials(of: request, past: policies, in: lock.assumed.gateContext(for: request.uid, at: now))
-        return denials.isEmpty ? nil : denials.map(\.message).joined(separator: "; ")
+        // Asked for every plan and step: without a halt, it does not need the gate.
+        if purpose == .upkeep, !context.cluster.policySetNow.policies.contains(where: { $0.spec?.halt == true }) {
+            return nil
+        }
+        return Gate.objection(to: request, for: purpose, in: lock.assumed.gateContext(for: request.uid, at: now))
+    }
+
+    /// Why a request must wait, whatever it changes: its agent is disabled, or a matching policy has a halt.
+    func haltMessage(for request: ChangeRequest, agent: AgentEligibility, at now: Timestamp) -> String? {
+        switch agent {
+        case .known: objection(to: request, for: .upkeep, agent: agent, at: now)?.message
+        case .waiting(let message), .denied(let message): message
+        }
+    }
+
+    /// Whether the cache has every policy of the API server in its newest version. Each kind has a watch of its own, so a change
+    /// can arrive before the policy or the halt that was written earlier.
+    func knowsAllPolicies() async throws -> Bool {
+        try await context.client.metadata(of: GuardPolicy.kind).allSatisfy { policy in
+            guard let name = policy[path: "metadata", "name"]?.stringValue,
+                let cached = context.cluster.policies.store[ObjectKey(name: name)],
+                cached.uid == policy[path: "metadata", "uid"]?.stringValue,
+                context.cluster.compiledPolicy(name) != nil
+            else { return false }
+            let generation = cached.document.integer(at: "metadata", "generation").map { Int64($0) }
+            return generation ?? 0 >= policy[path: "metadata", "generation"]?.integerValue ?? 0
+        }
     }
 
     /// The agent that a task names, from the cache.

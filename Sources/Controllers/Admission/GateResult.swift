@@ -70,9 +70,10 @@ struct GateResult: Sendable {
             + (unknownRequesterReason.map { "; \($0)" } ?? "")
     }
 
-    /// When an approval expires or begins to count, or an access review is repeated.
+    /// When an approval expires or begins to count, a step leaves a sum, or an access review is repeated.
     func nextCheck(at now: Timestamp) -> Duration? {
         let times = [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
+            + [assessment.sumChangesAt]
         return (times.map { time in time.map { max($0 - now, .zero) } } + [retryAfter]).compactMap(\.self).min()
     }
 }

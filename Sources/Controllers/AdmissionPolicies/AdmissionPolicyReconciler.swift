@@ -47,7 +47,7 @@ struct AdmissionPolicyReconciler: Reconciler {
             let found = try await context.client.get(ResourceReference(kind: .configMap, key: key))
             if let policies = found.flatMap(record.predecessor(in:)) { earlier.append(policies) }
         }
-        _ = try await context.client.apply(
+        _ = try await context.client(of: self).apply(
             record.reference, record.manifest(continuing: earlier.max { $0.since < $1.since }),
             as: OwnedObjects.manager, mode: ApplyMode())
     }
@@ -61,7 +61,7 @@ struct AdmissionPolicyReconciler: Reconciler {
     /// Tests whether the policies are enforced. If they are not, deletes every record, because nothing proves who
     /// writes annotations meanwhile.
     private func isEnforced() async throws -> Bool {
-        guard let mismatch = try await probe?.mismatch(at: context.client) else {
+        guard let mismatch = try await probe?.mismatch(at: context.client(of: self)) else {
             monitor.setUnenforced(nil)
             return true
         }
@@ -81,7 +81,7 @@ struct AdmissionPolicyReconciler: Reconciler {
             guard let found = try await context.client.get(reference),
                 let uid = found[path: "metadata", "uid"]?.stringValue
             else { continue }
-            try await context.client.delete(reference, uid: uid, resourceVersion: nil)
+            try await context.client(of: self).delete(reference, uid: uid, resourceVersion: nil)
         }
     }
 }

@@ -5,7 +5,7 @@ import Providers
 extension PolicyVersions {
     /// Checks at the API server that all policies still have these versions; throws if not. Sends one request for each
     /// kind, at the same time, and reads only metadata.
-    func confirm(at client: any ClusterClient) async throws {
+    func confirm(at client: ReadingClient) async throws {
         let kinds = Dictionary(grouping: all, by: \.kind)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (kind, versions) in kinds {

@@ -26,11 +26,34 @@ extension AgentTaskStatus {
     /// Whether the task waits for something that passes by itself.
     var isHeld: Bool { message.map { $0.hasPrefix("held: ") || $0.hasPrefix("held until ") } ?? false }
 
-    /// Removes the admission. Steps that are not done start again.
+    /// The purpose of the writes of this admission.
+    var changing: WritePurpose { .change(past: emergencies(of: admission?.digest)) }
+
+    /// Removes the admission. Steps that are not done start again, but for those that have a Job.
     mutating func withdrawAdmission() {
+        if let admission {
+            interrupted = admission.targets.filter { $0.operation == .apply }.map { target in
+                var short = target
+                short.spec = nil
+                return short
+            }
+        }
         admission = nil
-        for index in steps.indices where steps[index].phase != .done {
+        failure = nil
+        for index in steps.indices where steps[index].phase != .done && steps[index].job == nil {
             steps[index] = StepStatus(name: steps[index].name)
+        }
+    }
+
+    /// One step for each change. A step with a Job stays, so that the Job runs once.
+    mutating func resetSteps(to changes: [String]) {
+        steps = changes.map { name in steps.first { $0.name == name && $0.job != nil } ?? StepStatus(name: name) }
+    }
+
+    /// Stops waiting for the Jobs that have not ended. The reconciler then deletes them.
+    mutating func abandonJobs() {
+        for job in steps.compactMap(\.job) where job.endedAt == nil && !endingJobs.contains(job.name) {
+            endingJobs.append(job.name)
         }
     }
 
@@ -43,20 +66,40 @@ extension AgentTaskStatus {
         admission.digest = assessment.plan.digest
         admission.at = now
         admission.hourlyDelta = assessment.plan.cost?.hourlyDelta ?? .zero
-        admission.targets = targets
+        admission.targets = targets.map { $0.resuming(interrupted) }
+        interrupted = []
         admission.stuckAfter = assessment.autonomy.compactMap(\.limits.stuckAfter).min { $0.duration < $1.duration }
         admission.checks = CheckRules.admitted(spec, assessment.verification)
         admission.onMissingData = CheckRules.onMissingData(assessment.verification)
         // Values from before the first change stay, if the task was planned again after it.
-        let baselines = Dictionary(checks.map { ($0.name, $0.baseline) }) { first, _ in first }
+        resetSteps(to: targets.map(\.change))
+        let done = steps.filter { $0.phase == .done }.map(\.name)
         checks = admission.checks.map { check in
+            let earlier = checks.first { $0.name == check.name }
+            if let earlier, check.change.map(done.contains) == true { return earlier }
             var status = CheckStatus(name: check.name)
-            status.baseline = baselines[check.name] ?? nil
+            status.baseline = earlier?.baseline
             return status
         }
         self.admission = admission
         self.approvals = approvals.markingUsed()
-        steps = targets.map { StepStatus(name: $0.change) }
+    }
+}
+
+extension AdmittedTarget {
+    /// With the values from before an interrupted run, if that run has made this change already. The new plan shows no
+    /// difference then, and a rollback would have nothing to restore.
+    fileprivate func resuming(_ interrupted: [AdmittedTarget]) -> AdmittedTarget {
+        guard operation == .apply, earlier?.digest == after,
+            let first = interrupted.first(where: { $0.target == target && $0.after == after }),
+            first.uid == nil || first.uid == uid, first.earlier?.digest != first.after
+        else { return self }
+        var resumed = self
+        resumed.isResumed = true
+        resumed.wasCreated = first.uid == nil ? true : first.wasCreated
+        resumed.earlier = first.earlier
+        resumed.tolerated = first.tolerated
+        return resumed
     }
 }
 

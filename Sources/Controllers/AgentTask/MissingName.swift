@@ -49,7 +49,7 @@ extension ApprovalVerifier {
                 user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: kind,
                 key: ObjectKey(namespace: namespace, name: other))
             let answer = await reviewer.answer(question) { [context] review in
-                try await context.client.create(AccessReviewer.Question.kind, in: "", review)
+                try await context.client.review(review)
             }
             if answer.authorCheck == .allowed { readable.append(other) }
             if readable.count == SimilarNames.maximumListed { break }

@@ -48,7 +48,7 @@ extension PlannedTarget {
             name: change.name, kind: .gpuNodePool, target: change.target.name,
             targetUID: pool.metadata.uid.isEmpty ? nil : pool.metadata.uid, labels: pool.metadata.labels,
             before: pool.status.withoutLeases?.json, after: content.json, scaling: pool.status.scaling,
-            nodes: pool.status.nodes)
+            unapproved: pool.status.unapproved, nodes: pool.status.nodes)
         return .planned(target, admitted, denials: [])
     }
 }

@@ -7,6 +7,8 @@ import KubeCore
 enum PlannedTarget: Sendable, Hashable {
     /// - Parameter denials: reasons to deny the change although its outcome is known.
     case planned(TargetChange, AdmittedTarget, denials: [String])
+    /// A change of an object that the planned one acts on. Nothing writes it.
+    case indirect(TargetChange)
     case waiting(String)
     case denied(String)
 }
@@ -20,7 +22,6 @@ extension PlannedTarget {
         _ change: TaskChange, live: GuardedSnapshot?, after: GuardedSnapshot?, owners: [JSONObject] = [],
         denials: [String] = []
     ) -> PlannedTarget {
-        let metadata = after?.metadata ?? live?.metadata ?? ObjectMeta()
         var admitted = AdmittedTarget()
         admitted.change = change.name
         admitted.kind = change.target.kind
@@ -35,12 +36,22 @@ extension PlannedTarget {
         if let live, let content = change.content, after != nil {
             admitted.earlier = EarlierValues(of: content, in: live.spec, digest: live.specDigest, owners: owners)
         }
-        var target = TargetChange(
-            name: change.name, kind: change.target.kind, target: change.target.name, targetUID: live?.metadata.uid,
-            labels: metadata.labels, operation: change.operation, before: live?.withoutLeases,
-            after: after?.plannedSpec,
-            scaling: live?.scaling ?? [], nodes: live?.nodes)
-        (target.apiVersion, target.pool) = (change.target.apiVersion, change.pool)
+        let target = TargetChange(change, live: live, after: after?.plannedSpec, labels: after?.metadata.labels)
         return .planned(target, admitted, denials: denials)
+    }
+}
+
+extension TargetChange {
+    /// - Parameters:
+    ///   - live: the target; nil if the change creates it.
+    ///   - after: the spec that the API server would store; nil if the change deletes the target.
+    ///   - labels: after the change; nil if they stay.
+    init(_ change: TaskChange, live: GuardedSnapshot?, after: JSONValue?, labels: [String: String]? = nil) {
+        self.init(
+            name: change.name, kind: change.target.kind, target: change.target.name, targetUID: live?.metadata.uid,
+            labels: labels ?? live?.metadata.labels ?? [:], operation: change.operation, before: live?.withoutLeases,
+            after: after, scaling: live?.scaling ?? [], unapproved: live?.unapproved ?? [], nodes: live?.nodes)
+        apiVersion = change.target.apiVersion
+        pool = change.pool
     }
 }

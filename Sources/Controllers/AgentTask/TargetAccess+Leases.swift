@@ -34,11 +34,7 @@ extension TargetAccess {
 
     private func dryRun(_ change: TaskChange, _ live: GuardedSnapshot) async throws -> ApplyResult {
         do {
-            let reference = try await reference(to: change.target)
-            let answer = try await context.client.apply(
-                reference, manifest(of: change, reference.kind, live: live, plan: nil), as: Self.leaseManager,
-                mode: ApplyMode(isForced: true, isDryRun: true))
-            return .applied(try snapshot(change.target, answer, fields: nil))
+            return try await dryRun(change, on: live, plan: nil, isForced: true, as: Self.leaseManager)
         } catch let status as Status {
             return try result(of: status, change, live)
         }

@@ -26,8 +26,8 @@ extension TargetAccess {
             guard live != nil else { return .denied(missing(change.target)) }
             return .planned(change, live: live, after: nil)
         case .apply:
-            switch try await apply(change, to: live, plan: nil, isDryRun: true) {
-            case .applied(let after): return planned(change, live, after)
+            switch try await dryRun(change, on: live, plan: nil) {
+            case .applied(let after, _): return planned(change, live, after)
             case .rejected(let message): return .denied(message)
             case .outdated: return .waiting("\(title) changed while it was read")
             case .conflict(let conflict):
@@ -49,13 +49,11 @@ extension TargetAccess {
     private func planDespiteConflict(
         _ change: TaskChange, _ live: GuardedSnapshot?, _ message: String
     ) async throws -> PlannedTarget {
-        let mode = ApplyMode(isForced: true, isDryRun: true)
-        let reference = try await reference(to: change.target)
-        let manifest = manifest(of: change, reference.kind, live: live, plan: nil)
         do {
-            let answer = try await context.client.apply(
-                reference, manifest, as: TaskFieldManager.name(of: task), mode: mode)
-            return planned(change, live, try snapshot(change.target, answer, fields: nil), denials: [message])
+            guard case .applied(let after, _) = try await dryRun(change, on: live, plan: nil, isForced: true) else {
+                return .denied(message)
+            }
+            return planned(change, live, after, denials: [message])
         } catch is Status {
             return .denied(message)
         }

@@ -4,7 +4,7 @@ import KubeCore
 import KubeRuntime
 import Providers
 
-/// Reads and writes the targets of a task at the API server.
+/// Reads the targets of a task at the API server, and tries changes in dry runs. `WriteGate` writes them.
 struct TargetAccess: Sendable {
     let task: ObjectKey
     let context: ControllerContext
@@ -12,7 +12,8 @@ struct TargetAccess: Sendable {
     let marksTargets: Bool
 
     enum ApplyResult: Sendable {
-        case applied(GuardedSnapshot)
+        /// - Parameter isForced: whether the change takes fields from other managers.
+        case applied(GuardedSnapshot, isForced: Bool)
         case conflict(OwnershipConflict)
         case rejected(String)
         /// The target was written after it was read.
@@ -42,7 +43,7 @@ struct TargetAccess: Sendable {
         return try snapshot(target, json, fields: fields)
     }
 
-    /// Applies a change's spec with this task's field manager.
+    /// What a change's spec would do, applied with this task's field manager.
     ///
     /// It takes over fields only from ended or deleted tasks, and admitted manual edits, which no manifest writes
     /// again.
@@ -50,11 +51,9 @@ struct TargetAccess: Sendable {
     /// - Parameters:
     ///   - live: the target as it was read; nil creates it. If it was written since, the result is `outdated`.
     ///   - plan: the digest of the admitted plan; nil in a dry run for a new plan.
-    func apply(
-        _ change: TaskChange, to live: GuardedSnapshot?, plan: String?, isDryRun: Bool
-    ) async throws -> ApplyResult {
+    func dryRun(_ change: TaskChange, on live: GuardedSnapshot?, plan: String?) async throws -> ApplyResult {
         do {
-            return .applied(try await apply(change, to: live, plan: plan, mode: ApplyMode(isDryRun: isDryRun)))
+            return try await dryRun(change, on: live, plan: plan, isForced: false)
         } catch let status as Status {
             guard let conflict = OwnershipConflict(status) else { return try result(of: status, change, live) }
             let isAdmitted = live?.baseDigest == live?.specDigest
@@ -66,32 +65,20 @@ struct TargetAccess: Sendable {
             }
         }
         do {
-            let mode = ApplyMode(isForced: true, isDryRun: isDryRun)
-            return .applied(try await apply(change, to: live, plan: plan, mode: mode))
+            return try await dryRun(change, on: live, plan: plan, isForced: true)
         } catch let status as Status {
             return try result(of: status, change, live)
         }
     }
 
-    private func apply(
-        _ change: TaskChange, to live: GuardedSnapshot?, plan: String?, mode: ApplyMode
-    ) async throws -> GuardedSnapshot {
+    func dryRun(
+        _ change: TaskChange, on live: GuardedSnapshot?, plan: String?, isForced: Bool, as manager: String? = nil
+    ) async throws -> ApplyResult {
         let reference = try await reference(to: change.target)
-        let answer = try await context.client.apply(
+        let answer = try await context.client.dryRun(
             reference, manifest(of: change, reference.kind, live: live, plan: plan),
-            as: TaskFieldManager.name(of: task), mode: mode)
-        return try snapshot(change.target, answer, fields: change.content)
-    }
-
-    /// Deletes the target, unless it was written after it was read.
-    func delete(_ target: ChangeTarget, _ live: GuardedSnapshot) async throws -> Bool {
-        do {
-            try await context.client.delete(
-                try await reference(to: target), uid: live.metadata.uid, resourceVersion: live.metadata.resourceVersion)
-            return true
-        } catch let status as Status where status.code == 409 {
-            return false
-        }
+            as: manager ?? TaskFieldManager.name(of: task), isForced: isForced)
+        return .applied(try snapshot(change.target, answer, fields: change.content), isForced: isForced)
     }
 
     func manifest(of change: TaskChange, _ kind: ResourceKind, live: GuardedSnapshot?, plan: String?) -> JSONValue {
@@ -123,10 +110,13 @@ struct TargetAccess: Sendable {
         case 404 where live != nil: return .outdated
         case 403 where !change.target.kind.isOwn: return .rejected(Self.missingRight(to: change.target, status))
         case 400, 404, 405, 413, 422: return .rejected(rejection)
-        case 500 where status.message.contains("failed to create typed patch object"): return .rejected(rejection)
+        case 500 where Self.undecodable.contains(where: status.message.contains): return .rejected(rejection)
         default: throw status
         }
     }
+
+    /// The API server answers with 500 where a manifest has an unknown field, or a value of the wrong form.
+    private static let undecodable = ["failed to create typed patch object", "failed to convert new object"]
 
     func missing(_ target: ChangeTarget) -> String {
         MissingName.title(target.kind.name, target.name, task.namespace)

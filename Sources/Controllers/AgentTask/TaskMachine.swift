@@ -36,6 +36,8 @@ enum TaskMachine {
         guard status.observedGeneration == generation else { return .begin }
         if phase.isEnd { return .rest }
         if spec.suspend { return phase == .suspended ? .rest : .suspend }
+        // The checks of policies outlast the task's own end.
+        if status.failure != nil, status.admission != nil { return .verify }
         if let end = deadline(spec: spec, status: status), end <= now {
             let length = spec.deadline?.description ?? ""
             return .fail("the task did not end within its deadline of \(length); edit its spec to start it again")
@@ -55,7 +57,7 @@ enum TaskMachine {
     /// When the task fails if it has not ended. It counts from the start of the session, so an edited task has the full
     /// time again.
     static func deadline(spec: AgentTaskSpec, status: AgentTaskStatus) -> Timestamp? {
-        guard let length = spec.deadline, let start = status.session?.startedAt else { return nil }
+        guard status.failure == nil, let length = spec.deadline, let start = status.session?.startedAt else { return nil }
         return start + length.duration
     }
 
@@ -66,10 +68,26 @@ enum TaskMachine {
     /// - the last problem, to find out whether it comes again
     /// - the sandbox
     /// - the lease, which lasts until its end or until a new admission
-    static func beginning(after status: AgentTaskStatus, uid: String, generation: Int, now: Timestamp)
-        -> AgentTaskStatus
-    {
+    /// - the reported calls, which were paid for
+    /// - of a run that had not ended, the values from before it; and its Jobs, unless `changes` is another digest
+    static func beginning(
+        after earlier: AgentTaskStatus, uid: String, generation: Int, changes: String? = nil, now: Timestamp
+    ) -> AgentTaskStatus {
+        var status = earlier
         var next = AgentTaskStatus()
+        if status.phase?.isEnd == false {
+            status.withdrawAdmission()
+            next.interrupted = status.interrupted
+            if status.session?.changes == changes {
+                next.steps = status.steps
+                next.checks = status.checks
+            } else {
+                status.abandonJobs()
+                next.checks = status.checks.filter { check in earlier.policyChecks.contains { $0.name == check.name } }
+            }
+        }
+        next.endingJobs = status.endingJobs
+        next.calls = status.calls
         next.observedGeneration = generation
         next.phase = .planning
         next.plan = status.plan
@@ -82,6 +100,7 @@ enum TaskMachine {
         next.conditions = status.conditions
         var session = Session()
         session.id = "\(uid.prefix(8))-\(generation)"
+        session.changes = changes
         session.startedAt = now
         session.lastProgressAt = now
         next.session = session

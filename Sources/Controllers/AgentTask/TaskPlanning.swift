@@ -13,7 +13,7 @@ extension TaskPlanning {
     /// - Parameters:
     ///   - requester: the proven user who created the task; nil if unknown.
     ///   - groups: the requester's; nil if unknown.
-    ///   - targets: one for each change, in the order of `ChangeOrder`.
+    ///   - targets: in the order of `ChangeOrder`.
     ///   - problems: why the controller cannot do what the task asks for.
     init(
         task: AgentTask, requester: String?, groups: [String]? = nil, namespaceLabels: [String: String]?,
@@ -37,6 +37,7 @@ extension TaskPlanning {
                 changes.append(change)
                 admitted.append(target)
                 unavailable += messages
+            case .indirect(let change): changes.append(change)
             case .waiting(let message): waiting = waiting ?? message
             case .denied(let message): denials.append(Self.denial("target", message))
             }
@@ -74,6 +75,8 @@ extension TaskPlanning {
     private static func unavailable(_ spec: AgentTaskSpec) -> [String] {
         var messages: [String] = []
         if let message = spec.lease.flatMap(LeasedChange.problem) { messages.append(message) }
+        let names = spec.allChanges.compactMap(\.pool) + [spec.sandbox?.warmPool].compactMap(\.self)
+        messages += names.filter { !ObjectName.isPossible($0) }.map(ObjectName.problem)
         return messages + CheckRules.problems(of: spec)
     }
 }

@@ -24,6 +24,7 @@ extension TaskReconciler {
         if let message = await context.missingEvidence(for: preview.assessment) {
             return held(task, status, preview, by: message, until: nil, now: now)
         }
+        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
         if !isConfirmed { try await approvals.confirm(evidence.provenance) }
         return try await admission.lock.withLock {
             if let message = context.cluster.notReadyReason() { throw ControllerError.blocked(message) }
@@ -34,11 +35,14 @@ extension TaskReconciler {
                 }
             }
             let open = try await ledgers.openLedgers(for: request, at: now)
-            let targets = try ledgers.targets(targets, leasedBy: request, at: now)
+            var targets = try ledgers.targets(targets, leasedBy: request, at: now)
             // Another change may have been admitted after the preview, so only this result counts.
             let result = gateResult(request, evidence, earlier: status, now: now)
             if let update = waiting(for: result, status, of: task, now: now) { return (update, nil) }
             admission.recordDenials(result.assessment, of: AgentTask.kind, task.metadata, at: now)
+            if task.spec.onFailure == .rollback || !result.assessment.verification.isEmpty {
+                noteViolations(before: request, in: &targets, now: now)
+            }
             var update = recorded(result, of: task, status, targets, now: now)
             guard result.isAdmitted else { return (update, nil) }
             if let hold = try await autonomy.begin(task, status, under: result.assessment.autonomy, at: now) {
@@ -56,6 +60,17 @@ extension TaskReconciler {
             case .written, .unchanged:
                 return (update, entry)
             }
+        }
+    }
+
+    /// Records which bounds the targets violate already, so that only newer ones stop a rollback.
+    private func noteViolations(before request: ChangeRequest, in targets: inout [AdmittedTarget], now: Timestamp) {
+        let context = admission.lock.assumed.gateContext(for: request.uid, at: now)
+        for index in targets.indices where targets[index].earlier != nil {
+            var one = request
+            let name = targets[index].change
+            one.changes = request.changes.filter { $0.name == name || $0.name.hasPrefix(name + "/") }
+            targets[index].tolerated = Gate.toleratedViolations(before: one, in: context)
         }
     }
 
@@ -97,7 +112,7 @@ extension TaskReconciler {
         var status = earlier
         let generation = task.metadata.generation
         status.set(result)
-        status.steps = targets.map { StepStatus(name: $0.change) }
+        status.resetSteps(to: targets.map(\.change))
         switch result.admission {
         case .admitted(let approvals):
             status.admit(result.assessment, approvals, task.spec, targets: targets, at: now)

@@ -44,7 +44,7 @@ extension TaskReconciler {
             guard step.isDone else { return update }
         }
         if admission.checks.contains(where: { $0.change == nil }) {
-            return try await verify(task, update.status, now: now)
+            return await verify(task, update.status, now: now)
         }
         succeed(task, &update, now: now)
         return update
@@ -76,6 +76,24 @@ extension TaskReconciler {
         return isMeasured ? next : nil
     }
 
+    /// Counts a change as begun whose write the status does not show, because the status could not be written then.
+    func noteUnrecordedWrite(of task: AgentTask, in status: inout AgentTaskStatus) async throws {
+        guard task.spec.lease == nil, let index = status.steps.firstIndex(where: { $0.phase != .done }),
+            !status.steps[index].hasBegun,
+            let target = status.admission?.targets.first(where: { $0.change == status.steps[index].name }),
+            target.operation == .apply, target.earlier?.digest != target.after
+        else { return }
+        do {
+            let live = try await targets(of: task).live(target.target, fields: target.spec)
+            if live?.specDigest == target.after { status.steps[index].attempts += 1 }
+        } catch let answer as Status where answer.code == 403 {
+            // Then it could not be written, either.
+            return
+        } catch is UnavailableTarget {
+            return
+        }
+    }
+
     private func applyChange(_ step: inout TaskStep) async throws {
         let access = targets(of: step.task)
         var live = try await access.live(step.change.target, fields: step.change.content)
@@ -86,7 +104,11 @@ extension TaskReconciler {
         let action = StepMachine.action(
             change: step.change, admitted: step.admitted, step: step.status, live: live, isMarked: isMarked,
             now: step.now)
-        if step.record(action) { try await start(&step, live) }
+        guard step.record(action) else { return }
+        let title = step.admitted.title
+        let result = try await gate.perform(.change(step.change, step.admitted, live: live), for: step.task, at: step.now)
+        try step.record(
+            result, written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
     }
 
     /// Writes no target: the pool's reconciler adopts the lease from this task's status, as soon as the step has begun.

@@ -29,7 +29,7 @@ extension TaskReconciler {
         case .denied(let verdict):
             status.plan = nil
             status.verdict = verdict
-            status.steps = task.spec.changes.map { StepStatus(name: $0.name) }
+            status.resetSteps(to: task.spec.allChanges.map(\.name))
             status.enter(.denied, message: verdict.denialMessage, generation: generation, at: now)
             return Update(status: status)
         case .request(let request, let targets):
@@ -53,17 +53,23 @@ extension TaskReconciler {
         let agent = try await agent(of: task, requestedBy: provenance)
         var targets: [PlannedTarget] = []
         for change in agent.isDenied ? [] : ordered {
-            targets.append(try await plan(change, of: task, by: agent, requestedBy: provenance))
+            targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
         }
-        let unreadable = try await unreadableChecks(of: task, requestedBy: provenance)
+        var problems: [String] = []
+        if !agent.isDenied {
+            problems += await checks?.problems(of: task.spec, at: context.now()) ?? []
+            problems += try await unreadableChecks(of: task, requestedBy: provenance)
+            problems += try await sandboxProblems(of: task)
+        }
         return TaskPlanning(
             task: task, requester: provenance.requester, groups: provenance.requesterGroups,
             namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
-            targets: targets, problems: (checks?.problems(of: task.spec) ?? []) + unreadable)
+            targets: targets, problems: problems)
     }
 
     private func agent(of task: AgentTask, requestedBy provenance: Provenance) async throws -> AgentEligibility {
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
+        guard ObjectName.isPossible(key.name) else { return .denied("spec.agent: " + ObjectName.problem(with: key.name)) }
         // People create both with one command, and a denial would last until somebody edits the task.
         if context.cluster.agents.store[key] == nil,
             try await context.client.get(ResourceReference(kind: AgentConfig.kind, key: key)) != nil
@@ -80,21 +86,20 @@ extension TaskReconciler {
 
     private func plan(
         _ change: TaskChange, of task: AgentTask, by agent: AgentEligibility, requestedBy provenance: Provenance
-    ) async throws -> PlannedTarget {
+    ) async throws -> [PlannedTarget] {
         let access = targets(of: task)
         if change.operation == .run || (task.spec.lease == nil && !change.target.kind.isOwn) {
             if let other = admission.lock.assumed.task(changing: change.target, besides: task) {
-                return .waiting(
-                    "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")
+                return [.waiting(
+                    "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")]
             }
             return try await access.planObject(change, for: request(of: task, by: agent, provenance))
         }
         let target = task.spec.lease == nil ? try await access.plan(change) : try await access.planLease(change)
-        guard case .denied(let message) = target, let kind = change.target.kind.resourceKind else { return target }
-        return .denied(
-            await approvals.message(
-                message, ofMissing: change.target.name, kind, in: task.metadata.namespace,
-                to: provenance))
+        guard case .denied(let message) = target, let kind = change.target.kind.resourceKind else { return [target] }
+        let explained = await approvals.message(
+            message, ofMissing: change.target.name, kind, in: task.metadata.namespace, to: provenance)
+        return [.denied(explained)]
     }
 
     /// Who asks for what, without the changes.

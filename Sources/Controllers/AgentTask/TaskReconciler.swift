@@ -17,6 +17,7 @@ struct TaskReconciler: Reconciler {
     let marksTargets: Bool
 
     var autonomy: AgentAutonomy { AgentAutonomy(context: context, lock: admission.lock) }
+    var gate: WriteGate { WriteGate(context: context, admission: admission) }
     private var breakGlass: BreakGlassReviewer {
         BreakGlassReviewer(context: context, approvals: approvals, admission: admission)
     }
@@ -51,10 +52,10 @@ struct TaskReconciler: Reconciler {
         do {
             update = try await nextUpdate(of: task)
             update.status.countProblem(after: task.status, generation: task.metadata.generation, at: context.now())
-            update.rollBackFailure(of: task, now: context.now())
-            if update.status.phase != task.status.phase, update.status.phase?.isFailure == true {
-                try await stopJobs(of: task, update.status)
-            }
+            update.settleFailure(of: task, now: context.now())
+            if context.role.contains(.carryingOut), !update.isWritten { try await cleanUp(after: task, &update) }
+        } catch let error as ControllerError where error == .outdatedPolicies {
+            return .outdatedPolicies
         } catch let error as ControllerError where error.isOutdatedRead {
             return .requeue
         } catch let error as Status {
@@ -71,6 +72,16 @@ struct TaskReconciler: Reconciler {
         return try await save(update.status, of: task) == .outdated ? .requeue : update.outcome
     }
 
+    /// Ends the Jobs and the sandbox that the task no longer needs. A halt holds that, too.
+    private func cleanUp(after task: AgentTask, _ update: inout Update) async throws {
+        let now = context.now()
+        var delays = [try await endJobs(of: task, in: &update.status, now: now)]
+        if task.status.phase?.isEnd == true, update.status.phase?.isEnd == true {
+            delays.append(try await releaseSandbox(of: task, in: &update.status, now: now))
+        }
+        if let delay = delays.compactMap(\.self).min() { update.outcome = update.outcome.atLatest(after: delay) }
+    }
+
     private func nextUpdate(of task: AgentTask) async throws -> Update {
         let now = context.now()
         let generation = task.metadata.generation
@@ -83,26 +94,31 @@ struct TaskReconciler: Reconciler {
         case .begin:
             return Update(status: status)
         case .rest:
-            if status.phase?.isEnd == true, try await releaseSandbox(of: task, &status, now: now) {
-                return Update(status: status)
-            }
             let end = [deadline, status.isStuck ? status.problem?.until : nil].compactMap(\.self).min()
             return try await followLease(of: task, status, now: now).requeued(at: end, now: now)
         case .suspend:
             status.withdrawAdmission()
+            let jobs = status.steps.filter(\.hasBegun).compactMap(\.job).filter { $0.endedAt == nil }
             status.enter(
-                .suspended, message: "suspended; nothing new is started until spec.suspend is false",
+                .suspended,
+                message: "suspended; nothing new is started until spec.suspend is false"
+                    + jobs.map { "; Job \($0.name) is not stopped" }.joined(),
                 generation: generation, at: now)
             return Update(status: status)
         case .fail(let message):
+            try await noteUnrecordedWrite(of: task, in: &status)
             status.enter(.failed, message: message, generation: generation, at: now)
             return Update(status: status)
         case .plan:
             return try await plan(task, status, now: now).requeued(at: deadline, now: now)
         case .apply:
+            let watched = await watchPolicyChecks(of: task, status, now: now)
+            // A measurement is written before the next step, whose errors would otherwise lose it again and again.
+            guard watched.status == status else { return Update(status: watched.status, outcome: .requeue) }
             return try await apply(task, status, now: now).requeued(at: deadline, now: now)
+                .requeued(at: watched.next, now: now)
         case .verify:
-            return try await verify(task, status, now: now).requeued(at: deadline, now: now)
+            return await verify(task, status, now: now).requeued(at: deadline, now: now)
         case .rollBack:
             return try await rollBack(task, status, now: now)
         }
@@ -114,7 +130,7 @@ struct TaskReconciler: Reconciler {
         guard TaskMachine.action(spec: task.spec, status: status, generation: generation, now: now) == .begin else {
             return status
         }
-        return TaskMachine.beginning(after: status, uid: task.metadata.uid, generation: generation, now: now)
+        return TaskMachine.beginning(after: status, uid: task.metadata.uid, generation: generation, changes: task.spec.changesDigest, now: now)
     }
 
     private func status(of task: AgentTask, after error: Status) -> AgentTaskStatus {
@@ -175,15 +191,24 @@ struct TaskReconciler: Reconciler {
 }
 
 extension TaskReconciler.Update {
-    /// Rolls the changes back instead of leaving a failed task, if the task asks for it.
-    fileprivate mutating func rollBackFailure(of task: AgentTask, now: Timestamp) {
-        guard status.phase == .failed, task.status.phase != .failed, status.isRolledBack(on: task.spec.onFailure) else {
-            return
+    /// Decides what a new failure means for the changes that are made: a rollback, or a wait for the checks of policies.
+    fileprivate mutating func settleFailure(of task: AgentTask, now: Timestamp) {
+        let isNew = status.phase != task.status.phase || status.session?.id != task.status.session?.id
+        guard isNew, let phase = status.phase, phase.isFailure || phase == .denied else { return }
+        if task.status.phase != .rollingBack, task.status.failure == nil { status.abandonJobs() }
+        guard phase == .failed else { return }
+        let reason = status.message ?? "a change failed"
+        let generation = task.metadata.generation
+        if status.shouldRollBack(on: task.spec.onFailure) {
+            status.rollBack(because: reason, isLeased: task.spec.lease != nil, generation: generation, at: now)
+            outcome = .waitForChange
+        } else if task.spec.lease == nil, status.failure == nil, status.owesPolicyChecks {
+            status.failure = reason
+            status.enter(.verifying, message: "\(reason); waits for the checks of policies", generation: generation, at: now)
+            outcome = .requeue
+        } else {
+            status.failure = nil
         }
-        status.rollBack(
-            because: status.message ?? "a change failed", isLeased: task.spec.lease != nil,
-            generation: task.metadata.generation, at: now)
-        outcome = .waitForChange
     }
 
     /// Reconciles the task again at its deadline at the latest.
@@ -200,6 +225,9 @@ extension Outcome {
     static let requeue = Outcome.after(.milliseconds(20))
     /// The cache's next change reconciles the object; this is for a watch that is interrupted.
     static let outdatedCache = Outcome.after(.seconds(5))
+
+    /// The policy's arrival in the cache reconciles most objects earlier.
+    static let outdatedPolicies = Outcome.after(.milliseconds(250))
 
     /// This, but not later than after `delay`.
     func atLatest(after delay: Duration) -> Outcome {

@@ -74,6 +74,25 @@ struct TaskStep: Sendable {
         }
     }
 
+    /// Records what became of this step's write.
+    mutating func record(_ result: WriteResult, written message: String) throws {
+        switch result {
+        case .written:
+            countAttempt()
+            wait(message)
+        case .refused(let reason):
+            countAttempt()
+            fail(reason)
+        case .held(let reason): hold(reason)
+        case .differs(let reason): replan(reason, suffix: "; the task is planned again")
+        // Not a reason to plan again, which would cost the approvals.
+        case .outdated: throw ControllerError.outdatedRead(admitted.title)
+        }
+    }
+
+    /// Has the status written, and the step go on at once.
+    mutating func continueSoon() { update.outcome = .requeue }
+
     mutating func record(_ job: JobResult) { status.job = job }
 
     mutating func countAttempt() { status.attempts += 1 }
@@ -97,14 +116,15 @@ struct TaskStep: Sendable {
     }
 
     /// Withdraws the admission and plans the task again.
-    mutating func replan(_ message: String) {
-        // A new plan would begin after the changes that are done, so it could not roll them back.
-        if task.spec.onFailure == .rollback, update.status.steps.contains(where: { $0.phase == .done }) {
+    mutating func replan(_ message: String, suffix: String = "") {
+        // A task that is planned again can wait, and its agent can delete it. Changes that are made would then stay unchecked.
+        let isWatched = task.spec.onFailure == .rollback || admission.checks.contains(where: \.isOfPolicy)
+        if isWatched, update.status.steps.contains(where: { $0.phase == .done }) {
             fail(message)
             return
         }
         update.status.withdrawAdmission()
-        enter(.planning, message)
+        enter(.planning, message + suffix)
         update.outcome = .after(.seconds(1))
         status = StepStatus(name: status.name)
     }

@@ -69,7 +69,7 @@ extension ApprovalVerifier {
 
     private func ask(_ question: AccessReviewer.Question) async -> AccessReviewer.Answer {
         await reviewer.answer(question) { [context] review in
-            try await context.client.create(AccessReviewer.Question.kind, in: "", review)
+            try await context.client.review(review)
         }
     }
 

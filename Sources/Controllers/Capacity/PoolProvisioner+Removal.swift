@@ -56,7 +56,7 @@ extension PoolProvisioner {
         case .delete(let target, let uid):
             do {
                 let version = current?[path: "metadata", "resourceVersion"]?.stringValue
-                try await providers.context.client.delete(target, uid: uid, resourceVersion: version)
+                try await providers.context.client(of: self).delete(target, uid: uid, resourceVersion: version)
             } catch let answer as Status where answer.code == 409 {
                 return draining(
                     "\(target.kind.kind) \(target.key.name) changed before Interlock could delete it", .seconds(1))

@@ -125,7 +125,7 @@ struct PoolProvisioner: Sendable {
             ]
         ]
         do {
-            _ = try await providers.context.client.merge(
+            _ = try await providers.context.client(of: self).merge(
                 ResourceReference(kind: GPUNodePool.kind, key: pool.key), patch, into: .object)
         } catch let answer as Status where answer.code == 409 || answer.code == 404 {
             // The pool changed or was deleted. That change starts the next reconcile.

@@ -90,7 +90,7 @@ struct ProviderApplier: Sendable {
     /// Writes only the version that was read.
     private func apply(isForced: Bool) async throws -> Result {
         do {
-            let object = try await provisioner.providers.context.client.apply(
+            let object = try await provisioner.providers.context.client(of: provisioner).apply(
                 wanted.reference, found.map { OwnedObjects.conditional(wanted.manifest, on: $0) } ?? wanted.manifest,
                 as: ProviderFieldManager.name, mode: ApplyMode(isForced: isForced))
             return .applied(object)

@@ -26,6 +26,20 @@ enum CheckMachine {
         return next
     }
 
+    /// The check, started if it has not begun, or has passed before the task went on.
+    ///
+    /// One that still runs is not started again: with many steps, a task could put its end off.
+    ///
+    /// - Parameter progress: of the task, for a check of a policy; otherwise nil.
+    static func current(_ status: CheckStatus, _ check: Verification, progress: Int?, at now: Timestamp) -> CheckStatus {
+        let isOutdated = status.phase == .passed && status.progress != nil && status.progress != progress
+        guard status.from == nil || isOutdated else { return status }
+        var next = CheckStatus(name: status.name)
+        next.baseline = status.baseline
+        next.progress = progress
+        return started(next, check, at: now)
+    }
+
     /// How often the value is measured.
     static func interval(of check: Verification) -> Duration { min(max(check.length / 10, .seconds(10)), .seconds(60)) }
 

@@ -12,6 +12,9 @@ struct CheckMeasurement: Sendable {
     var prometheus: (any InstantQuerying)?
     var address: String?
     private let outage = PrometheusOutage()
+    /// Apart, because an agent could write a query that times out, and so keep the checks of policies from being asked.
+    private let outageOfTasks = PrometheusOutage()
+    private let validQueries = ValidQueries()
 
     init(prometheus: (any InstantQuerying)?, address: String?) {
         (self.prometheus, self.address) = (prometheus, address)
@@ -19,9 +22,36 @@ struct CheckMeasurement: Sendable {
 
     private static let missing = "the controller has no Prometheus server; start it with --prometheus-url"
 
-    /// Why the controller can never measure checks of a task.
-    func problems(of spec: AgentTaskSpec) -> [String] {
-        (spec.changes.flatMap(\.verify) + spec.verify).compactMap(problem)
+    /// Why the controller can never measure checks of a task. Each query is asked once, because only Prometheus knows its syntax.
+    func problems(of spec: AgentTaskSpec, at now: Timestamp) async -> [String] {
+        var messages: [String] = []
+        for check in spec.changes.flatMap(\.verify) + spec.verify {
+            if let problem = problem(with: check) {
+                messages.append(problem)
+            } else if let query = check.prometheus?.query, let problem = await problem(withQuery: query, at: now) {
+                messages.append("check \"\(check.name)\" could never have a value: \(problem)")
+            }
+        }
+        return messages
+    }
+
+    /// Nil also for a query without data, and while Prometheus is down: both may pass.
+    private func problem(withQuery query: String, at now: Timestamp) async -> String? {
+        // `CheckRules` denies a long range, which would be expensive to ask.
+        guard let prometheus, !validQueries.contains(query), outageOfTasks.reason(at: now) == nil,
+            QueryRange.lookback(of: query) <= CheckRules.longestPeriod.duration
+        else { return nil }
+        do throws(PrometheusError) {
+            _ = try await prometheus.query(query, at: now.microseconds / 1_000_000)
+        } catch {
+            if error.isInvalidQuery { return error.description }
+            if error.kind == .unreachable {
+                outageOfTasks.begin(error.description, at: now)
+                return nil
+            }
+        }
+        validQueries.insert(query)
+        return nil
     }
 
     /// Why the controller can never measure this check; nil if it can.
@@ -39,7 +69,8 @@ struct CheckMeasurement: Sendable {
     }
 
     /// Exactly one number; anything else is unknown.
-    func value(of check: Verification, at now: Timestamp) async -> MeasuredValue {
+    func value(of check: Verification, isOfTask: Bool = false, at now: Timestamp) async -> MeasuredValue {
+        let outage = isOfTask ? outageOfTasks : outage
         guard let prometheus else { return .unknown(Self.missing) }
         guard let query = check.prometheus?.query else { return .unknown("the check has no query") }
         if let reason = outage.reason(at: now) { return .unknown(reason) }

@@ -16,7 +16,7 @@ enum CheckRules {
             if !names.insert(entry.name).inserted {
                 messages.append("\(title) exists twice; give each check its own name")
             }
-            if entry.name.contains("/") {
+            if entry.isOfPolicy {
                 messages.append("\(title) contains a slash, which only checks of policies have")
             }
             if let object = entry.check.object, let problem = ObjectExpression.problem(in: object.expression) {
@@ -24,6 +24,9 @@ enum CheckRules {
             }
             let (length, timeout) = (entry.check.length, entry.check.timeout?.duration)
             if length > longestPeriod.duration { messages.append("for of \(title) is longer than \(longestPeriod)") }
+            if let query = entry.check.prometheus?.query, QueryRange.lookback(of: query) > longestPeriod.duration {
+                messages.append("the query of \(title) looks back for more than \(longestPeriod); use a shorter range")
+            }
             if let timeout, timeout > longestTimeout.duration {
                 messages.append("timeout of \(title) is longer than \(longestTimeout)")
             }
@@ -36,8 +39,10 @@ enum CheckRules {
     static func admitted(_ spec: AgentTaskSpec, _ policies: [PolicyChecks]) -> [AdmittedCheck] {
         own(spec).filter { $0.check.job == nil }
             + policies.flatMap { policy in
-                policy.verification.checks.map {
-                    AdmittedCheck(name: "\(policy.policy)/\($0.name)", change: nil, check: $0)
+                policy.verification.checks.map { check in
+                    var admitted = AdmittedCheck(name: "\(policy.policy)/\(check.name)", change: nil, check: check)
+                    admitted.onFailure = policy.verification.onFailure
+                    return admitted
                 }
             }
     }
@@ -59,5 +64,5 @@ enum CheckRules {
 
 extension AdmittedCheck {
     /// Admins write the checks of policies, and only their names contain a slash.
-    var isOfPolicy: Bool { name.contains("/") }
+    var isOfPolicy: Bool { name.utf8.contains(UInt8(ascii: "/")) }
 }

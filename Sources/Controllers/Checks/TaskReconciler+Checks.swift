@@ -9,6 +9,27 @@ enum ChecksState: Sendable, Hashable {
     case failed(String)
     /// - Parameter lackingSince: since when no check is outside its limits and one has no data; nil otherwise.
     case waiting(String, lackingSince: Timestamp?, next: Timestamp)
+
+    /// Several groups of checks together. Each keeps its own time without data, so that a failing check of the task does not hide
+    /// that one of a policy has none.
+    init(_ states: [ChecksState]) {
+        var messages: [String] = []
+        var lacking: [Timestamp] = []
+        var times: [Timestamp] = []
+        for state in states {
+            switch state {
+            case .passed: continue
+            case .failed:
+                self = state
+                return
+            case .waiting(let message, let since, let next):
+                messages.append(message)
+                lacking += since.map { [$0] } ?? []
+                times.append(next)
+            }
+        }
+        self = times.min().map { .waiting(messages.joined(separator: "; "), lackingSince: lacking.min(), next: $0) } ?? .passed
+    }
 }
 
 extension TaskReconciler {
@@ -35,20 +56,28 @@ extension TaskReconciler {
         return (nil, isMeasured)
     }
 
-    /// Measures the checks that are due.
+    /// Measures the task's own checks that are due.
     ///
     /// - Parameter change: the change that is done; nil after all changes.
     func measureChecks(
         after change: String?, of task: AgentTask, _ status: inout AgentTaskStatus, now: Timestamp
     ) async -> ChecksState {
+        let own = (status.admission?.checks ?? []).filter { $0.change == change && !$0.isOfPolicy }
+        return await measure(own, of: task, &status, now: now)
+    }
+
+    func measure(
+        _ checks: [AdmittedCheck], of task: AgentTask, _ status: inout AgentTaskStatus, now: Timestamp
+    ) async -> ChecksState {
         var open: [(status: CheckStatus, next: Timestamp)] = []
-        for admitted in status.admission?.checks ?? [] where admitted.change == change {
+        for admitted in checks {
             guard let index = status.checks.firstIndex(where: { $0.name == admitted.name }) else { continue }
             let content = admitted.check
-            var check = status.checks[index]
-            if check.from == nil { check = CheckMachine.started(check, content, at: now) }
+            let progress = admitted.isOfPolicy ? status.progress : nil
+            var check = CheckMachine.current(status.checks[index], content, progress: progress, at: now)
             if let due = CheckMachine.nextMeasurement(check, content), due <= now {
                 check = CheckMachine.measured(check, content, await value(of: admitted, for: task, now), at: now)
+                check = CheckMachine.current(check, content, progress: progress, at: now)
             }
             if check.phase != status.checks[index].phase { status.session?.lastProgressAt = now }
             status.checks[index] = check
@@ -64,8 +93,8 @@ extension TaskReconciler {
         )
     }
 
-    /// Checks the result of a task whose changes are all applied.
-    func verify(_ task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async throws -> Update {
+    /// Checks the result of a task that makes no more changes.
+    func verify(_ task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async -> Update {
         var update = Update(status: earlier)
         let generation = task.metadata.generation
         if let term = earlier.lease?.term, task.spec.lease != nil, term.hasEnded(at: now) {
@@ -73,17 +102,24 @@ extension TaskReconciler {
                 .failed, message: "the lease ended before the checks had passed", generation: generation, at: now)
             return update
         }
-        switch await measureChecks(after: nil, of: task, &update.status, now: now) {
+        var states = [await measure(earlier.policyChecks, of: task, &update.status, now: now)]
+        if earlier.failure == nil { states.append(await measureChecks(after: nil, of: task, &update.status, now: now)) }
+        let prefix = earlier.failure.map { "\($0); " } ?? ""
+        switch ChecksState(states) {
         case .passed:
-            succeed(task, &update, now: now)
+            if let failure = earlier.failure {
+                update.status.enter(.failed, message: failure, generation: generation, at: now)
+            } else {
+                succeed(task, &update, now: now)
+            }
         case .failed(let reason):
-            update.status.enter(.failed, message: reason, generation: generation, at: now)
+            update.status.enter(.failed, message: prefix + reason, generation: generation, at: now)
         case .waiting(let message, let since, let next):
             if update.status.rollBackWithoutData(since: since, of: task, at: now) { return update }
             let isStalled = update.status.missingDataRule(since: since, at: now) != nil
             update.status.enter(
                 isStalled ? .stalled : .verifying,
-                message: isStalled ? "the changes stay until there is data or a person decides; \(message)" : message,
+                message: prefix + (isStalled ? "the changes stay until there is data or a person decides; " : "") + message,
                 generation: generation, at: now)
             update.outcome = .after(max(next - now, .seconds(1)))
         }
@@ -94,7 +130,7 @@ extension TaskReconciler {
         if let object = admitted.check.object {
             return await value(of: object, for: task, isOfPolicy: admitted.isOfPolicy)
         }
-        return await checks?.value(of: admitted.check, at: now) ?? .unknown("this process measures nothing")
+        return await checks?.value(of: admitted.check, isOfTask: !admitted.isOfPolicy, at: now) ?? .unknown("this process measures nothing")
     }
 }
 

@@ -30,20 +30,41 @@ extension TaskReconciler {
         }
     }
 
-    /// The task's own checks that its requester may not make. They would have no value after the change, and so could
-    /// neither pass nor roll it back.
+    /// The task's own checks of objects that nobody could read. They would have no value after the change, and so could neither
+    /// pass nor roll it back.
     func unreadableChecks(of task: AgentTask, requestedBy provenance: Provenance) async throws -> [String] {
-        guard let user = provenance.requester else { return [] }
         var messages: [String] = []
         for check in task.spec.changes.flatMap(\.verify) + task.spec.verify {
             guard let object = check.object,
-                let kind = try await context.client.resourceKind(object.kind, apiVersion: object.apiVersion)
+                let reason = try await whyUnreadable(object, in: task.metadata.namespace, for: provenance)
             else { continue }
-            let key = ObjectKey(namespace: kind.isNamespaced ? task.metadata.namespace : "", name: object.name)
-            guard case .refused(let reason) = await right(toGet: kind, key, of: user, provenance) else { continue }
             messages.append("check \"\(check.name)\" could never be read: \(reason)")
         }
         return messages
+    }
+
+    private func whyUnreadable(_ object: ObjectCheck, in namespace: String, for provenance: Provenance) async throws
+        -> String?
+    {
+        guard object.kind != ResourceKind.secret.kind else { return "a check cannot read Secrets" }
+        guard ObjectName.isPossible(object.name) else { return ObjectName.problem(with: object.name) }
+        let isVersion = object.apiVersion.wholeMatch(of: #/([a-z0-9][-a-z0-9.]*/)?v[a-z0-9]+/#) != nil
+        guard isVersion, let kind = try await context.client.resourceKind(object.kind, apiVersion: object.apiVersion)
+        else { return "the API server does not serve \(object.kind) in \(object.apiVersion)" }
+        let key = ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: object.name)
+        if let user = provenance.requester,
+            case .refused(let reason) = await right(toGet: kind, key, of: user, provenance)
+        {
+            return reason
+        }
+        // A preview does not have the controller's rights.
+        guard checks != nil else { return nil }
+        do {
+            _ = try await context.client.get(ResourceReference(kind: kind, key: key))
+            return nil
+        } catch let status as Status where status.code == 403 {
+            return "the controller may not read \(object.kind) \(object.name); give its service account the right to get it"
+        }
     }
 
     private func right(
@@ -52,7 +73,7 @@ extension TaskReconciler {
         let question = AccessReviewer.Question(
             user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: kind, key: key)
         return await approvals.reviewer.answer(question) { [context] review in
-            try await context.client.create(AccessReviewer.Question.kind, in: "", review)
+            try await context.client.review(review)
         }.authorCheck
     }
 

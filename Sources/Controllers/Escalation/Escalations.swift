@@ -47,7 +47,7 @@ final class Escalations: Sendable {
         self.init(
             source: source, configuration: configuration, events: context.events,
             metrics: context.metrics, clock: clock, now: context.now, logger: context.logger)
-        if isOnlyProcess { begin(context.client) }
+        if isOnlyProcess { begin(context.client(of: self)) }
     }
 
     init(

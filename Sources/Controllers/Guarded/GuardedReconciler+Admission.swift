@@ -22,6 +22,7 @@ extension GuardedReconciler {
         if let message = await context.missingEvidence(for: preview.assessment) {
             return try await wait("held: \(message)", resource, earlier, now: now)
         }
+        guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
         if !isConfirmed { try await approvals.confirm(evidence.provenance) }
         return try await ledgers.withLock {
             if let message = context.cluster.notReadyReason() { throw ControllerError.blocked(message) }
@@ -40,7 +41,8 @@ extension GuardedReconciler {
             status.record(result.breakGlass, generation: resource.metadata.generation, at: now)
             let plan = result.assessment.plan.digest
             try await ledgers.reserve(plan, for: ReservationHolder(resource), in: open, at: now)
-            let source = AdmittedBy(plan, evidence.provenance, of: resource.metadata, at: now)
+            var source = AdmittedBy(plan, evidence.provenance, of: resource.metadata, at: now)
+            if result.assessment.verdict.decision == .requireApproval { source.isApproved = true }
             let entry = entry(admitting: resource, by: source, at: now)
             let (outcome, write) = try await admission.lock.writing(entry) {
                 try await admit(resource, status, by: source, now: now)
@@ -167,20 +169,26 @@ extension AdmittedBy {
     }
 }
 
-extension AdmissionService {
+extension TargetChange {
     /// The difference between the admitted spec and the object's own spec.
-    func request<Resource: GuardedResource>(for resource: Resource, askedBy provenance: Provenance) -> ChangeRequest {
+    init<Resource: GuardedResource>(editOf resource: Resource) {
         let metadata = resource.metadata
-        let change = TargetChange(
+        self.init(
             name: "spec", kind: Resource.targetKind, target: metadata.name, targetUID: metadata.uid,
             labels: metadata.labels, before: resource.status.withoutLeases?.json,
-            after: resource.status.plannedSpec(of: resource.spec).json,
-            scaling: resource.status.scaling, nodes: resource.status.nodes)
+            after: resource.status.plannedSpec(of: resource.spec).json, scaling: resource.status.scaling,
+            unapproved: resource.status.unapproved, nodes: resource.status.nodes)
+    }
+}
+
+extension AdmissionService {
+    func request<Resource: GuardedResource>(for resource: Resource, askedBy provenance: Provenance) -> ChangeRequest {
+        let metadata = resource.metadata
         var request = ChangeRequest(
             uid: metadata.uid, namespace: metadata.namespace,
             namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace),
             requester: provenance.requester, requesterGroups: provenance.requesterGroups,
-            changes: [change], unavailable: resource.unavailableParts)
+            changes: [TargetChange(editOf: resource)], unavailable: resource.unavailableParts)
         request.coEditors = provenance.coEditors
         return request
     }

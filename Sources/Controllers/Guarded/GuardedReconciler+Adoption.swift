@@ -28,24 +28,13 @@ extension GuardedReconciler {
             return nil
         }
         guard let source = TaskAdoption.source(of: resource, task: task, at: now) else { return nil }
-        let request = request(for: resource, from: task)
-        if task.status.phase == .rollingBack {
-            return AdoptedSpec(
-                source: source, denial: admission.rollbackDenial(for: request, at: now), isRollback: true)
-        }
-        let denial = admission.denialMessage(
-            for: request, overriding: task.status.emergencies(of: task.status.admission?.digest),
+        let isRollback = task.status.phase == .rollingBack
+        let tolerated = task.status.admission?.targets.first { $0.change == source.change }?.tolerated ?? []
+        let objection = admission.objection(
+            to: admission.request(of: task, for: [TargetChange(editOf: resource)]),
+            for: isRollback ? .rollback(tolerated: tolerated) : task.status.changing,
             agent: agent(of: task, for: resource), at: now)
-        return AdoptedSpec(source: source, denial: denial, isRollback: false)
-    }
-
-    private func request(for resource: Resource, from task: AgentTask) -> ChangeRequest {
-        let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
-        var request = admission.request(for: resource, askedBy: provenance)
-        request.uid = task.metadata.uid
-        request.task = task.expressionDocument
-        request.lease = task.spec.lease
-        return request
+        return AdoptedSpec(source: source, denial: objection?.message, isRollback: isRollback)
     }
 
     /// A task that changes its own agent was admitted with the agent's earlier spec.

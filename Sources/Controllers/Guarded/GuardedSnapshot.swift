@@ -16,6 +16,7 @@ struct GuardedSnapshot: Sendable, Hashable {
     var observedGeneration: Int
     var ready: Condition?
     var scaling: [ScaleRecord]
+    var unapproved: [UnapprovedStep] = []
     var nodes: Int?
     /// Messages about parts of the spec that this version does not support.
     var unavailable: [String]
@@ -34,6 +35,7 @@ struct GuardedSnapshot: Sendable, Hashable {
         observedGeneration = resource.status.observedGeneration
         ready = resource.status.conditions[ConditionType.ready]
         scaling = resource.status.scaling
+        unapproved = resource.status.unapproved
         nodes = resource.status.nodes
         unavailable = resource.unavailableParts
     }

@@ -27,12 +27,15 @@ protocol GuardedStatus: SchemaObject, EmergencyStatus {
     mutating func admit(_ spec: Admitted, broughtBy uid: String?, at now: Timestamp)
     /// Recently admitted numbers of nodes; empty for objects without nodes.
     var scaling: [ScaleRecord] { get }
+    /// Sizes before recent changes that nobody approved; empty for objects without nodes.
+    var unapproved: [UnapprovedStep] { get }
     /// How many nodes exist; nil if unknown or for objects without nodes.
     var nodes: Int? { get }
 }
 
 extension GuardedStatus {
     var scaling: [ScaleRecord] { [] }
+    var unapproved: [UnapprovedStep] { [] }
     var nodes: Int? { nil }
     var admittedBase: Admitted? { admitted }
     var withoutLeases: Admitted? { admitted }

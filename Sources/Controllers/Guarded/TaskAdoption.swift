@@ -33,7 +33,9 @@ enum TaskAdoption {
         {
             return nil
         }
-        return Self.source(of: resource, task, target, digest: admission.digest, at: now)
+        var source = Self.source(of: resource, task, target, digest: admission.digest, at: now)
+        if task.status.verdict?.decision == .requireApproval { source.isApproved = true }
+        return source
     }
 
     private static func source<Resource: GuardedResource>(

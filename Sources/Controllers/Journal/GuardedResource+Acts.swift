@@ -45,9 +45,11 @@ extension AgentConfig {
         var acts = ObjectActs(Self.kind, metadata, now: now)
         if let rollout = status.rollout {
             let place = "\(rollout.revision)/\(rollout.startedAt?.microTime ?? "")/\(rollout.step)"
+            let next = rollout.announced.map { "; from \($0.from?.description ?? "") on \($0.summary)" }
             acts.add(
-                "Rollout\(rollout.phase.rawValue)", place, occurrence: [rollout.since?.microTime], at: rollout.since,
-                "\(rollout.serving)" + (rollout.message.map { ": \($0)" } ?? ""),
+                "Rollout\(rollout.phase.rawValue)", place + (next ?? ""), occurrence: [rollout.since?.microTime],
+                at: next == nil ? rollout.since : nil,
+                rollout.serving + (next ?? "") + (rollout.message.map { ": \($0)" } ?? ""),
                 ["revision": .string(rollout.revision)])
         }
         for flag in status.flags {

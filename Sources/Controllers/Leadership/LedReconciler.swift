@@ -16,7 +16,7 @@ struct LedReconciler: Reconciler {
         var failure: (any Error)?
         for (lead, role) in leadership.leads(of: key) {
             var services = services
-            services.context.client = lead.client
+            services.context.use(lead.client)
             services.context.role = role
             services.context.hasAdmittingLeader = { leadership.hasAdmittingLeader }
             let reconciler = make(services)

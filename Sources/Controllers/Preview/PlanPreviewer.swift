@@ -149,8 +149,7 @@ public struct PlanPreviewer: Sendable {
         manifest["status"] = nil
         manifest["metadata"] = Self.applied(object["metadata"])
         // Forced, because only the real write can have a conflict of field owners.
-        let json = try await context.client.apply(
-            address, manifest, as: "interlock-plan", mode: ApplyMode(isForced: true, isDryRun: true))
+        let json = try await context.client.dryRun(address, manifest, as: "interlock-plan", isForced: true)
         return (json, exists)
     }
 

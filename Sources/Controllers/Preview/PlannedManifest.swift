@@ -45,9 +45,13 @@ public enum PlannedManifest: Sendable {
                     continue
                 }
                 guard let states = targets[change.name] else { continue }
-                planned.append(
+                let target =
                     task.spec.lease == nil
-                        ? try Self.planned(change, states) : try Self.leased(change, states, by: task.key))
+                    ? try Self.planned(change, states) : try Self.leased(change, states, by: task.key)
+                planned.append(target)
+                guard case .planned(let direct, _, _) = target else { continue }
+                planned += ActedTarget.all(of: direct).filter { $0.protection(from: direct) == nil }
+                    .map { .indirect($0.change(by: direct, live: nil)) }
             }
             planning = TaskPlanning(
                 task: task, requester: requester, namespaceLabels: namespaceLabels, agent: .known(agent),
@@ -68,10 +72,12 @@ public enum PlannedManifest: Sendable {
     ///
     /// - Parameter scaling: recently admitted numbers of nodes.
     public init(
-        pool: GPUNodePool, admitted: GPUNodePoolSpec?, scaling: [ScaleRecord] = [], requester: String?,
-        namespaceLabels: [String: String]?
+        pool: GPUNodePool, admitted: GPUNodePoolSpec?, scaling: [ScaleRecord] = [], unapproved: [UnapprovedStep] = [],
+        requester: String?, namespaceLabels: [String: String]?
     ) {
-        self = .request(Self.edit(pool, admitted: admitted?.json, scaling, requester, namespaceLabels))
+        var request = Self.edit(pool, admitted: admitted?.json, scaling, requester, namespaceLabels)
+        request.changes[0].unapproved = unapproved
+        self = .request(request)
     }
 
     /// A direct edit of an AgentConfig.

@@ -13,7 +13,8 @@ extension AgentTaskStatus {
         rollback.reason = reason
         rollback.startedAt = now
         rollback.digest = ContentDigest.sha256(["rollback": .string(admission.digest), "at": now.json])
-        let begun = Set(steps.filter(\.hasBegun).map(\.name))
+        let begun = begunChanges
+        failure = nil
         rollback.steps =
             isLeased
             ? [] : admission.targets.reversed().map(\.change).filter(begun.contains).map { StepStatus(name: $0) }
@@ -46,12 +47,25 @@ extension AgentTaskStatus {
             """
     }
 
+    /// The changes for which something may have been written, also in an interrupted run.
+    var begunChanges: Set<String> {
+        Set(steps.filter(\.hasBegun).map(\.name) + (admission?.targets ?? []).filter { $0.isResumed == true }.map(\.change))
+    }
+
     /// Whether a failure rolls back what was changed. Without data, nothing shows that the changes are wrong.
-    func isRolledBack(on failure: OnFailure) -> Bool {
+    func shouldRollBack(on failure: OnFailure) -> Bool {
+        guard rollback == nil, let admission else { return false }
+        let failed = Set(checks.filter { $0.phase == .failed }.map(\.name))
+        let failedOfPolicies = admission.checks.filter { $0.isOfPolicy && failed.contains($0.name) }
+        if !failedOfPolicies.isEmpty {
+            return failure == .rollback || failedOfPolicies.contains { $0.onFailure == .rollback }
+        }
         let lacksData =
             checks.contains { $0.phase == .unknown } && !checks.contains { $0.phase == .failed || $0.phase == .failing }
-        // A Job that never ended, as with an image that cannot be pulled, has shown nothing, either.
-        let lacksResult = steps.contains { $0.phase == .failed && $0.job != nil && $0.job?.endedAt == nil }
-        return failure == .rollback && rollback == nil && admission != nil && !lacksData && !lacksResult
+        // A Job that never ran or never ended, as with an image that cannot be pulled, has shown nothing, either.
+        let lacksResult = steps.contains { step in
+            step.phase == .failed && step.attempts > 0 && step.job.map { $0.endedAt == nil || $0.ranFrom == nil } == true
+        }
+        return failure == .rollback && !lacksData && !lacksResult
     }
 }

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Logging
 
 extension TaskReconciler {
     /// Rolls back the next change. Writes at most one target.
@@ -42,12 +43,18 @@ extension TaskReconciler {
             (step.phase, step.message) = (.done, nil)
             return .requeue
         }
-        let access = targets(of: task)
-        var change = TaskChange()
-        (change.name, change.target) = (target.change, target.target)
-        change.content = target.earlier?.spec
-        let live = try await access.live(change.target, fields: target.spec)
-        if let live, try await access.returnFields(of: target, live) { return .requeue }
+        let live = try await targets(of: task).live(target.target, fields: target.spec)
+        if let live, let managed = returnedFields(of: target, live, by: task) {
+            switch try await gate.perform(.owners(target, live: live, managedFields: managed), for: task, at: now) {
+            case .written, .outdated: return .requeue
+            case .held(let reason): return step.hold(reason)
+            case .refused(let reason), .differs(let reason):
+                // The values are back, which is what counts.
+                context.logger.warning(
+                    "fields could not be returned to their managers",
+                    metadata: ["target": "\(target.title)", "error": "\(reason)"])
+            }
+        }
         let action = RollbackMachine.action(
             target, step: step, timeout: StepMachine.timeout, live: live,
             isMarked: live?.isMarked(by: task.key, plan: digest) ?? false, now: now)
@@ -55,72 +62,49 @@ extension TaskReconciler {
         case .done: (step.phase, step.message) = (.done, nil)
         case .keep(let reason): (step.phase, step.message) = (.failed, reason)
         case .wait(let reason): (step.phase, step.message) = (.waiting, "waits for \(target.title): \(reason)")
-        case .delete:
-            if let live, try await !access.delete(change.target, live) { return .requeue }
-            step.attempts += 1
-            (step.phase, step.message) = (.waiting, "\(target.title) is being deleted")
-        case .restore:
-            if let live { return try await restore(&step, change, live, target, digest, of: task, now: now) }
+        case .delete, .restore:
+            guard let live else { return .requeue }
+            let write: GatedWrite = action == .delete ? .remove(target, live: live) : .restore(target, live: live)
+            return step.record(try await gate.perform(write, for: task, at: now), of: target, action)
         }
         return .after(.seconds(30))
     }
 
-    private func restore(
-        _ step: inout StepStatus, _ change: TaskChange, _ live: GuardedSnapshot, _ target: AdmittedTarget,
-        _ digest: String, of task: AgentTask, now: Timestamp
-    ) async throws -> Outcome {
-        guard target.kind.isOwn else { return try await restoreObject(&step, live, target, of: task, now: now) }
-        let access = targets(of: task)
-        func keep(_ reason: String) -> Outcome {
-            (step.phase, step.message) = (.failed, "\(target.title) keeps the change: \(reason)")
-            return .requeue
-        }
-        // The dry run shows whether the API server still accepts the earlier values.
-        switch try await access.apply(change, to: live, plan: digest, isDryRun: true) {
-        case .applied(let expected) where expected.specDigest == target.earlier?.digest:
-            if let message = admission.rollbackDenial(of: target, live, expected, of: task, at: now) {
-                (step.phase, step.message) = (.pending, "held: \(message)")
-                return .after(.seconds(60))
-            }
-        case .applied: return keep("other fields would differ from before; restore it by hand")
-        case .outdated: return .requeue
-        case .conflict(let conflict): return keep(conflict.message(target: target.title))
-        case .rejected(let message): return keep(message)
-        }
-        step.attempts += 1
-        switch try await access.apply(change, to: live, plan: digest, isDryRun: false) {
-        case .applied: (step.phase, step.message) = (.waiting, "\(target.title) has its earlier values; waits for it")
-        case .outdated: return .requeue
-        case .conflict(let conflict): return keep(conflict.message(target: target.title))
-        case .rejected(let message): return keep(message)
-        }
-        return .after(.seconds(30))
+    /// The managed fields with which the fields of a restored object belong to their earlier managers again; nil if they do.
+    private func returnedFields(of target: AdmittedTarget, _ live: GuardedSnapshot, by task: AgentTask) -> JSONValue? {
+        guard !target.kind.isOwn, let earlier = target.earlier, live.specDigest == earlier.digest,
+            live.metadata.uid == target.uid
+        else { return nil }
+        return FieldOwners.returned(
+            earlier.owners, by: [TaskFieldManager.name(of: task.key), APIClusterClient.manager], in: live.managedFields)
     }
 }
 
-extension AdmissionService {
-    /// Why the earlier values must not take effect now: a halt, or a budget or total that has no room for them. They were
-    /// admitted before, so other bounds, freezes and approvals do not apply.
-    func rollbackDenial(for request: ChangeRequest, at now: Timestamp) -> String? {
-        let denials = Gate.denials(of: request, in: lock.assumed.gateContext(for: request.uid, at: now))
-            .filter { $0.rule == "halt" || $0.rule.hasPrefix("budget.") || $0.rule.hasPrefix("maxGPUs") }
-        return denials.isEmpty ? nil : denials.map(\.message).joined(separator: "; ")
+extension StepStatus {
+    fileprivate mutating func record(_ result: WriteResult, of target: AdmittedTarget, _ action: RollbackAction)
+        -> Outcome
+    {
+        switch result {
+        case .outdated: return .requeue
+        case .held(let reason): return hold(reason)
+        case .refused(let reason), .differs(let reason):
+            phase = .failed
+            message = "\(target.title) keeps the change, until a person restores it: \(reason)"
+            return .requeue
+        case .written:
+            attempts += 1
+            phase = .waiting
+            message = "\(target.title) " + (action == .delete ? "is being deleted" : "has its earlier values; waits for it")
+            // No cache shows changes of other kinds.
+            return target.kind.isOwn ? .after(.seconds(30)) : .after(.seconds(1))
+        }
     }
 
-    func rollbackDenial(
-        of target: AdmittedTarget, _ live: GuardedSnapshot, _ after: GuardedSnapshot, of task: AgentTask,
-        at now: Timestamp
-    ) -> String? {
-        var change = TargetChange(
-            name: target.change, kind: target.kind, target: target.name, targetUID: live.metadata.uid,
-            labels: live.metadata.labels, before: live.withoutLeases, after: after.plannedSpec)
-        change.apiVersion = target.apiVersion
-        let (metadata, provenance) = (task.metadata, approvals.provenance(of: task, .creator, task.status.approvals))
-        var request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: provenance.requester,
-            requesterGroups: provenance.requesterGroups, changes: [change], task: task.expressionDocument)
-        if case .known(let agent) = agent(of: task) { request.agent = agent }
-        return rollbackDenial(for: request, at: now)
+    /// The time in which the target has to become ready begins after the hold.
+    fileprivate mutating func hold(_ reason: String) -> Outcome {
+        phase = .pending
+        message = "held: \(reason)"
+        startedAt = nil
+        return .after(.seconds(60))
     }
 }

@@ -9,6 +9,7 @@ import Providers
 struct ScheduledTaskReconciler: Reconciler {
     let context: ControllerContext
     let approvals: ApprovalVerifier
+    let gate: WriteGate
     let schedules: Informer<ScheduledTask>?
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
@@ -19,7 +20,11 @@ struct ScheduledTaskReconciler: Reconciler {
             try await context.reportUndecodable(ScheduledTask.kind, key, failure)
             return .waitForChange
         case .success(let schedule):
-            return schedule.metadata.isBeingDeleted ? .done : try await advance(schedule)
+            do {
+                return schedule.metadata.isBeingDeleted ? .done : try await advance(schedule)
+            } catch let error as ControllerError where error == .outdatedPolicies {
+                return .outdatedPolicies
+            }
         }
     }
 
@@ -50,16 +55,23 @@ struct ScheduledTaskReconciler: Reconciler {
         case .rest: break
         case .wait(let name): message = "a task is due, and waits until \(name) has ended"
         case .replace(let names):
-            for run in runs where names.contains(run.name) { try await delete(run, of: object) }
+            for run in runs where names.contains(run.name) {
+                switch try await delete(run, of: object, at: now) {
+                case .written, .outdated: continue
+                case .held(let reason), .refused(let reason), .differs(let reason):
+                    return try await report(
+                        "AgentTask \(run.name) could not be replaced: \(reason)", reason: "Refused", on: object, status, now)
+                }
+            }
             return .requeue
         case .create(let time):
             if let reason = Self.unprovenReason(provenance) {
                 return try await report(reason, reason: "UnknownRequester", on: object, status, now)
             }
             let name = ScheduleMachine.name(of: object.metadata.name, at: time)
-            do {
-                try await create(object, at: time, askedBy: provenance)
-            } catch let answer as Status where answer.code == 409 {
+            switch try await create(object, at: time, askedBy: provenance, now: now) {
+            case .written: break
+            case .outdated:
                 // Its own task was created before the controller stopped.
                 guard let owners = try await owners(ofTask: name, of: object) else { return .requeue }
                 guard owners.contains(object.metadata.uid) else {
@@ -67,7 +79,7 @@ struct ScheduledTaskReconciler: Reconciler {
                         "no task could be created: AgentTask \(name) exists and is not of this schedule; delete it",
                         reason: "Refused", on: object, status, now)
                 }
-            } catch let answer as Status where [400, 403, 422].contains(answer.code) {
+            case .held(let answer), .refused(let answer), .differs(let answer):
                 // Such as a halt, or a template that the API server does not accept.
                 return try await report(
                     "no task could be created: \(answer)", reason: "Refused", on: object, status, now)
@@ -77,7 +89,7 @@ struct ScheduledTaskReconciler: Reconciler {
             context.record(object, reason: "Created", action: "Schedule", note: "created AgentTask \(name)")
         }
         let outdated = Set(ScheduleMachine.outdated(runs, object.spec))
-        for run in runs where outdated.contains(run.name) { try await delete(run, of: object) }
+        for run in runs where outdated.contains(run.name) { _ = try await delete(run, of: object, at: now) }
         return try await report(message, reason: "Scheduled", on: object, status, now)
     }
 
@@ -148,7 +160,7 @@ extension ScheduledTaskReconciler {
         }
     }
 
-    private func create(_ schedule: ScheduledTask, at time: Timestamp, askedBy provenance: Provenance) async throws {
+    private func create(_ schedule: ScheduledTask, at time: Timestamp, askedBy provenance: Provenance, now: Timestamp) async throws -> WriteResult {
         let name = ScheduleMachine.name(of: schedule.metadata.name, at: time)
         let template = schedule.spec.taskTemplate
         var annotations = template.metadata.annotations.filter { !$0.key.contains(InterlockGroup.name) }
@@ -164,23 +176,24 @@ extension ScheduledTaskReconciler {
             ],
         ]
         if !template.metadata.labels.isEmpty { metadata["labels"] = template.metadata.labels.json }
-        _ = try await context.client.create(
-            AgentTask.kind, in: schedule.metadata.namespace,
-            [
-                "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
-                "metadata": .object(metadata), "spec": template.spec.json,
-            ])
+        let manifest: JSONValue = [
+            "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
+            "metadata": .object(metadata), "spec": template.spec.json,
+        ]
+        return try await gate.perform(.createTask(manifest: manifest), for: task(named: name, of: schedule), at: now)
     }
 
-    private func delete(_ run: ScheduleMachine.Run, of schedule: ScheduledTask) async throws {
-        let key = ObjectKey(namespace: schedule.metadata.namespace, name: run.name)
-        do {
-            try await context.client.delete(
-                ResourceReference(kind: AgentTask.kind, key: key), uid: run.uid, resourceVersion: run.resourceVersion)
-        } catch let answer as Status where answer.code == 409 {
-            // It may have been admitted meanwhile. Its change reconciles the schedule again.
-            return
-        }
+    /// The result is `outdated` if the task has changed, because it may have been admitted. That reconciles the schedule again.
+    private func delete(_ run: ScheduleMachine.Run, of schedule: ScheduledTask, at now: Timestamp) async throws -> WriteResult {
+        try await gate.perform(
+            .deleteTask(uid: run.uid, resourceVersion: run.resourceVersion), for: task(named: run.name, of: schedule), at: now)
+    }
+
+    /// A task of the schedule, as far as halts need to know it.
+    private func task(named name: String, of schedule: ScheduledTask) -> AgentTask {
+        var metadata = ObjectMeta(name: name)
+        metadata.namespace = schedule.metadata.namespace
+        return AgentTask(metadata: metadata, spec: schedule.spec.taskTemplate.spec)
     }
 }
 

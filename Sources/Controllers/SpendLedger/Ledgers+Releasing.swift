@@ -77,7 +77,7 @@ extension Ledgers {
             "status": ["message": .string(newMessage)],
         ]
         do {
-            _ = try await context.client.merge(address, patch, into: .status)
+            _ = try await context.client(of: self).merge(address, patch, into: .status)
         } catch let answer as Status where answer.code == 409 || answer.code == 404 {
             throw ControllerError.outdatedRead("\(holder.kind.kind) \(holder.key)")
         }

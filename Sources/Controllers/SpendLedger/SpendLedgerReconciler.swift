@@ -35,14 +35,14 @@ struct SpendLedgerReconciler: Reconciler {
         do {
             // Finish earlier months first: no other ledger counts them.
             for ledger in unfinished(of: owner, before: start) { try await count(ledger, for: owner, at: now) }
-            let found = try await context.cluster.ledgerCache.ensure(identity, through: context.client)
+            let found = try await context.cluster.ledgerCache.ensure(identity, through: context.client(of: self))
             guard case .ledger(let ledger) = found else {
                 if case .unreadable(let message) = found { throw ControllerError.blocked(message) }
                 return .requeue
             }
             try await count(ledger, for: owner, at: now)
             if end - now <= Self.lead, let next = owner.identity(at: end) {
-                _ = try await context.cluster.ledgerCache.ensure(next, through: context.client)
+                _ = try await context.cluster.ledgerCache.ensure(next, through: context.client(of: self))
             }
         } catch let error as ControllerError where error.isOutdatedRead {
             return .requeue
@@ -88,7 +88,7 @@ struct SpendLedgerReconciler: Reconciler {
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.setReservations(try await ledgers.releaseStale(newest.status.reservations, at: now))
             guard update.isWorthWriting(over: newest.status) else { return (update, nil) }
-            guard try await context.cluster.ledgerCache.write(update.status, of: newest, through: context.client) != nil
+            guard try await context.cluster.ledgerCache.write(update.status, of: newest, through: context.client(of: self)) != nil
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.isWritten = true
             return (update, nil)

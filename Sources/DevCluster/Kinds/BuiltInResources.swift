@@ -79,6 +79,7 @@ enum BuiltInResources {
 
     private static let others: [ServedResource] = [
         make("batch", "v1", "Job", "jobs", [], ["all"]) {
+            $0.rules.prepare = WorkloadRules.prepareJob
             $0.hasStatus = true
             $0.hasGeneration = true
             $0.rules.warnings = PodWarnings.of(["spec", "template"])

@@ -11,7 +11,7 @@ extension PolicyBound {
                 checks: isRequired ? [.target(withoutDigest)] : [])
         },
         names("serviceAccounts", \.serviceAccounts, of: "pods with service account") {
-            [$0.pods?.serviceAccount].compactMap(\.self)
+            $0.pods?.serviceAccounts ?? []
         },
         PolicyBound("maxJobGPUs", \.maxJobGPUs, limits: changes) { limit, _ in
             BoundLimit(
@@ -59,6 +59,13 @@ extension PolicyBound {
                     }
                 ])
         },
+        PolicyBound("warmPools", \.warmPools, limits: [.task("spec.sandbox")]) { bounds, _ in
+            nameLimit(bounds, of: "sandboxes of warm pool") { list in
+                .request { request, bound in
+                    request.warmPool.flatMap { list.denial(of: $0, by: bound) }.map { "warm pool \($0)" }
+                }
+            }
+        },
     ]
 
     private static let changes: [LimitedField] = [.task("spec.changes")]
@@ -68,14 +75,19 @@ extension PolicyBound {
         _ names: @escaping @Sendable (DecodedChange) -> [String]
     ) -> PolicyBound {
         PolicyBound(name, bounds, limits: changes) { bounds, _ in
-            let list = NameList(allow: bounds.allow, deny: bounds.deny, comparison: .exact, syntax: .text)
-            let denied = list.deny.isEmpty ? [] : ["\(subject) \(list.deny.joined(separator: " or "))"]
-            let others = list.allow.isEmpty ? [] : ["\(subject) other than \(list.allow.joined(separator: " or "))"]
-            let check = BoundCheck.target { change, bound in
-                names(change).compactMap { list.denial(of: $0, by: bound).map { "\(change.title): \($0)" } }
+            nameLimit(bounds, of: subject) { list in
+                .target { change, bound in
+                    names(change).compactMap { list.denial(of: $0, by: bound).map { "\(change.title): \($0)" } }
+                }
             }
-            return BoundLimit(denies: denied + others, problems: list.problems, checks: [check], names: list)
         }
+    }
+
+    private static func nameLimit(_ bounds: NameBounds, of subject: String, check: (NameList) -> BoundCheck) -> BoundLimit {
+        let list = NameList(allow: bounds.allow, deny: bounds.deny, comparison: .exact, syntax: .text)
+        let denied = list.deny.isEmpty ? [] : ["\(subject) \(list.deny.joined(separator: " or "))"]
+        let others = list.allow.isEmpty ? [] : ["\(subject) other than \(list.allow.joined(separator: " or "))"]
+        return BoundLimit(denies: denied + others, problems: list.problems, checks: [check(list)], names: list)
     }
 
     @Sendable

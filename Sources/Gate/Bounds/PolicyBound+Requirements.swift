@@ -9,7 +9,7 @@ extension PolicyBound {
                 checks: [
                     .request { request, bound in
                         // A Terraform plan lists every resource, and most of them are no GPU capacity.
-                        let count = request.changes.count { $0.kind != .cloudResource }
+                        let count = request.changes.count { $0.kind != .cloudResource && $0.through == nil }
                         return count > limit
                             ? "\(count) changes in one task are more than the \(limit) of \(bound)" : nil
                     }

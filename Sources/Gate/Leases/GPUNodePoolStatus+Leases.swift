@@ -27,6 +27,7 @@ extension GPUNodePoolStatus {
     ///
     /// - Parameter uid: of the task that brought it. The task's own lease on the pool ends.
     public mutating func admit(_ spec: GPUNodePoolSpec, broughtBy uid: String?, at now: Timestamp) {
+        recordStep(to: spec, at: now)
         scaleDowns = []
         if let uid { activeLeases.removeAll { $0.taskUID == uid } }
         if let base = admittedBase, !spec.hasSameNodes(as: base) {

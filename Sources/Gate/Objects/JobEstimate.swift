@@ -15,9 +15,8 @@ struct JobEstimate: Sendable, Hashable {
 
     /// - Parameter change: with the operation Run.
     init(_ change: TargetChange, in context: GateContext, namespace: String) {
-        let pods = PodTemplate(ofObject: change.kind, spec: change.after)
         let parallel = change.after?["parallelism"]?.integerValue.map { Int(clamping: $0) } ?? 1
-        gpus = pods?.gpus.map { $0 * min(max(parallel, 0), 1 << 20) }
+        gpus = gpusPerPod(ofTemplate: change.after?["template"] ?? [:]).map { $0 * min(max(parallel, 0), 1 << 20) }
         duration = change.after?["activeDeadlineSeconds"]?.integerValue.map { .seconds(min(max($0, 0), 1 << 31)) }
         guard gpus != 0 else {
             cost = .zero

@@ -12,8 +12,8 @@ public enum JobTemplate {
     /// Kubernetes may start a pod twice, whatever the spec says. With these values it does so only after a failure of the
     /// node or the control plane.
     ///
-    /// - Parameter pool: the pool that runs the Job; nil if the spec selects the nodes.
-    public static func prepared(_ spec: JSONObject, on pool: GPUNodePool?) -> JSONObject {
+    /// - Parameter pool: the pool that runs the Job, with its admitted spec; nil if the spec selects the nodes.
+    public static func prepared(_ spec: JSONObject, on pool: (key: ObjectKey, admitted: GPUNodePoolSpec)?) -> JSONObject {
         var spec = spec
         func fill(_ object: inout JSONObject, _ key: String, _ value: JSONValue) {
             if object[key] == nil { object[key] = value }
@@ -44,14 +44,14 @@ public enum JobTemplate {
     }
 
     /// Interlock labels the nodes of Karpenter pools. For other providers, the author of the Job selects the nodes.
-    private static func place(_ pod: inout JSONObject, on pool: GPUNodePool) {
-        if pool.spec.provider.karpenter != nil {
+    private static func place(_ pod: inout JSONObject, on pool: (key: ObjectKey, admitted: GPUNodePoolSpec)) {
+        if pool.admitted.provider.karpenter != nil {
             var selector = pod["nodeSelector"]?.objectValue ?? [:]
-            selector["interlock.dev/pool"] = .string(pool.metadata.name)
-            selector["interlock.dev/pool-namespace"] = .string(pool.metadata.namespace)
+            selector["interlock.dev/pool"] = .string(pool.key.name)
+            selector["interlock.dev/pool-namespace"] = .string(pool.key.namespace)
             pod["nodeSelector"] = .object(selector)
         }
-        let tolerated: [JSONValue] = pool.spec.taints.map { taint in
+        let tolerated: [JSONValue] = pool.admitted.taints.map { taint in
             ["key": .string(taint.key), "operator": "Exists", "effect": .string(taint.effect.rawValue)]
         }
         if !tolerated.isEmpty { pod["tolerations"] = .array((pod["tolerations"]?.arrayValue ?? []) + tolerated) }
@@ -75,6 +75,34 @@ public enum JobTemplate {
         }
         template["spec"] = .object(pod)
         spec["template"] = .object(template)
+        return spec
+    }
+
+    /// The spec of a Job as the API server stores it, without what differs in each Job: its id, and the labels that the server
+    /// gives its pods.
+    public static func judged(_ stored: JSONValue) -> JSONValue {
+        var spec = stored
+        if spec["manualSelector"] != true {
+            spec["selector"] = nil
+            var labels = spec[path: "template", "metadata", "labels"]?.objectValue ?? [:]
+            for name in ["controller-uid", "job-name"] {
+                labels[name] = nil
+                labels["batch.kubernetes.io/" + name] = nil
+            }
+            spec["template"]?["metadata"]?["labels"] = labels.isEmpty ? nil : .object(labels)
+            spec["template"]?["metadata"]?["creationTimestamp"] = nil
+            if spec[path: "template", "metadata"] == [:] { spec["template"]?["metadata"] = nil }
+        }
+        for field in ["containers", "initContainers"] {
+            guard let containers = spec[path: "template", "spec", field]?.arrayValue else { continue }
+            spec["template"]?["spec"]?[field] = .array(
+                containers.map { container in
+                    var container = container
+                    let others = (container["env"]?.arrayValue ?? []).filter { $0["name"]?.stringValue != idVariable }
+                    container["env"] = others.isEmpty ? nil : .array(others)
+                    return container
+                })
+        }
         return spec
     }
 

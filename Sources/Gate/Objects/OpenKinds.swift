@@ -13,19 +13,33 @@ enum OpenKinds {
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
             if let message = problem(with: change, input) { return [denial("kind", message)] }
             guard matching.contains(where: { $0.policy.spec?.match.kinds.contains(kind) == true }) else {
-                return [denial("kind", closed(change.title, kind))]
+                let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
+                return [denial("kind", closed(title, kind))]
             }
-            let names = change.pods?.serviceAccount
-            guard let account = names, account != change.podsBefore?.serviceAccount,
-                !matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts != nil })
-            else { return [] }
-            return [
+            // A list of denied names allows nothing: it cannot know the account that is created tomorrow.
+            if matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts?.allow.isEmpty == false }) {
+                return []
+            }
+            let earlier = change.podsBefore?.serviceAccounts ?? []
+            return (change.pods?.serviceAccounts ?? []).filter { !earlier.contains($0) }.map { account in
                 denial(
                     "serviceAccounts",
                     "\(change.title) uses service account \(account), which no policy allows; add it to bounds.serviceAccounts of a policy"
                 )
-            ]
+            }
         }
+    }
+
+    /// The template of a warm pool can have GPUs and a service account, so a policy has to list the pool.
+    static func sandboxDenials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
+        guard let pool = input.request.warmPool,
+            !scopes.contains(where: { !$0.sure.isEmpty && $0.policy.spec?.bounds?.warmPools?.allow.isEmpty == false })
+        else { return [] }
+        return [
+            denial(
+                "warmPools",
+                "no policy allows a sandbox of warm pool \(pool); an admin can add it to bounds.warmPools.allow of a policy")
+        ]
     }
 
     static func closed(_ title: String, _ kind: TargetKind) -> String {
@@ -34,6 +48,15 @@ enum OpenKinds {
 
     private static func problem(with change: DecodedChange, _ input: GateInput) -> String? {
         let target = change.change
+        if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
+            return reason
+        }
+        if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
+            return """
+                \(change.title): names that end in -agent or in ten hexadecimal digits are for the configuration of agents; \
+                choose another name
+                """
+        }
         return ProtectedKinds.reason(
             target.kind, labels: target.labels, namespace: input.request.namespace,
             controllerNamespace: input.context.signers.namespace

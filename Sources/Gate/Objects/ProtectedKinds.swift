@@ -12,14 +12,31 @@ public enum ProtectedKinds {
         "ServiceAccount",
     ]
     /// Pools have a price; their provider's objects have none.
-    private static let providers = ["karpenter", "cluster.x-k8s.io"]
+    private static let providers = [
+        "karpenter", "cluster.x-k8s.io", "machine.openshift.io", "autoscaling.openshift.io", "machine.sapcloud.io",
+    ]
     private static let suffixes = [".gatekeeper.sh", ".kyverno.io"]
+    /// Users write these labels, to say which model or index an object serves.
+    private static let usersLabels: Set<String> = ["interlock.dev/model", "interlock.dev/index"]
+
+    /// Whether objects of this kind are machines, or ask for them.
+    static func providesNodes(_ kind: TargetKind) -> Bool {
+        kind == .gpuNodePool || providers.contains(where: kind.group.contains)
+            || ["NodePool", "NodeClaim"].contains(kind.name)
+    }
+
+    /// Whether an agent's runtime may mount an object of this name: the pointer of an agent, or a revision.
+    static func isDeliveryName(_ name: String, of kind: TargetKind) -> Bool {
+        let parts = name.split(separator: "-")
+        guard kind == .configMap, parts.count > 1, let last = parts.last else { return false }
+        return last == "agent" || (last.count == 10 && last.allSatisfy(\.isHexDigit))
+    }
 
     /// Why no task can change this kind; nil where policies and roles decide.
     public static func reason(_ kind: TargetKind) -> String? {
         if kind.isOwn { return nil }
         let group = kind.group
-        if providers.contains(where: group.contains) || ["NodePool", "NodeClaim"].contains(kind.name) {
+        if providesNodes(kind) {
             return "\(kind.rawValue) provides the nodes of pools; change the GPUNodePool instead"
         }
         let isProtected =
@@ -41,7 +58,7 @@ public enum ProtectedKinds {
         if namespace == controllerNamespace {
             return "tasks can change only pools and agents in \(namespace), the controller's namespace"
         }
-        return labels.keys.contains { $0.hasPrefix(InterlockGroup.name + "/") }
+        return labels.keys.contains { $0.hasPrefix(InterlockGroup.name + "/") && !usersLabels.contains($0) }
             ? "Interlock wrote this \(kind.name); change the AgentConfig or GPUNodePool that it belongs to" : nil
     }
 }

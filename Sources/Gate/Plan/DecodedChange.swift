@@ -17,10 +17,14 @@ struct DecodedChange: Sendable {
     let change: TargetChange
     let content: Content
     /// The pods that the object runs after the change, and before it.
-    let pods: PodTemplate?
-    let podsBefore: PodTemplate?
+    let pods: ObjectPods?
+    let podsBefore: ObjectPods?
     /// For the operation Run.
     private(set) var job: JobEstimate?
+    /// The paths of the fields that are not known to be harmless.
+    private(set) var unlisted: [String] = []
+    /// Boxed, because most changes have none and a Terraform plan has thousands of changes.
+    private var sums: [StepSum] = []
     /// Every field of `/spec` that changes.
     let differences: [FieldDifference]
 
@@ -28,19 +32,23 @@ struct DecodedChange: Sendable {
         self.change = change
         content = Self.content(of: change)
         let after = change.operation == .delete ? nil : change.after
-        pods = change.kind.isOwn ? nil : PodTemplate(ofObject: change.kind, spec: after)
-        podsBefore = change.kind.isOwn ? nil : PodTemplate(ofObject: change.kind, spec: change.before)
+        pods = change.kind.isOwn ? nil : ObjectPods(in: after, of: change.kind)
+        podsBefore = change.kind.isOwn ? nil : ObjectPods(in: change.before, of: change.kind)
         let field = change.kind.contentField
         differences = JSONDifference.between(before: change.before, after: after).map {
             FieldDifference(path: "/\(field)" + $0.path, from: $0.from, to: $0.to)
         }
     }
 
-    /// With the cost of a Job.
-    init(_ change: TargetChange, in context: GateContext, namespace: String) {
+    /// With what depends on the cluster: the cost of a Job, the impact, and earlier steps.
+    init(_ change: TargetChange, of request: ChangeRequest, in context: GateContext) {
         self.init(change)
-        if change.operation == .run { job = JobEstimate(change, in: context, namespace: namespace) }
+        if change.operation == .run { job = JobEstimate(change, in: context, namespace: request.namespace) }
+        unlisted = ImpactTable.unlisted(in: self, of: request, context)
+        if let sum = StepSum(self, of: request, in: context) { sums = [sum] }
     }
+
+    var sum: StepSum? { sums.first }
 
     /// For messages: `GPUNodePool h100-inference`.
     var title: String { "\(change.kind.name) \(change.target)" }
@@ -66,6 +74,11 @@ struct DecodedChange: Sendable {
     var effect: String? {
         if case .cloudResource(_, let after?) = content, after.isReplaced { return "deleted and created anew" }
         if let job { return "runs with \(job.summary)" }
+        if let actor = change.through {
+            let old = change.before?["replicas"]?.integerValue
+            guard let new = change.after?["replicas"]?.integerValue, new != old else { return "\(actor) acts on it" }
+            return "up to \(old.map { "\($0) → " } ?? "")\(new) replicas, through \(actor)"
+        }
         if case .object(let before?, let after?) = content, let old = before["replicas"]?.integerValue,
             let new = after["replicas"]?.integerValue, old != new
         {

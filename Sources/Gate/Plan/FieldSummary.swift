@@ -21,6 +21,12 @@ enum FieldSummary {
             + [FieldDifference(path: "/spec", from: nil, to: .string("… and \(rest) more fields"))]
     }
 
+    /// The first of these paths. If there are more, the last entry has their number.
+    static func named(_ paths: [String]) -> [String] {
+        let first = paths.prefix(12).map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(maximumBytes))) }
+        return first + (paths.count > first.count ? ["… and \(paths.count - first.count) more"] : [])
+    }
+
     private static func shortened(_ difference: FieldDifference) -> FieldDifference {
         FieldDifference(
             path: difference.path, from: difference.from.map(shortened), to: difference.to.map(shortened))

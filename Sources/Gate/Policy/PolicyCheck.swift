@@ -38,11 +38,6 @@ struct PolicyCheck {
         for set in bounds {
             for problem in set.limit.problems { report(set.bound.path, problem) }
         }
-        if let bounds = spec.bounds, bounds.scaleWindow != nil, bounds.maxScaleStep == nil,
-            bounds.maxScaleFactor == nil
-        {
-            report("bounds.scaleWindow", "needs maxScaleStep or maxScaleFactor")
-        }
     }
 
     private mutating func check(_ budget: Budget) {

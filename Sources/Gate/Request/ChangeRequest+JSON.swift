@@ -70,6 +70,8 @@ extension TargetChange {
         members["before"] = before
         members["after"] = after
         if !scaling.isEmpty { members["scaling"] = scaling.json }
+        if !unapproved.isEmpty { members["unapproved"] = unapproved.json }
+        members["through"] = through?.json
         members["nodes"] = nodes?.json
         members["apiVersion"] = apiVersion?.json
         members["pool"] = pool?.json
@@ -84,6 +86,8 @@ extension TargetChange {
             operation: try members.decode("operation"), before: members["before"], after: members["after"],
             scaling: try members.decode("scaling", default: []), nodes: try members.decodeIfPresent("nodes"))
         apiVersion = try members.decodeIfPresent("apiVersion")
+        unapproved = try members.decode("unapproved", default: [])
+        through = try members.decodeIfPresent("through")
         pool = try members.decodeIfPresent("pool")
     }
 }

@@ -56,6 +56,9 @@ extension ChangeRequest {
     /// Nil for a direct edit.
     var taskName: String? { task?[path: "metadata", "name"]?.stringValue }
 
+    /// Where the task wants a sandbox from; nil if it wants none.
+    var warmPool: String? { task?[path: "spec", "sandbox", "warmPool"]?.stringValue }
+
     /// The reasons that approvers read; empty for a direct edit.
     var purpose: JSONObject {
         var purpose = JSONObject(
@@ -124,6 +127,10 @@ public struct TargetChange: Sendable, Hashable {
     public var unproven: [UnprovenField] = []
     /// For a pool: recent changes of its admitted nodes. Not part of the digest.
     public var scaling: [ScaleRecord] = []
+    /// For a pool: its sizes before recent changes that nobody approved. Not part of the digest.
+    public var unapproved: [UnapprovedStep] = []
+    /// The object whose change counts as this one, such as `HorizontalPodAutoscaler web`; nil if the target itself is written.
+    public var through: String?
     /// For a scaling group in a Terraform plan: its limit, which can grow like `replicas`. Bounds on growth apply to
     /// each.
     public var otherGrowth: NodeGrowth?
@@ -137,7 +144,7 @@ public struct TargetChange: Sendable, Hashable {
     public init(
         name: String, kind: TargetKind, target: String, targetUID: String? = nil, labels: [String: String] = [:],
         operation: Operation = .apply, before: JSONValue?, after: JSONValue?, scaling: [ScaleRecord] = [],
-        nodes: Int? = nil
+        unapproved: [UnapprovedStep] = [], nodes: Int? = nil
     ) {
         self.name = name
         self.kind = kind
@@ -148,6 +155,7 @@ public struct TargetChange: Sendable, Hashable {
         self.before = before
         self.after = after
         self.scaling = scaling
+        self.unapproved = unapproved
         self.nodes = nodes
     }
 }

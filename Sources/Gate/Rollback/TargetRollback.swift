@@ -27,14 +27,14 @@ public enum TargetRollback: Sendable, Hashable {
 
     /// - Parameter live: nil if the target does not exist.
     public init(of admitted: AdmittedTarget, live: Live?) {
-        let isCreated = admitted.uid == nil
+        let isCreated = admitted.uid == nil || admitted.wasCreated == true
         if admitted.operation == .run {
             self = .done
         } else if admitted.operation == .delete {
             let isUntouched = live.map { $0.uid == admitted.uid && !$0.isBeingDeleted } ?? false
             self = isUntouched ? .done : .keep("was deleted, which cannot be rolled back; create it again")
         } else if let live {
-            if !isCreated, live.uid != admitted.uid {
+            if let uid = admitted.uid, live.uid != uid {
                 self = .keep("was deleted and created again")
             } else if live.isBeingDeleted {
                 self = isCreated ? .deleting : .keep("is being deleted")

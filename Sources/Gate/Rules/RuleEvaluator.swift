@@ -36,7 +36,7 @@ final class RuleEvaluator {
         rules = policy.rules
         namesKinds = policy.spec?.match.kinds.isEmpty == false
         self.facts = facts
-        cost = RuleCost.value(input.estimate, window: input.window(of: [policy]))
+        cost = RuleCost.value(input.summedEstimate, window: input.window(of: [policy]))
         budget = { _ in Evaluation(value: RuleCost.budget(of: policy, input: input)) }
     }
 

@@ -35,7 +35,7 @@ struct RuleFacts: Sendable {
             ]
         }
         plan = Value([
-            "impact": .string((impacts.max() ?? .none).rawValue), "changes": .array(planned),
+            "impact": .string(max(impacts.max() ?? .none, request.warmPool == nil ? .none : .medium).rawValue), "changes": .array(planned),
         ])
         task = Value(request.task ?? .null)
         agent = Value(Self.document(of: request.agent))

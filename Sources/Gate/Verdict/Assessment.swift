@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 /// The plan of a request, and its verdict.
 public struct Assessment: Sendable, Hashable {
@@ -25,6 +26,8 @@ public struct Assessment: Sendable, Hashable {
     public var verification: [PolicyChecks] = []
     /// The enforced policies for which the plan must be on record before it is admitted.
     public var evidence: [String] = []
+    /// When an earlier step stops counting to the sums of the plan.
+    public var sumChangesAt: Timestamp?
     /// What a break-glass may pass, by the policies that block the change.
     public var breakGlass: [BreakGlassOffer] = []
 

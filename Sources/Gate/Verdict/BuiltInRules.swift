@@ -75,7 +75,7 @@ enum BuiltInRules {
         var problems: [String] = []
         var names: [String: String] = [:]
         var seen: Set<String> = []
-        for change in input.changes {
+        for change in input.changes where change.change.through == nil {
             if case .unreadable(let problem) = change.content { problems.append(problem) }
             let name = change.change.name
             if !seen.insert(name).inserted { problems.append("two changes have the name \(name); rename one of them") }

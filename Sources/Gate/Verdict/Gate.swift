@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The gate: plans changes, checks them against all rules, and decides whether they may happen.
@@ -19,6 +20,7 @@ public enum Gate {
 
         var rules = BuiltInRules.verdicts(for: input, worstCase: input.estimate.worstCase(over: window))
         rules += OpenKinds.denials(of: input, enforced.map(\.scope))
+        rules += OpenKinds.sandboxDenials(of: input, enforced.map(\.scope))
         rules += enforced.flatMap(\.rules)
         var requirements = enforced.flatMap(\.requirements)
         let answered = enforced.reduce(into: Set()) { $0.formUnion($1.answered) }
@@ -43,6 +45,7 @@ public enum Gate {
             plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
             advisories: others.flatMap(\.rules))
         assessment.uncounted = enforced.flatMap(\.uncountedDenials)
+        assessment.sumChangesAt = input.changes.compactMap { $0.sum?.until }.min()
         assessment.uid = request.uid
         assessment.involved = InvolvedPerson.all(in: request, input.changes)
         assessment.identities = context.policies.identities
@@ -62,13 +65,14 @@ public enum Gate {
         var plan = PlanStatus()
         plan.impact = input.impact
         plan.cost = input.estimate.planCost(over: window)
-        plan.changes = zip(input.changes, input.impacts).map { planned($0, impact: $1, of: input.changes.count) }
+        plan.changes = zip(input.changes, input.impacts).map { planned($0, impact: $1, of: input) }
+        if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
         plan.digest = PlanDigest.of(input.request, cost: plan.cost, rules: rules)
         plan.purpose = PlanDigest.ofPurpose(input.request)
         return plan
     }
 
-    private static func planned(_ change: DecodedChange, impact: Impact, of changes: Int) -> PlannedChange {
+    private static func planned(_ change: DecodedChange, impact: Impact, of input: GateInput) -> PlannedChange {
         var planned = PlannedChange()
         planned.name = change.change.name
         planned.kind = change.change.kind
@@ -77,7 +81,21 @@ public enum Gate {
         planned.operation = change.change.operation
         planned.impact = impact
         planned.effect = change.effect
-        planned.differences = FieldSummary.listed(change.differences, changes: changes)
+        planned.unlisted = FieldSummary.named(change.unlisted)
+        planned.sum = change.sum?.summary(at: input.context.prices)
+        planned.differences = FieldSummary.listed(change.differences, changes: input.changes.count)
+        return planned
+    }
+
+    /// No change of a task can have this name.
+    private static func sandbox(of warmPool: String) -> PlannedChange {
+        var planned = PlannedChange()
+        planned.name = "spec.sandbox"
+        planned.kind = .sandboxClaim
+        planned.target = warmPool
+        planned.impact = .medium
+        planned.effect = "a sandbox of warm pool \(warmPool)"
+        planned.differences = [FieldDifference(path: "/spec/warmPoolRef/name", from: nil, to: .string(warmPool))]
         return planned
     }
 }

@@ -8,6 +8,8 @@ struct GateInput: Sendable {
     let changes: [DecodedChange]
     let impacts: [Impact]
     let estimate: CostEstimate
+    /// With the recent steps that nobody approved. Expressions see this one.
+    let summedEstimate: CostEstimate
     let pools: [ObjectKey: ChangedPool]
     /// For expressions; nil where no policy has any.
     let facts: RuleFacts?
@@ -15,19 +17,29 @@ struct GateInput: Sendable {
     init(_ request: ChangeRequest, in context: GateContext) {
         self.request = request
         self.context = context
-        changes = request.changes.map { DecodedChange($0, in: context, namespace: request.namespace) }
+        changes = request.changes.map { DecodedChange($0, of: request, in: context) }
         impacts = changes.map(ImpactTable.impact)
         estimate = CostEstimate(of: changes, prices: context.prices, at: context.now)
+        summedEstimate =
+            changes.contains { $0.sum?.isGrowth == true }
+            ? CostEstimate(of: changes.map(Self.summed), prices: context.prices, at: context.now) : estimate
         pools = ChangedPool.all(in: changes, of: request, context)
         facts =
             context.policies.hasRules
             ? RuleFacts(request, changes: changes, impacts: impacts, estimate: estimate) : nil
     }
 
+    private static func summed(_ decoded: DecodedChange) -> DecodedChange {
+        guard let sum = decoded.sum, sum.isGrowth else { return decoded }
+        var change = decoded.change
+        change.before = sum.start.json
+        return DecodedChange(change)
+    }
+
     /// A task that changes this many objects has High impact, whatever each change is.
     private static let manyObjects = 10
 
-    var impact: Impact { max(impacts.max() ?? .none, changesMany ? .high : .none) }
+    var impact: Impact { max(impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : .medium) }
 
     /// Without a Terraform plan, which lists every resource.
     private var changesMany: Bool {

@@ -14,6 +14,9 @@ public struct AgentTaskStatus: SchemaObject {
     public var approvals: ApprovalStatus?
     public var breakGlass: [BreakGlassRecord] = []
     public var admission: TaskAdmission?
+    public var interrupted: [AdmittedTarget] = []
+    public var failure: String?
+    public var endingJobs: [String] = []
     public var lease: LeaseStatus?
     public var steps: [StepStatus] = []
     public var checks: [CheckStatus] = []
@@ -41,6 +44,15 @@ public struct AgentTaskStatus: SchemaObject {
             .atomicItems),
         .optional(
             "admission", \.admission, "Admitted plan. Each target can adopt exactly this content, and only once."),
+        .collection(
+            "interrupted", \.interrupted,
+            "Targets of an admission that was withdrawn before the task had ended. The next one keeps their earlier values.",
+            .atomicItems),
+        .optional(
+            "failure", \.failure, "Why the task makes no more changes. It fails when the checks of policies have ended."),
+        .collection(
+            "endingJobs", \.endingJobs, "Jobs that the task no longer waits for, until they and their pods are gone.",
+            .atomicItems),
         .optional("lease", \.lease, "Start and end of the task's lease."),
         .collection("steps", \.steps, "Progress of each change.", .itemsByKey(["name"])),
         .collection("checks", \.checks, "Progress of each check.", .itemsByKey(["name"])),
@@ -72,6 +84,7 @@ public struct LeaseStatus: SchemaObject {
 /// One run of a task. It survives restarts of the controller.
 public struct Session: SchemaObject {
     public var id = ""
+    public var changes: String?
     public var startedAt: Timestamp?
     public var lastProgressAt: Timestamp?
 
@@ -79,6 +92,7 @@ public struct Session: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("id", \.id, "ID of the run."),
+        .optional("changes", \.changes, "Digest of the changes and checks. While it stays, so do the task's Jobs."),
         .optional("startedAt", \.startedAt, "When planning started."),
         .optional("lastProgressAt", \.lastProgressAt, "When the task last made progress."),
     ]

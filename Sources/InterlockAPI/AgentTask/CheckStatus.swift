@@ -26,6 +26,7 @@ public struct CheckStatus: SchemaObject {
     public var from: Timestamp?
     public var until: Timestamp?
     public var since: Timestamp?
+    public var progress: Int?
     public var message: String?
 
     public init() {}
@@ -41,6 +42,9 @@ public struct CheckStatus: SchemaObject {
         .optional("from", \.from, "When measuring begins."),
         .optional("until", \.until, "When the check fails if it has not passed. Time without data does not count."),
         .optional("since", \.since, "Since when the value has been within the limits, outside of them, or unknown."),
+        .optional(
+            "progress", \.progress,
+            "For a check of a policy: how far the task was when it began. It runs again if the task went on since."),
         .optional("message", \.message, "Why the check has this phase."),
     ]
 }

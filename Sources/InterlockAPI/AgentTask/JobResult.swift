@@ -7,6 +7,7 @@ public struct JobResult: SchemaObject {
     public var message: String?
     public var reason: String?
     public var startedAt: Timestamp?
+    public var ranFrom: Timestamp?
     public var endedAt: Timestamp?
     public var cost: Money?
     public var currency: String?
@@ -21,6 +22,7 @@ public struct JobResult: SchemaObject {
         .optional("message", \.message, "Termination message of this container, or its last lines."),
         .optional("reason", \.reason, "Why the Job's pod does not run or was killed, such as a quota or OOMKilled."),
         .optional("startedAt", \.startedAt, "When the Job started."),
+        .optional("ranFrom", \.ranFrom, "When its program began to run. Empty if no pod was seen running."),
         .optional("endedAt", \.endedAt, "When the Job ended."),
         .optional("cost", \.cost, "Cost of the Job's GPUs while it ran, at the prices of its pool."),
         .optional("currency", \.currency, "Currency of the cost."),

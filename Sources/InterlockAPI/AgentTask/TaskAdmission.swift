@@ -31,6 +31,7 @@ public struct TaskAdmission: SchemaObject {
 public struct AdmittedCheck: SchemaObject {
     public var name = ""
     public var change: String?
+    public var onFailure: OnFailure?
     /// An object without a schema: with the rules of checks, the API server would refuse the definition as too expensive.
     private var content = JSONObject()
 
@@ -47,7 +48,8 @@ public struct AdmittedCheck: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the check in status.checks."),
-        .optional("change", \.change, "Change that the check follows. Empty if it follows all changes."),
+        .optional("change", \.change, "Change that the check follows. Empty if it follows all changes, or is of a policy."),
+        .optional("onFailure", \.onFailure, "For a check of a policy: what the policy says about its failure."),
         .required("check", \.content, "Content of the check."),
     ]
 }
@@ -92,6 +94,9 @@ public struct AdmittedTarget: SchemaObject {
     public var over: Int?
     /// For a rollback; nil for a deletion, a lease, and an object that the change creates.
     public var earlier: EarlierValues?
+    public var tolerated: [String] = []
+    public var isResumed: Bool?
+    public var wasCreated: Bool?
 
     public init() {}
 
@@ -112,6 +117,13 @@ public struct AdmittedTarget: SchemaObject {
         .optional(
             "over", \.over, "For a lease: nodes that the pool had without the lease when Interlock admitted it."),
         .optional("earlier", \.earlier, "Earlier values of the target, for a rollback."),
+        .collection(
+            "tolerated", \.tolerated,
+            "Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.",
+            .atomicItems),
+        .optional(
+            "resumed", \.isResumed, "True if an interrupted run of the task has made this change already."),
+        .optional("created", \.wasCreated, "True if that run created the target."),
     ]
 
     /// The target as changes name it.

@@ -12,6 +12,7 @@ public struct GPUNodePoolStatus: SchemaObject {
     public var activeLeases: [ActiveLease] = []
     public var scaleDowns: [ScaleDown] = []
     public var scaling: [ScaleRecord] = []
+    public var unapproved: [UnapprovedStep] = []
     public var provider: ProviderObservation?
     public var idle: IdleObservation?
     public var hourlyCost: Money?
@@ -49,6 +50,10 @@ public struct GPUNodePoolStatus: SchemaObject {
         .collection(
             "scaling", \.scaling, "Recent changes of the admitted number of nodes, latest first.", .maximumItems(64),
             .atomicItems),
+        .collection(
+            "unapproved", \.unapproved,
+            "Sizes before the changes since the last approval, latest first. The next change adds up with them.",
+            .maximumItems(UnapprovedStep.maximumKept), .atomicItems),
         .optional("provider", \.provider, "Object at the provider, and its progress."),
         .optional(
             "idle", \.idle, "How long the GPUs have been idle. Set if the pool or a policy scales down idle pools."),

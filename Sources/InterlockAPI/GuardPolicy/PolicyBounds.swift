@@ -28,6 +28,7 @@ public struct PolicyBounds: SchemaObject {
     public var maxJobGPUs: Int?
     public var maxJobDuration: DurationString?
     public var maxJobCost: Money?
+    public var warmPools: NameBounds?
 
     public init() {}
 
@@ -59,7 +60,7 @@ public struct PolicyBounds: SchemaObject {
             "Maximum number of nodes that a pool may add to its fewest nodes within scaleWindow.", .minimum(0)),
         .optional(
             "scaleWindow", \.scaleWindow,
-            "Time over which maxScaleFactor and maxScaleStep add up several changes. With 0s, each change counts alone. Default: 1h."
+            "Time over which several changes of a pool add up: for maxScaleFactor and maxScaleStep, and for the impact and cost of those without approval. With 0s, each change counts alone. Default: 1h."
         ),
         .optional(
             "requireEncryptionAtRest", \.requireEncryptionAtRest,
@@ -86,13 +87,17 @@ public struct PolicyBounds: SchemaObject {
             "Whether these images must have a digest, as in example.com/eval@sha256:…."),
         .optional(
             "serviceAccounts", \.serviceAccounts,
-            "Service accounts of pods. Without this bound, a change cannot choose another one than default.",
+            "Service accounts of pods. A change can choose another one than default only if a policy lists it in allow.",
             .names(.text)),
         .optional("maxJobGPUs", \.maxJobGPUs, "Maximum number of GPUs that one Job uses at a time.", .minimum(0)),
         .optional("maxJobDuration", \.maxJobDuration, "Longest time that a Job may run."),
         .optional(
             "maxJobCost", \.maxJobCost, "Maximum cost of a Job's GPUs. With this bound, a Job must name its pool.",
             .pattern(Money.nonNegativePattern)),
+        .optional(
+            "warmPools", \.warmPools,
+            "SandboxWarmPools of tasks. A task gets a sandbox only of a pool that a policy lists in allow.",
+            .names(.text)),
     ]
 }
 

@@ -3,14 +3,19 @@ import KubeCore
 /// Checks for all tasks that a policy matches.
 public struct PolicyVerification: SchemaObject {
     public var checks: [Verification] = []
+    public var onFailure = OnFailure.rollback
     public var onMissingData: OnMissingData?
 
     public init() {}
 
     public static let fields: [Field<Self>] = [
         .collection(
-            "checks", \.checks, "Checks after all changes of a task, in addition to its own.", .maximumItems(16),
+            "checks", \.checks, "Checks after each change of a task, beside its own.", .maximumItems(16),
             .itemsByKey(["name"])),
+        .defaulted(
+            "onFailure", \.onFailure, to: .rollback,
+            "What happens when one of these checks fails. Rollback restores the earlier values, whatever the task says. Hold leaves it to the task's onFailure."
+        ),
         .optional(
             "onMissingData", \.onMissingData, "What happens to a task whose checks have no data for a long time."),
     ]

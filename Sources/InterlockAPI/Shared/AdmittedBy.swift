@@ -11,6 +11,7 @@ public struct AdmittedBy: SchemaObject {
     public var agent: String?
     public var change: String?
     public var requester: String?
+    public var isApproved: Bool?
     public var generation = 0
 
     public init() {}
@@ -24,6 +25,7 @@ public struct AdmittedBy: SchemaObject {
         .optional("agent", \.agent, "Agent of the task."),
         .optional("change", \.change, "Name of the change in the task."),
         .optional("requester", \.requester, "User who requested the change."),
+        .optional("approved", \.isApproved, "True if a person approved the plan."),
         .observed("generation", \.generation, "Generation of the admitted spec."),
     ]
 }

@@ -30,6 +30,8 @@ public struct PlannedChange: SchemaObject {
     public var impact = Impact.none
     public var uid: String?
     public var effect: String?
+    public var unlisted: [String] = []
+    public var sum: String?
     public var differences: [FieldDifference] = []
 
     public init() {}
@@ -42,6 +44,12 @@ public struct PlannedChange: SchemaObject {
         .required("operation", \.operation, "Apply, Delete or Run."),
         .required("impact", \.impact, "Impact of this change."),
         .optional("effect", \.effect, "Summary of the change, such as 2 → 6 nodes."),
+        .collection(
+            "unlisted", \.unlisted, "Fields that make the impact High, because they are not known to be harmless.",
+            .atomicItems),
+        .optional(
+            "sum", \.sum,
+            "This change together with the recent ones that had no approval. The impact and the rules count this sum."),
         .collection("fields", \.differences, "Fields that change, with their values before and after.", .atomicItems),
     ]
 }

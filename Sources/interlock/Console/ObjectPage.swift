@@ -58,6 +58,12 @@ struct ObjectPage {
                 "section", ["class": "card"],
                 HTML("h2", [:], "\(change.operation.rawValue) \(change.kind.name) \(change.target)"),
                 HTML("p", ["class": "effect"], HTML(change.effect ?? "")),
+                change.sum.map { HTML("p", [:], HTML("strong", [:], "In sum: "), HTML($0)) } ?? "",
+                change.unlisted.isEmpty
+                    ? ""
+                    : HTML(
+                        "p", [:], HTML("strong", [:], "High, because these are not known to be harmless: "),
+                        HTML("code", [:], HTML(change.unlisted.joined(separator: ", ")))),
                 ConsoleParts.table(
                     "Fields of \(change.target) that change", ["Field", "Before", "After"],
                     change.differences.map { difference in

@@ -37,6 +37,9 @@ struct PlanReport {
         if change.operation == .apply, change.differences.isEmpty { lines.append("      no difference") }
         for difference in change.differences.prefix(40) { lines.append("      " + text(of: difference)) }
         if change.differences.count > 40 { lines.append("      … and \(change.differences.count - 40) more fields") }
+        if let sum = change.sum { lines.append("      in sum: " + terminal.styled(printable(sum), .bold)) }
+        if !change.unlisted.isEmpty { lines.append("      High, because these are not known to be harmless:") }
+        lines += change.unlisted.map { "        " + printable($0) }
         return lines
     }
 

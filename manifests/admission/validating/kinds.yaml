@@ -68,6 +68,53 @@ spec:
   policyName: interlock-controller-kinds
   validationActions: [Deny]
 ---
+# An autoscaler would change for a task what the task may not change itself.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-controller-scalers
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: ["*"]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: [horizontalpodautoscalers, scaledobjects]
+      scope: "*"
+  matchConditions:
+  - name: the-controller
+    expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock'
+  variables:
+  - name: targets
+    expression: |-
+      ((object == null ? [] : [object]) + (oldObject == null ? [] : [oldObject])).map(o, o.?spec.?scaleTargetRef)
+        .filter(t, t.?apiVersion.orValue('')
+          .matches('^(interlock[.]dev|(.+[.])?cluster[.]x-k8s[.]io|karpenter[.][^/]+)/')).map(t, t.?kind.orValue('object'))
+  validations:
+  - expression: size(variables.targets) == 0
+    message: Interlock may never write an autoscaler for machines or pools
+    messageExpression: |-
+      'Interlock may never write an autoscaler for kind ' + variables.targets[0] + '; change the GPUNodePool instead'
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-controller-scalers
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-controller-scalers
+  validationActions: [Deny]
+---
 # In its own namespace, the controller writes only its own objects.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,4 +1,7 @@
+import Gate
 import InterlockAPI
+import JSON
+import KubeCore
 
 extension AgentTaskSpec {
     /// The changes, with the Jobs that check them as changes of their own: policies bound these like all Jobs.
@@ -7,6 +10,9 @@ extension AgentTaskSpec {
             [change] + change.verify.compactMap { $0.jobChange(after: [change.name]) }
         } + verify.compactMap { $0.jobChange(after: changes.map(\.name)) }
     }
+
+    /// Of what the task does. Its reasons, its deadline, its lease and a suspension are no part of it.
+    var changesDigest: String { String(ContentDigest.sha256([changes.json, verify.json]).suffix(16)) }
 }
 
 extension Verification {

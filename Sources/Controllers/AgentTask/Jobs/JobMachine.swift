@@ -20,7 +20,8 @@ enum JobMachine {
         if condition("Complete", of: job) != nil { return .done }
         let result = result(of: job, pods, step.job ?? JobResult())
         if let failure = condition("Failed", of: job) {
-            let reason = result.reason.map { result.exitCode == nil ? "; it never started: \($0)" : "; \($0)" } ?? ""
+            let cause = result.reason.map { ": \($0)" } ?? ""
+            let reason = result.ranFrom == nil ? "; it never started\(cause)" : result.reason.map { "; \($0)" } ?? ""
             let exit = result.exitCode.map { "; exit code \($0)" } ?? ""
             let lines = result.message.map { ": \($0)" } ?? ""
             return .fail("\(title) failed: \(failure["message"]?.stringValue ?? "")\(reason)\(exit)\(lines)")
@@ -51,6 +52,13 @@ enum JobMachine {
         } else if pods.isEmpty, job[path: "status", "failed"] == nil, let refusal = refusal(in: events) {
             result.reason = refusal
         }
+        let programs = pods.map(PodState.init).flatMap(\.programs).filter(hasStarted)
+        if result.ranFrom == nil, !programs.isEmpty || condition("Complete", of: job) != nil {
+            let starts = programs.compactMap { program in
+                time(program[path: "state", "running", "startedAt"] ?? program[path: "state", "terminated", "startedAt"])
+            }
+            result.ranFrom = starts.min() ?? result.startedAt ?? result.endedAt
+        }
         guard let last = lastContainer(of: pods)?.status[path: "state", "terminated"] else { return result }
         result.exitCode = last["exitCode"]?.integerValue.map { Int(clamping: $0) }
         result.message = last["message"]?.stringValue.flatMap(lastLines) ?? earlier.message
@@ -63,21 +71,28 @@ enum JobMachine {
         return pods.filter { isOwned($0, by: jobUID) }
     }
 
-    private static func isOwned(_ object: JSONValue, by uid: String) -> Bool {
+    static func isOwned(_ object: JSONValue, by uid: String) -> Bool {
         (object[path: "metadata", "ownerReferences"]?.arrayValue ?? []).contains { $0["uid"]?.stringValue == uid }
     }
 
-    /// A container that runs, or else the one that ended last; nil if none has started.
+    /// The container that has the result: one that runs, or else the last that failed, or the last that ended. Nil if none has
+    /// started.
     static func lastContainer(of pods: [JSONValue]) -> (pod: String, status: JSONValue)? {
-        let all = pods.map(PodState.init).flatMap { pod in pod.containers.map { (pod: pod.name, status: $0) } }
-        func end(_ status: JSONValue) -> String { status[path: "state", "terminated", "finishedAt"]?.stringValue ?? "" }
-        // A container that is stopped before it has started gets an invented end.
-        let ended = all.filter {
-            let terminated = $0.status[path: "state", "terminated"]
-            return terminated != nil && terminated?["reason"] != "ContainerStatusUnknown"
+        let all = pods.map(PodState.init).flatMap { pod in
+            pod.programs.filter(hasStarted).map { (pod: pod.name, status: $0) }
         }
-        return all.first { $0.status[path: "state", "running"] != nil }
-            ?? ended.max { end($0.status) < end($1.status) }
+        func end(_ status: JSONValue) -> String { status[path: "state", "terminated", "finishedAt"]?.stringValue ?? "" }
+        if let running = all.first(where: { $0.status[path: "state", "running"] != nil }) { return running }
+        guard let last = all.max(by: { end($0.status) < end($1.status) }) else { return nil }
+        // Only in the same pod: an earlier one may have failed before this one completed.
+        return all.last { $0.pod == last.pod && $0.status[path: "state", "terminated", "exitCode"] != 0 } ?? last
+    }
+
+    private static func hasStarted(_ container: JSONValue) -> Bool {
+        let terminated = container[path: "state", "terminated"]
+        // A container that is stopped before it has started gets an invented end.
+        return container[path: "state", "running"] != nil
+            || (terminated != nil && terminated?["reason"] != "ContainerStatusUnknown")
     }
 
     /// As much of a text as a status holds; nil if it is blank.

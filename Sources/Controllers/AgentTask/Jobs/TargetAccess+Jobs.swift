@@ -7,37 +7,50 @@ import KubeRuntime
 import Providers
 
 extension TargetAccess {
-    /// Plans a Job. A dry run shows whether the API server accepts it.
-    func planJob(_ change: TaskChange) async throws -> PlannedTarget {
+    /// Plans a Job as the API server would store it.
+    ///
+    /// - Parameter uid: of the task.
+    func planJob(_ change: TaskChange, of uid: String) async throws -> PlannedTarget {
         guard change.target.kind == .job else {
             return .denied("\(change.target.title) is no Job; operation Run is for Jobs")
         }
-        let spec = jobSpec(of: change)
-        let name = "\(change.target.name.prefix(40))-plan"
-        let reference = ResourceReference(kind: .job, key: ObjectKey(namespace: task.namespace, name: name))
+        let name = Self.jobName(of: change, task: uid, session: "plan")
         do {
-            _ = try await context.client.apply(
-                reference, Self.job(named: name, in: task.namespace, spec), as: TaskFieldManager.name(of: task),
-                mode: ApplyMode(isForced: true, isDryRun: true))
-        } catch let status as Status where [400, 403, 413, 422].contains(status.code) {
-            return .denied(
-                status.code == 403
-                    ? Self.missingRight(to: change.target, status)
-                    : "the API server rejected \(change.target.title): \(status)")
+            return .job(change, try await dryRun(job: jobManifest(of: change, named: name, task: uid), named: name))
+        } catch let status as Status {
+            guard case .rejected(let message) = try result(of: status, change, nil) else { throw status }
+            return .denied(message)
         }
-        return .job(change, spec)
     }
 
-    /// The spec that the plan shows.
-    func jobSpec(of change: TaskChange) -> JSONObject {
-        var pool: GPUNodePool?
+    /// The spec that the gate judges: with the defaults and aliases of the API server, and what its webhooks add.
+    func dryRun(job manifest: JSONValue, named name: String) async throws -> JSONObject {
+        let stored = try await context.client.dryRun(
+            jobReference(named: name), manifest, as: TaskFieldManager.name(of: task), isForced: true)
+        return JobTemplate.judged(stored["spec"] ?? [:]).objectValue ?? [:]
+    }
+
+    func jobReference(named name: String) -> ResourceReference {
+        ResourceReference(kind: .job, key: ObjectKey(namespace: task.namespace, name: name))
+    }
+
+    static func jobName(of change: TaskChange, task uid: String, session: String) -> String {
+        let id: JSONValue = [.string(uid), .string(session), .string(change.name)]
+        return ObjectName.derived(from: change.target.name, suffix: ContentDigest.sha256(id).suffix(10))
+    }
+
+    func jobManifest(of change: TaskChange, named name: String, task uid: String, metadata: JSONObject = [:])
+        -> JSONValue
+    {
+        var pool: (key: ObjectKey, admitted: GPUNodePoolSpec)?
         if let name = change.pool,
             case .success(let known)? = context.cluster.pools.store[ObjectKey(namespace: task.namespace, name: name)]?
-                .content
+                .content, let admitted = known.status.admitted
         {
-            pool = known
+            pool = (known.key, admitted)
         }
-        return JobTemplate.prepared(change.spec ?? [:], on: pool)
+        let spec = JobTemplate.identified(JobTemplate.prepared(change.spec ?? [:], on: pool), by: "\(uid)/\(change.name)")
+        return Self.job(named: name, in: task.namespace, spec, metadata)
     }
 
     static func job(named name: String, in namespace: String, _ spec: JSONObject, _ metadata: JSONObject = [:])
@@ -60,10 +73,6 @@ extension PlannedTarget {
         (admitted.change, admitted.kind, admitted.name) = (change.name, .job, change.target.name)
         (admitted.apiVersion, admitted.operation) = (change.target.apiVersion, .run)
         admitted.after = ContentDigest.sha256(.object(spec))
-        var target = TargetChange(
-            name: change.name, kind: .job, target: change.target.name, operation: .run, before: nil,
-            after: .object(spec))
-        (target.apiVersion, target.pool) = (change.target.apiVersion, change.pool)
-        return .planned(target, admitted, denials: [])
+        return .planned(TargetChange(change, live: nil, after: .object(spec)), admitted, denials: [])
     }
 }

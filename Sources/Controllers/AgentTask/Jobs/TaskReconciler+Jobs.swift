@@ -9,9 +9,13 @@ extension TaskReconciler {
     /// Runs the Job of a change: creates it once, waits for its end, and records its result.
     func runJob(_ step: inout TaskStep) async throws {
         let task = step.task
-        let name = Self.jobName(of: step.change, task)
-        let reference = ResourceReference(
-            kind: .job, key: ObjectKey(namespace: task.metadata.namespace, name: name))
+        guard let name = step.status.job?.name else {
+            // The status names the Job before it exists, so that no crash and no edit loses it.
+            let session = step.update.status.session?.id ?? ""
+            step.record(JobResult(name: TargetAccess.jobName(of: step.change, task: task.metadata.uid, session: session)))
+            return step.continueSoon()
+        }
+        let reference = targets(of: task).jobReference(named: name)
         let job = try await context.client.get(reference)
         var pods: [JSONValue] = []
         if let job {
@@ -33,7 +37,7 @@ extension TaskReconciler {
         let waiting: String? =
             switch action {
             case .wait(let message): message
-            // This failure deletes the Job, and is decided again if the task's status could not be written then.
+            // The timeout below deletes the Job. If the status could not be written then, the Job is missing now.
             case .fail where job == nil: step.status.message
             default: nil
             }
@@ -42,18 +46,12 @@ extension TaskReconciler {
                 "\(title) had no result within \(limit), so the changes stay until a person decides; it \(message)")
         }
         guard step.record(action) else { return }
-        let spec = targets(of: task).jobSpec(of: step.change)
-        guard ContentDigest.sha256(.object(spec)) == step.admitted.after else {
-            step.replan("\(title) would differ from the admitted plan; the task is planned again")
+        if let other = step.update.status.endingJobs.first {
+            step.hold("Job \(other) of an earlier run has not ended yet")
             return
         }
-        guard try await mayStart(&step, nil, after: .object(spec)) else { return }
-        step.countAttempt()
-        _ = try await context.client.apply(
-            reference, manifest(of: step, named: name, spec), as: TaskFieldManager.name(of: task.key),
-            mode: ApplyMode(isForced: true))
-        step.record(JobResult(name: name))
-        step.wait("waits for \(title): it is created")
+        let result = try await gate.perform(.job(step.change, step.admitted, name: name), for: task, at: step.now)
+        try step.record(result, written: "waits for \(title): it is created")
     }
 
     /// None if the controller's role is older than this version: the Job goes on, and its cause is not known.
@@ -93,33 +91,6 @@ extension TaskReconciler {
         }
     }
 
-    /// The same for each attempt, so that a restarted controller finds the Job instead of running it twice.
-    static func jobName(of change: TaskChange, _ task: AgentTask) -> String {
-        let id: JSONValue = [
-            .string(task.metadata.uid), .string(task.status.session?.id ?? ""), .string(change.name),
-        ]
-        return "\(change.target.name.prefix(50))-\(ContentDigest.sha256(id).suffix(10))"
-    }
-
-    private func manifest(of step: TaskStep, named name: String, _ spec: JSONObject) -> JSONValue {
-        let (task, metadata) = (step.task, step.task.metadata)
-        return TargetAccess.job(
-            named: name, in: metadata.namespace,
-            JobTemplate.identified(spec, by: "\(metadata.uid)/\(step.change.name)"),
-            [
-                "annotations": [
-                    InterlockKey.task: .string(task.key.description), InterlockKey.plan: .string(step.admission.digest),
-                ],
-                // The garbage collector deletes the Job with its task.
-                "ownerReferences": [
-                    [
-                        "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
-                        "name": .string(metadata.name), "uid": .string(metadata.uid),
-                    ]
-                ],
-            ])
-    }
-
     /// The time of the Job itself, and an hour in which its nodes start.
     private static func longest(_ change: TaskChange) -> DurationString {
         let seconds = JobTemplate.prepared(change.spec ?? [:], on: nil)["activeDeadlineSeconds"]?.integerValue ?? 0
@@ -127,7 +98,7 @@ extension TaskReconciler {
     }
 
     private func price(_ result: inout JobResult, of step: TaskStep) {
-        guard let start = result.startedAt, let end = result.endedAt, result.cost == nil else { return }
+        guard let start = result.ranFrom, let end = result.endedAt, result.cost == nil else { return }
         let metadata = step.task.metadata
         let cost = Gate.cost(
             ofJob: step.change.spec ?? [:], on: step.change.pool, in: metadata.namespace,
@@ -136,16 +107,32 @@ extension TaskReconciler {
         (result.cost, result.currency) = (cost?.amount, cost?.currency)
     }
 
-    /// Deletes the Jobs of a task that failed, because nobody waits for them any more.
-    func stopJobs(of task: AgentTask, _ status: AgentTaskStatus) async throws {
-        for step in status.steps {
-            guard let job = step.job, job.endedAt == nil, !job.name.isEmpty else { continue }
-            let reference = ResourceReference(
-                kind: .job, key: ObjectKey(namespace: task.metadata.namespace, name: job.name))
-            guard let uid = try await context.client.get(reference)?[path: "metadata", "uid"]?.stringValue else {
-                continue
+    /// Deletes the Jobs that the task no longer waits for. Returns when to look again; nil if all are gone.
+    func endJobs(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration? {
+        var next: Duration?
+        for name in status.endingJobs {
+            let reference = targets(of: task).jobReference(named: name)
+            if let job = try await context.client.get(reference), JobMachine.isOwned(job, by: task.metadata.uid),
+                let uid = job[path: "metadata", "uid"]?.stringValue,
+                try await gate.perform(.end(reference, uid: uid), for: task, at: now) != .written
+            {
+                next = next ?? .seconds(30)
+            } else if try await hasRunningPods(job: reference.key) {
+                next = .seconds(2)
+            } else {
+                status.endingJobs.removeAll { $0 == name }
             }
-            try await context.client.delete(reference, uid: uid, resourceVersion: nil)
         }
+        return next
+    }
+
+    /// A pod keeps its GPUs until its grace period has passed.
+    private func hasRunningPods(job: ObjectKey) async throws -> Bool {
+        try await context.client.list(.pod, in: job.namespace, labelled: "batch.kubernetes.io/job-name=\(job.name)")
+            .contains { pod in
+                let owners = pod[path: "metadata", "ownerReferences"]?.arrayValue ?? []
+                return owners.contains { $0["name"]?.stringValue == job.name }
+                    && !["Succeeded", "Failed"].contains(pod[path: "status", "phase"]?.stringValue ?? "")
+            }
     }
 }

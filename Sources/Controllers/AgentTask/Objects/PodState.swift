@@ -13,6 +13,17 @@ public struct PodState: Sendable {
         ["initContainerStatuses", "containerStatuses"].flatMap { pod[path: "status", $0]?.arrayValue ?? [] }
     }
 
+    /// The statuses that can have the result of a Job: without sidecars, which are stopped after it, and without init containers
+    /// that only prepared it.
+    var programs: [JSONValue] {
+        let sidecars = (pod[path: "spec", "initContainers"]?.arrayValue ?? [])
+            .filter { $0["restartPolicy"] == "Always" }.compactMap { $0["name"] }
+        let failed = (pod[path: "status", "initContainerStatuses"]?.arrayValue ?? []).filter { status in
+            !sidecars.contains(status["name"] ?? .null) && status[path: "state", "terminated", "exitCode"] ?? 0 != 0
+        }
+        return failed + (pod[path: "status", "containerStatuses"]?.arrayValue ?? [])
+    }
+
     /// Why a container cannot start or was killed, or why no node takes the pod; nil if nothing is known to be wrong.
     public var problem: String? {
         for container in containers {

@@ -9,15 +9,42 @@ extension TargetAccess {
     /// Finds out what a change of another kind than Interlock's own would do.
     ///
     /// - Parameter request: who asks, without the change.
-    func planObject(_ change: TaskChange, for request: ChangeRequest) async throws -> PlannedTarget {
-        if let denial = context.cluster.policySetNow.denial(of: change.target, for: request) { return .denied(denial) }
+    /// - Returns: the change, and then those of the objects that it acts on.
+    func planObject(_ change: TaskChange, for request: ChangeRequest) async throws -> [PlannedTarget] {
+        let policies = context.cluster.policySetNow
+        if let denial = policies.denial(of: change.target, for: request) { return [.denied(denial)] }
         do {
-            return change.operation == .run ? try await planJob(change) : try await planChange(change)
+            let planned = change.operation == .run ? try await planJob(change, of: request.uid) : try await planChange(change)
+            guard case .planned(let direct, _, _) = planned else { return [planned] }
+            for acted in ActedTarget.all(of: direct) {
+                if let denial = acted.protection(from: direct) { return [.denied(denial)] }
+                if let denial = policies.denial(of: acted.target, for: request) {
+                    return [.denied("\(change.target.title) acts on \(acted.target.title), and \(denial)")]
+                }
+            }
+            return [planned] + (try await indirectChanges(of: direct)).map(PlannedTarget.indirect)
         } catch let problem as UnavailableTarget {
-            return .denied("\(change.target.title): \(problem.message)")
+            return [.denied("\(change.target.title): \(problem.message)")]
         } catch let status as Status where status.code == 403 {
-            return .denied(Self.missingRight(to: change.target, status))
+            return [.denied(Self.missingRight(to: change.target, status))]
         }
+    }
+
+    /// The changes of the objects on which the target of a change acts.
+    func indirectChanges(of change: TargetChange) async throws -> [TargetChange] {
+        var changes: [TargetChange] = []
+        // The gate refuses the others, and the controller may not even read them.
+        for acted in ActedTarget.all(of: change) where acted.protection(from: change) == nil {
+            guard ObjectName.isPossible(acted.target.name) else {
+                throw UnavailableTarget(message: ObjectName.problem(with: acted.target.name))
+            }
+            let live = try await context.client.get(try await reference(to: acted.target))
+            var indirect = acted.change(by: change, live: live)
+            // It may be created later, with any labels.
+            if live == nil { indirect.unprovenLabels.others = "\(acted.target.title) does not exist" }
+            changes.append(indirect)
+        }
+        return changes
     }
 
     private func planChange(_ change: TaskChange) async throws -> PlannedTarget {
@@ -38,8 +65,8 @@ extension TargetAccess {
                 instead
                 """)
         }
-        switch try await apply(change, to: live, plan: nil, isDryRun: true) {
-        case .applied(let after):
+        switch try await dryRun(change, on: live, plan: nil) {
+        case .applied(let after, _):
             let owners = FieldOwners.of(
                 fieldsOf: TaskFieldManager.name(of: task), before: live?.managedFields, after: after.managedFields)
             return .planned(

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Providers
 
 /// The claim for a task's sandbox, of kubernetes-sigs/agent-sandbox.
 enum SandboxClaim {
@@ -14,7 +15,11 @@ enum SandboxClaim {
     }
 
     static func name(of task: AgentTask) -> String {
-        "\(task.metadata.name.prefix(50))-\(task.metadata.uid.prefix(8))"
+        ObjectName.derived(from: task.metadata.name, suffix: task.metadata.uid.prefix(8))
+    }
+
+    static func reference(of task: AgentTask) -> ResourceReference {
+        ResourceReference(kind: kind, key: ObjectKey(namespace: task.metadata.namespace, name: name(of: task)))
     }
 
     /// Without an end of its own, a forgotten claim would live for ever.

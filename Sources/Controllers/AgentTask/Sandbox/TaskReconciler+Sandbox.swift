@@ -9,23 +9,13 @@ extension TaskReconciler {
     func claimSandbox(for task: AgentTask, _ earlier: Update, now: Timestamp) async throws -> Update? {
         guard let request = task.spec.sandbox, earlier.status.sandbox?.name == nil else { return nil }
         var update = earlier
-        let reference = ResourceReference(
-            kind: SandboxClaim.kind,
-            key: ObjectKey(namespace: task.metadata.namespace, name: SandboxClaim.name(of: task)))
+        let reference = SandboxClaim.reference(of: task)
         var sandbox = update.status.sandbox ?? SandboxStatus()
         sandbox.claim = reference.key.name
         sandbox.from = sandbox.from ?? now
         let limit = request.timeout ?? SandboxClaim.timeout
         var message: String
-        do {
-            let claim: JSONValue
-            if let known = try await context.client.get(reference) {
-                claim = known
-            } else {
-                claim = try await context.client.apply(
-                    reference, SandboxClaim.manifest(request, of: task, until: sandboxEnd(of: task, now: now)),
-                    as: TaskFieldManager.name(of: task.key), mode: ApplyMode(isForced: true))
-            }
+        if let claim = try await claim(reference) {
             switch SandboxClaim.state(of: claim) {
             case .ready(let name, let addresses):
                 (sandbox.name, sandbox.addresses) = (name, addresses)
@@ -34,9 +24,16 @@ extension TaskReconciler {
                 return update.requeuedSoon
             case .waiting(let reason): message = "waits for sandbox \(reference.key.name): \(reason)"
             }
-        } catch let status as Status where [400, 403, 404, 422].contains(status.code) {
-            message =
-                "the API server refused sandbox \(reference.key.name), so agent-sandbox may not be installed: \(status)"
+        } else {
+            switch try await gate.perform(.sandbox(request, until: sandboxEnd(of: task, now: now)), for: task, at: now) {
+            case .written, .outdated: message = "waits for sandbox \(reference.key.name): it is claimed"
+            case .refused(let reason), .differs(let reason):
+                message = "the API server refused sandbox \(reference.key.name): \(reason)"
+            case .held(let reason):
+                update.status.enter(.applying, message: "held: \(reason)", generation: task.metadata.generation, at: now)
+                update.outcome = .after(.seconds(60))
+                return update
+            }
         }
         update.status.sandbox = sandbox
         let isLate = (sandbox.from ?? now) + limit.duration <= now
@@ -53,17 +50,36 @@ extension TaskReconciler {
         return (deadline ?? now + .seconds(86_400)) + .seconds(3_600)
     }
 
-    /// Returns the sandbox of an ended task. Returns whether the status has changed.
-    func releaseSandbox(of task: AgentTask, _ status: inout AgentTaskStatus, now: Timestamp) async throws -> Bool {
-        guard var sandbox = status.sandbox, sandbox.endedAt == nil else { return false }
+    /// Why the task can never get its sandbox; empty if it may.
+    func sandboxProblems(of task: AgentTask) async throws -> [String] {
+        let kind = SandboxClaim.kind
+        guard task.spec.sandbox != nil,
+            try await context.client.resourceKind(kind.kind, apiVersion: kind.apiVersion) == nil
+        else { return [] }
+        return ["the API server does not serve SandboxClaim in \(kind.apiVersion); install agent-sandbox, or remove spec.sandbox"]
+    }
+
+    /// Nil also if the controller may not read it: the refusal of the write then says so.
+    private func claim(_ reference: ResourceReference) async throws -> JSONValue? {
+        do {
+            return try await context.client.find(reference)
+        } catch let status as Status where status.code == 403 {
+            return nil
+        }
+    }
+
+    /// Returns the sandbox of an ended task. Returns when to try again; nil if the task has none any more.
+    func releaseSandbox(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration? {
+        guard let sandbox = status.sandbox, sandbox.endedAt == nil else { return nil }
         let reference = ResourceReference(
             kind: SandboxClaim.kind, key: ObjectKey(namespace: task.metadata.namespace, name: sandbox.claim))
-        if let uid = try await context.client.find(reference)?[path: "metadata", "uid"]?.stringValue {
-            try await context.client.delete(reference, uid: uid, resourceVersion: nil)
+        if let uid = try await claim(reference)?[path: "metadata", "uid"]?.stringValue,
+            try await gate.perform(.end(reference, uid: uid), for: task, at: now) != .written
+        {
+            return .seconds(30)
         }
-        sandbox.endedAt = now
-        status.sandbox = sandbox
-        return true
+        status.sandbox?.endedAt = now
+        return nil
     }
 }
 

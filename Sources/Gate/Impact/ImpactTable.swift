@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// How much harm a change can do, from the values before and after it.
 ///
@@ -15,17 +16,16 @@ import JSON
 /// | pool: encryption.atRest turned off without nodes | High |
 /// | pool: deletion with nodes, admitted or existing; encryption.atRest turned off with nodes | Destructive |
 /// | agent: disabled; features, flags and prompt of an Advisory one; a new one that is Advisory or disabled | Low |
-/// | agent: tools, retrieval, prompt, features, flags, owner, rollout, endpoints, routing; enabled or new and ChangeMaking | Medium |
-/// | agent: model, riskClass, users; enabled or new and Autonomous; an index that is no longer encrypted | High |
-/// | agent: a new endpoint; more sessions with a dangerous feature | High |
+/// | agent: the rest of `HarmlessAgents`; enabled or new and ChangeMaking | Medium |
+/// | agent: enabled or new and Autonomous | High |
 /// | agent: deletion | Destructive |
 /// | pool: its nodes or GPUs after the change are not known | High |
 /// | cloud resource: new, or changed | Low |
 /// | cloud resource: data that is no longer encrypted | High |
 /// | cloud resource: deletion, also to create it again | Destructive |
 /// | other object: deletion | Destructive |
-/// | other object: routing, what its pods run, replicas to none; a Job with Secrets or more rights | High |
-/// | other object: anything else; a Job | Medium |
+/// | other object: the fields of `HarmlessObjects`; a Job with those of `HarmlessJobs` | Medium |
+/// | a field of an agent, a Job or another object that these tables do not list | High |
 /// | content that cannot be decoded (it is denied, too) | High |
 ///
 /// The highest line that applies counts.
@@ -33,12 +33,14 @@ enum ImpactTable {
     static func impact(of change: DecodedChange) -> Impact {
         guard change.hasChanges else { return .none }
         let isDeletion = change.change.operation == .delete
+        if !change.unlisted.isEmpty { return .high }
         switch change.content {
         case .unreadable: return isDeletion ? .destructive : .high
         case .pool(let before, let after):
             guard let after else { return deletion(of: before, nodes: change.change.nodes) }
             if change.unproven("replicas", "gpuClass", "gpusPerNode") != nil { return .high }
-            return before.map { pool(from: $0, to: after) } ?? (after.desiredReplicas > 0 ? .high : .low)
+            guard let before else { return after.desiredReplicas > 0 ? .high : .low }
+            return max(pool(from: before, to: after), change.sum.map { scale(from: $0.start, to: after) } ?? .none)
         case .agent(let before, let after):
             guard let after else { return .destructive }
             return before.map { agent(from: $0, to: after) } ?? enabling(after)
@@ -47,32 +49,24 @@ enum ImpactTable {
             let encrypted = Set((before?.stores ?? []).filter { $0.isEncryptedAtRest == true }.map(\.identity))
             let opened = after.stores.contains { $0.isEncryptedAtRest != true && encrypted.contains($0.identity) }
             return opened ? .high : .low
-        case .object(let before, let after):
-            guard let after else { return .destructive }
-            return change.change.operation == .run ? job(change) : object(change, from: before, to: after)
+        case .object(_, let after): return after == nil ? .destructive : .medium
         }
     }
 
-    // MARK: Other objects
-
-    /// A wrong route stops a service as a deletion does.
-    private static let routing: Set<String> = [
-        "gateway.networking.k8s.io", "networking.k8s.io", "networking.istio.io", "inference.networking.k8s.io",
-        "traefik.io", "projectcontour.io",
-    ]
-
-    private static func object(_ change: DecodedChange, from before: JSONValue?, to after: JSONValue) -> Impact {
-        let kind = change.change.kind
-        if routing.contains(kind.group) || kind == TargetKind(group: "", name: "Service") { return .high }
-        if let pods = change.pods, pods != change.podsBefore || before?["template"] != after["template"] {
-            return pods.images.isEmpty ? .medium : .high
+    /// The fields of a change that are not known to be harmless. Pools have none: each of their fields has a line above.
+    static func unlisted(in change: DecodedChange, of request: ChangeRequest, _ context: GateContext) -> [String] {
+        switch change.content {
+        case .agent(let before?, let after?):
+            return HarmlessAgents.unlisted(from: before, to: after, in: change.differences)
+        case .agent(nil, let after?) where request.agent != nil && after.routing?.httpRoute != nil:
+            // The controller would write the weights of that route.
+            return ["/spec/routing/httpRoute"]
+        case .object(_, _?) where change.change.operation == .run:
+            let pool = change.change.pool.flatMap { context.commitments[ObjectKey(namespace: request.namespace, name: $0)] }
+            return HarmlessJobs.unlisted(in: change, taints: pool?.admitted?.taints ?? [])
+        case .object(_, _?): return HarmlessObjects.unlisted(in: change)
+        case .agent, .object, .pool, .cloudResource, .unreadable: return []
         }
-        let replicas = (before?["replicas"]?.integerValue ?? 1, after["replicas"]?.integerValue ?? 1)
-        return replicas.0 > 0 && replicas.1 == 0 ? .high : .medium
-    }
-
-    private static func job(_ change: DecodedChange) -> Impact {
-        change.pods.map { $0.isSensitive || $0.serviceAccount != nil } ?? true ? .high : .medium
     }
 
     // MARK: Pools
@@ -126,28 +120,15 @@ enum ImpactTable {
     // MARK: Agents
 
     private static func agent(from before: AgentConfigSpec, to after: AgentConfigSpec) -> Impact {
-        var impact = Impact.low
-        if before.model != after.model || before.riskClass != after.riskClass || after.hasOtherUsers(than: before) {
-            return .high
-        }
-        if !before.enabled, after.enabled { impact = max(impact, enabling(after)) }
+        var impact = !before.enabled && after.enabled ? enabling(after) : .low
         if before.tools != after.tools || before.retrieval != after.retrieval || before.owner != after.owner
-            || before.rollout != after.rollout
+            || before.endpoints != after.endpoints
         {
             impact = max(impact, .medium)
         }
         if before.prompt != after.prompt || before.features != after.features || before.flags != after.flags {
             impact = max(impact, after.riskClass == .advisory ? .low : .medium)
         }
-        if before.endpoints != after.endpoints || before.routing != after.routing { impact = max(impact, .medium) }
-        // Prompts, and the data in them, go to another place.
-        if !Set(after.endpoints.map(\.url)).isSubset(of: before.endpoints.map(\.url)) { impact = .high }
-        let dangerous = Dictionary(before.flags.map { ($0.name, $0) }) { first, _ in first }
-        if after.flags.contains(where: { $0.isDangerous && $0.percentage > (dangerous[$0.name]?.percentage ?? 0) }) {
-            impact = .high
-        }
-        let opened = Set(after.retrieval.filter { !$0.encryptedAtRest }.map(\.index))
-        if before.retrieval.contains(where: { $0.encryptedAtRest && opened.contains($0.index) }) { impact = .high }
         return impact
     }
 

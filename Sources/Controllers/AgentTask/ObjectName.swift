@@ -1,0 +1,21 @@
+import Text
+
+/// Names of objects in a task that its schema does not check.
+enum ObjectName {
+    /// Whether the name can be part of a request's path. No object has another one.
+    static func isPossible(_ name: String) -> Bool {
+        !["", ".", ".."].contains(name) && name.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F && !"/%".utf8.contains($0) }
+    }
+
+    static func problem(with name: String) -> String {
+        "no object can have the name \"\(TerminalText.line(name, limit: 100))\"; write the name alone, without a namespace"
+    }
+
+    /// A name of at most 63 characters that begins like `name`.
+    static func derived(from name: String, suffix: Substring) -> String {
+        var beginning = name.prefix(50)
+        // No part of a name may begin with a hyphen.
+        if beginning.last == "." { beginning.removeLast() }
+        return "\(beginning)-\(suffix)"
+    }
+}

@@ -1,0 +1,27 @@
+import Gate
+import JSON
+import KubeCore
+import Providers
+
+/// One request to the API server, with what the gate has to know about it.
+struct PreparedWrite: Sendable {
+    enum Verb: Sendable {
+        case apply(JSONValue, isForced: Bool)
+        case merge(JSONValue)
+        case create(JSONValue)
+        case delete(uid: String, resourceVersion: String?)
+    }
+
+    let verb: Verb
+    let reference: ResourceReference
+    let changes: [TargetChange]
+    let purpose: WritePurpose
+    /// What the stored object means; it is nil after a deletion.
+    var result: @Sendable (JSONValue?) -> WriteResult = { _ in .written }
+    /// What an error means. It throws those that may pass.
+    var failure: @Sendable (Status) throws -> WriteResult = { status in
+        if status.code == 409 { return .outdated }
+        guard [400, 403, 404, 422].contains(status.code) else { throw status }
+        return .refused("\(status)")
+    }
+}

@@ -1,0 +1,64 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Providers
+
+/// The one way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client that can.
+struct WriteGate: Sendable {
+    let context: ControllerContext
+    let admission: AdmissionService
+
+    /// Private, so that no other code can get the client in the name of the gate.
+    private struct Key: ObjectOwner {}
+
+    /// Finds out what the API server would store, asks the gate about that, and writes it.
+    func perform(_ write: GatedWrite, for task: AgentTask, at now: Timestamp) async throws -> WriteResult {
+        let agent = admission.agent(of: task)
+        let access = TargetAccess(task: task.key, context: context, marksTargets: true)
+        let preparation = WritePreparation(task: task, access: access)
+        func objection(to changes: [TargetChange], for purpose: WritePurpose) -> WriteResult? {
+            switch admission.objection(to: admission.request(of: task, for: changes), for: purpose, agent: agent, at: now) {
+            case .held(let message)?: .held(message)
+            case .refused(let message)?: .refused(message)
+            case nil: nil
+            }
+        }
+        // A halt comes first: it needs no dry run, and a dry run that differs would cost the approvals.
+        if let halt = objection(to: preparation.targets(of: write), for: .upkeep) { return halt }
+        let prepared: PreparedWrite
+        switch try await preparation.prepare(write) {
+        case .ready(let ready): prepared = ready
+        case .impossible(let result): return result
+        }
+        // The caches may be outdated: nothing is written past a new halt, or for a task that was edited, suspended or deleted.
+        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
+        if prepared.purpose != .upkeep {
+            let current = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key))
+            guard current?[path: "metadata", "resourceVersion"]?.stringValue == task.metadata.resourceVersion else {
+                throw ControllerError.outdatedRead("AgentTask \(task.key)")
+            }
+        }
+        if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
+        do {
+            return prepared.result(try await send(prepared, as: TaskFieldManager.name(of: task.key)))
+        } catch let status as Status {
+            return try prepared.failure(status)
+        }
+    }
+
+    /// Returns the stored object; nil after a deletion.
+    private func send(_ write: PreparedWrite, as manager: String) async throws -> JSONValue? {
+        let client = context.client(of: Key())
+        let reference = write.reference
+        switch write.verb {
+        case .apply(let manifest, let isForced):
+            return try await client.apply(reference, manifest, as: manager, mode: ApplyMode(isForced: isForced))
+        case .merge(let patch): return try await client.merge(reference, patch, into: .object)
+        case .create(let manifest): return try await client.create(reference.kind, in: reference.key.namespace, manifest)
+        case .delete(let uid, let version):
+            try await client.delete(reference, uid: uid, resourceVersion: version)
+            return nil
+        }
+    }
+}

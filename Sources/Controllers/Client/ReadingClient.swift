@@ -1,0 +1,46 @@
+import JSON
+import KubeCore
+import Providers
+
+/// The part of `ClusterClient` that changes no object: reads, dry runs, access reviews, and statuses.
+struct ReadingClient: Sendable {
+    private let client: any ClusterClient
+
+    init(_ client: any ClusterClient) { self.client = client }
+
+    func get(_ reference: ResourceReference) async throws -> JSONValue? { try await client.get(reference) }
+    func find(_ reference: ResourceReference) async throws -> JSONValue? { try await client.find(reference) }
+    func metadata(of kind: ResourceKind) async throws -> [JSONValue] { try await client.metadata(of: kind) }
+
+    func list(_ kind: ResourceKind, in namespace: String, labelled labels: String?) async throws -> [JSONValue] {
+        try await client.list(kind, in: namespace, labelled: labels)
+    }
+
+    func resourceKind(_ kind: String, apiVersion: String) async throws -> ResourceKind? {
+        try await client.resourceKind(kind, apiVersion: apiVersion)
+    }
+
+    func events(regarding uid: String, in namespace: String) async throws -> [JSONValue] {
+        try await client.events(regarding: uid, in: namespace)
+    }
+
+    func lastLines(ofPod pod: ObjectKey, container: String) async throws -> String {
+        try await client.lastLines(ofPod: pod, container: container)
+    }
+
+    /// What a server-side apply would store.
+    func dryRun(_ reference: ResourceReference, _ manifest: JSONValue, as manager: String, isForced: Bool) async throws
+        -> JSONValue
+    {
+        try await client.apply(reference, manifest, as: manager, mode: ApplyMode(isForced: isForced, isDryRun: true))
+    }
+
+    /// Asks a SubjectAccessReview.
+    func review(_ question: JSONValue) async throws -> JSONValue {
+        try await client.create(AccessReviewer.Question.kind, in: "", question)
+    }
+
+    func mergeStatus(_ reference: ResourceReference, _ patch: JSONValue) async throws -> JSONValue {
+        try await client.mergeStatus(reference, patch)
+    }
+}

@@ -1,0 +1,89 @@
+import InterlockAPI
+import JSON
+
+/// What a Job may have without an approval: a pod that meets the baseline of the Pod Security Standards, and gets nothing of its
+/// namespace but ConfigMaps.
+///
+/// Labels and annotations are missing on purpose: with them, a pod joins Services and NetworkPolicies, and gets secrets from
+/// webhooks.
+enum HarmlessJobs {
+    /// - Parameter taints: of the pool that the Job names.
+    static func unlisted(in change: DecodedChange, taints: [Taint]) -> [String] {
+        let keys = acceleratorTaints + taints.map(\.key)
+        let tolerations = change.change.after?[path: "template", "spec", "tolerations"]?.arrayValue ?? []
+        // Other taints keep pods away from nodes such as those of the control plane.
+        let isTolerable = tolerations.allSatisfy { $0["key"]?.stringValue.map(keys.contains) ?? false }
+        return (fields + (isTolerable ? [toleration] : [])).unlisted(among: change.differences)
+    }
+
+    private static let acceleratorTaints = ["nvidia.com/gpu", "amd.com/gpu"]
+    private static let toleration = HarmlessField("key operator value effect tolerationSeconds")
+        .below("template/spec/tolerations/*")
+
+    private static let fields =
+        job + pod.map { $0.below("template/spec") }
+        + container.map { $0.below("template/spec/containers/*", "template/spec/initContainers/*") }
+
+    private static let job = [
+        HarmlessField(
+            """
+            activeDeadlineSeconds backoffLimit backoffLimitPerIndex completionMode completions maxFailedIndexes parallelism
+            podFailurePolicy/** podReplacementPolicy successPolicy/** suspend ttlSecondsAfterFinished
+            """),
+        HarmlessField("manualSelector", is: false),
+        HarmlessField("template/metadata template/metadata/creationTimestamp", is: [:], .null),
+    ]
+
+    private static let pod =
+        [
+            HarmlessField(
+                """
+                activeDeadlineSeconds affinity/nodeAffinity/** enableServiceLinks nodeSelector/** os/name restartPolicy
+                volumes/*/name volumes/*/configMap/** volumes/*/emptyDir/medium volumes/*/emptyDir/sizeLimit
+                """),
+            HarmlessField("volumes/*/emptyDir securityContext", is: [:]),
+            HarmlessField("automountServiceAccountToken hostIPC hostNetwork hostPID hostUsers", is: false),
+            HarmlessField("serviceAccount serviceAccountName", is: "", "default"),
+            HarmlessField("dnsPolicy", is: "ClusterFirst", "Default"),
+            HarmlessField("schedulerName", is: "default-scheduler"),
+            // The pod keeps its GPUs for this long after the Job's deadline.
+            HarmlessField("terminationGracePeriodSeconds") { $0?.integerValue.map { $0 <= 600 } ?? false },
+            HarmlessField("securityContext/fsGroup", if: isNotRoot),
+        ] + identity
+
+    private static let container =
+        [
+            HarmlessField(
+                """
+                name image imagePullPolicy command/* args/* workingDir restartPolicy terminationMessagePath terminationMessagePolicy
+                env/*/name env/*/value env/*/valueFrom/configMapKeyRef/* env/*/valueFrom/fieldRef/*
+                env/*/valueFrom/resourceFieldRef/* envFrom/*/prefix envFrom/*/configMapRef/*
+                ports/*/containerPort ports/*/name ports/*/protocol
+                volumeMounts/*/name volumeMounts/*/mountPath volumeMounts/*/readOnly volumeMounts/*/subPath
+                securityContext/capabilities/drop/* securityContext/readOnlyRootFilesystem
+                """),
+            // Of devices, only those that bounds count.
+            HarmlessField("cpu memory ephemeral-storage nvidia.com~1* amd.com~1gpu gpu.intel.com~1*")
+                .below("resources/limits", "resources/requests"),
+            HarmlessField("resources securityContext", is: [:]),
+            HarmlessField("securityContext/allowPrivilegeEscalation securityContext/privileged", is: false),
+            HarmlessField("securityContext/capabilities/add/*", is: "NET_BIND_SERVICE"),
+            // Without a host: the kubelet would send the request there.
+            HarmlessField(
+                """
+                exec/command/* httpGet/path httpGet/port httpGet/scheme tcpSocket/port failureThreshold initialDelaySeconds
+                periodSeconds successThreshold timeoutSeconds
+                """
+            ).below("livenessProbe", "readinessProbe", "startupProbe"),
+        ] + identity
+
+    /// What pods and containers both have.
+    private static let identity = [
+        HarmlessField("securityContext/runAsNonRoot", is: true),
+        HarmlessField("securityContext/runAsUser securityContext/runAsGroup", if: isNotRoot),
+        HarmlessField("securityContext/seccompProfile/type securityContext/appArmorProfile/type", is: "RuntimeDefault"),
+    ]
+
+    @Sendable
+    private static func isNotRoot(_ id: JSONValue?) -> Bool { id?.integerValue.map { $0 > 0 } ?? false }
+}

@@ -1,0 +1,35 @@
+import InterlockAPI
+import JSON
+
+/// What a task may change without an approval in other kinds than Interlock's own.
+///
+/// No field of a pod template is here: the pods of an existing workload have its Secrets and its traffic.
+enum HarmlessObjects {
+    static func unlisted(in change: DecodedChange) -> [String] {
+        let kind = change.change.kind
+        let isDelivery = ProtectedKinds.isDeliveryName(change.change.target, of: kind)
+        return (isDelivery ? [] : fields[kind] ?? []).unlisted(among: change.differences)
+    }
+
+    private static let workload = [
+        HarmlessField("replicas", if: isSome),
+        HarmlessField("minReadySeconds progressDeadlineSeconds revisionHistoryLimit"),
+    ]
+
+    private static let fields: [TargetKind: [HarmlessField]] = [
+        .configMap: [HarmlessField("**")],
+        TargetKind(group: "apps", name: "Deployment"): workload,
+        TargetKind(group: "apps", name: "ReplicaSet"): workload,
+        TargetKind(group: "apps", name: "StatefulSet"): workload,
+        TargetKind(group: "batch", name: "CronJob"): [
+            HarmlessField("failedJobsHistoryLimit successfulJobsHistoryLimit")
+        ],
+        TargetKind(group: "autoscaling", name: "HorizontalPodAutoscaler"): [
+            HarmlessField("minReplicas maxReplicas", if: isSome),
+            HarmlessField("behavior/** metrics/** targetCPUUtilizationPercentage"),
+        ],
+    ]
+
+    @Sendable
+    private static func isSome(_ replicas: JSONValue?) -> Bool { replicas?.integerValue.map { $0 > 0 } ?? false }
+}
