@@ -230,7 +230,7 @@ let package = Package(
                 "CEL", "Controllers", "DevCluster", "Gate", "HTTPServer", "InterlockAPI", "InterlockTestKit", "JSON",
                 "KubeClient",
                 "KubeCore",
-                "KubeRuntime", "Kueue", "Providers", "YAML", "Cryptography", "interlock", log,
+                "KubeRuntime", "Kueue", "Providers", "Seeds", "YAML", "Cryptography", "interlock", log,
             ]),
         tests(
             "Faults",

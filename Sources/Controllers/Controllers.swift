@@ -86,7 +86,8 @@ struct Controllers: Sendable {
         schedules = register("scheduledtask", objects: { services.schedules?.store.keys ?? [] }) { services in
             ScheduledTaskReconciler(
                 context: services.context, approvals: services.approvals,
- gate: WriteGate(context: services.context, admission: services.admission), schedules: services.schedules)
+                gate: WriteGate(context: services.context, admission: services.admission), schedules: services.schedules
+            )
         }
         let usage = GPUUsageQuery(
             prometheus: services.checks?.prometheus, metrics: services.context.metrics,

@@ -25,9 +25,9 @@ struct ManifestsTests {
         let groups = try Manifests.all().map {
             $0["apiVersion"]?.stringValue?.hasPrefix("admissionregistration") == true
         }
-        #expect(groups.count { $0 } == 32)
+        #expect(groups.count { $0 } == 34)
         #expect(Array(groups.suffix(23).prefix(22)) == Array(repeating: true, count: 22))
-        #expect(try Manifests.admissionVariants().map(\.count) == [32, 30])
+        #expect(try Manifests.admissionVariants().map(\.count) == [34, 32])
     }
 
     @Test("other groups of agents are in the admission policies and in the controller's arguments")

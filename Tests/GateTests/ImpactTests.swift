@@ -121,10 +121,21 @@ struct ImpactTests {
 
     static let agents: [Case] = [
         Case(agent: "nothing differs", { _ in }, .none),
-        Case(agent: "tools", { $0.tools = ["shell"] }, .medium),
+        Case(agent: "a new tool", { $0.tools = ["shell"] }, .high),
+        Case(
+            "a tool less",
+            Fixture.change(from: Fixture.agent { $0.tools = ["a", "b"] }, to: Fixture.agent { $0.tools = ["b"] }),
+            .medium),
+        Case(agent: "the person on call", { $0.owner.onCall = "nobody" }, .high),
+        Case(agent: "how it is released", { $0.rollout = AgentRollout() }, .high),
+        Case(agent: "a route", { $0.routing = EndpointRouting() }, .high),
+        Case("a dangerous flag for fewer sessions", flag { $0.percentage = 5 }, .medium),
+        Case("a dangerous flag for more sessions", flag { $0.percentage = 11 }, .high),
+        Case("a dangerous flag for ever", flag { $0.until = nil }, .high),
+        Case("a flag that is no longer dangerous", flag { $0.isDangerous = false }, .high),
         Case(agent: "prompt of a ChangeMaking agent", { $0.prompt = AgentPrompt() }, .medium),
         Case(agent: "features of a ChangeMaking agent", { $0.features = ["x": true] }, .medium),
-        Case(agent: "retrieval", { $0.retrieval = [RetrievalIndex()] }, .medium),
+        Case(agent: "a new index", { $0.retrieval = [RetrievalIndex()] }, .high),
         Case(agent: "owner", { $0.owner.team = "other" }, .medium),
         Case(agent: "model", { $0.model = "acme-2" }, .high),
         Case(agent: "who acts as it", { $0.users = ["bot"] }, .high),
@@ -155,6 +166,17 @@ struct ImpactTests {
         Case("deletion of an agent that was never admitted", neverAdmitted(.agentConfig), .destructive),
         Case("deletion of a pool that was never admitted", neverAdmitted(.gpuNodePool), .low),
     ]
+
+    static func flag(_ edit: (inout FeatureFlag) -> Void) -> TargetChange {
+        var before = FeatureFlag()
+        before.name = "refunds"
+        before.percentage = 10
+        before.until = Fixture.now
+        before.isDangerous = true
+        var after = before
+        edit(&after)
+        return Fixture.change(from: Fixture.agent { $0.flags = [before] }, to: Fixture.agent { $0.flags = [after] })
+    }
 
     static func index(encrypted: Bool) -> RetrievalIndex {
         var index = RetrievalIndex()

@@ -190,12 +190,9 @@ struct ScaleWindowTests {
         #expect(Gate.assess(Fixture.request([change]), in: Fixture.context()).plan.impact == impact)
     }
 
-    @Test("a scaleWindow without a bound on growth is an error")
+    @Test("a scaleWindow needs no bound on growth, because steps add up within it, too")
     func loneWindow() {
         let policy = Fixture.bounds { $0.scaleWindow = .hours(1) }
-        #expect(
-            policy.problems.map(\.description) == [
-                "spec.bounds.scaleWindow: needs maxScaleStep or maxScaleFactor"
-            ])
+        #expect(policy.problems.isEmpty)
     }
 }

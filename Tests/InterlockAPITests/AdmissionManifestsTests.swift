@@ -39,7 +39,7 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 16)
+        #expect(policies.count == 17)
         for policy in policies {
             #expect(policy[path: "spec", "failurePolicy"] == "Fail")
             let name = policy[path: "metadata", "name"]
@@ -77,7 +77,7 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 30)
+        #expect(without.count == 32)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 

@@ -35,6 +35,8 @@ enum FullObjects {
               operation: Delete
               impact: High
               effect: 2 → 6 nodes
+              unlisted: [/spec/model]
+              sum: 1 → 6 nodes within 1h without approval
               fields:
               - {path: /spec/replicas, from: 2, to: {any: [thing]}}
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
@@ -132,7 +134,7 @@ enum FullObjects {
           phase: AwaitingApproval
           problem: {message: not allowed, count: 2, until: "2026-11-21T10:18:59Z"}
           sandbox: {claim: c, name: warm-7, addresses: [10.0.0.1], from: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z"}
-          session: {id: s-1, startedAt: "2026-11-21T10:08:59Z", lastProgressAt: "2026-11-21T10:09:59Z"}
+          session: {id: s-1, changes: 82faac279f05db28, startedAt: "2026-11-21T10:08:59Z", lastProgressAt: "2026-11-21T10:09:59Z"}
         \(decided)
           admission:
             digest: \(digest)
@@ -151,16 +153,26 @@ enum FullObjects {
               spec: {replicas: 6}
               over: 2
               earlier: {spec: {replicas: 2}, digest: "\(digest)", owners: [{manager: helm}]}
+              tolerated: [82faac279f05db28]
+              resumed: true
+              created: true
             checks:
             - name: errors
               change: more-h100
+              onFailure: Rollback
               check: {name: errors, prometheus: {address: "https://p", query: up}, object: {apiVersion: v1, kind: Node, name: gpu-1, expression: "true"}, job: {spec: {parallelism: 2}, pool: h100}, min: "-0.10", max: "0.80", noWorseThan: 10%, better: Lower,
               slack: "0.50", for: 1h30m, timeout: 2h}
             onMissingData: {after: 1h, action: Rollback}
+          interrupted:
+          - {change: more-h100, kind: Deployment.apps, apiVersion: apps/v1, name: web, operation: Apply, uid: u, before: b, after: a,
+             spec: {replicas: 6}, over: 2, earlier: {spec: {replicas: 2}, digest: d, owners: [{manager: helm}]}, tolerated: [t],
+             resumed: true, created: true}
+          failure: the deadline has passed
+          endingJobs: [j]
           lease: {from: "2026-11-21T10:08:59Z", until: "2026-11-21T16:08:59Z", endedAt: "2026-11-21T16:09:00Z"}
           steps:
           - {name: more-h100, phase: Waiting, attempts: 3, startedAt: "2026-11-21T10:08:59Z", message: not ready,
-             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
+             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", ranFrom: "2026-11-21T10:09:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
           checks:
           - name: gpu-guard/errors
             phase: Failing
@@ -170,6 +182,7 @@ enum FullObjects {
             from: "2026-11-21T10:08:59Z"
             until: "2026-11-21T10:18:59Z"
             since: "2026-11-21T10:08:59Z"
+            progress: 2
             message: above 0.22
           calls:
             interlock-0: {models: 2, tools: 1, inputTokens: 9, outputTokens: 3, costs: [{at: "2026-11-21T10:09:59Z", amount: "0.02"}], withoutPrice: [small], earlierTask: t, agent: a, currency: USD}
@@ -179,7 +192,7 @@ enum FullObjects {
             startedAt: "2026-11-21T10:18:59Z"
             steps:
             - {name: more-h100, phase: Failed, attempts: 1, startedAt: "2026-11-21T10:08:59Z", message: changed since,
-             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
+             job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", ranFrom: "2026-11-21T10:09:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
 
         """
 
@@ -235,6 +248,7 @@ enum FullObjects {
             maxJobGPUs: 8
             maxJobDuration: 2h
             maxJobCost: "400"
+            warmPools: {allow: [agents], deny: [gpus]}
           budget:
             currency: USD
             maxHourly: "250"
@@ -285,6 +299,7 @@ enum FullObjects {
             checks:
             - {name: errors, prometheus: {address: "https://p", query: up}, object: {apiVersion: v1, kind: Node, name: gpu-1, expression: "true"}, job: {spec: {parallelism: 2}, pool: h100}, min: "-0.10", max: "0.80", noWorseThan: 10%, better: Lower,
               slack: "0.50", for: 1h30m, timeout: 2h}
+            onFailure: Hold
             onMissingData: {after: 1h, action: Rollback}
           evaluations:
           - {suite: safety, minScore: "0.90", riskClasses: [Autonomous], signers: [{principal: ci, publicKey: ssh-ed25519 AAAA}], job: {template: {}}}
@@ -338,7 +353,7 @@ enum FullObjects {
 
     private static let admittedBy = """
         digest: "\(digest)", at: "2026-11-21T10:08:59Z", since: "2026-11-20T10:08:59Z", task: checkout-prod/t, taskUID: u, agent: a, change: more-h100,
-            requester: agent-bot, generation: 4
+            requester: agent-bot, approved: true, generation: 4
         """
 
     private static let pool = """
@@ -363,6 +378,7 @@ enum FullObjects {
           - {reason: BudgetExhausted, replicas: 2, at: "2026-11-21T10:08:59Z", digest: "\(digest)", message: m, policy: p,
              agent: a, task: checkout-prod/t}
           scaling: [{at: "2026-11-21T10:08:59Z", from: 2, to: 6}]
+          unapproved: [{at: "2026-11-21T10:08:59Z", replicas: 2, floor: 1}]
           provider: {kind: NodePool, name: np, uid: u, replicas: 6, waitingSince: "2026-11-21T10:08:59Z", joined: 2, message: m}
           idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", message: m}
           hourlyCost: "196.64"

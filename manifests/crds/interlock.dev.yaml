@@ -564,6 +564,9 @@ spec:
                   id:
                     description: ID of the run.
                     type: string
+                  changes:
+                    description: Digest of the changes and checks. While it stays, so do the task's Jobs.
+                    type: string
                   startedAt:
                     description: When planning started.
                     type: string
@@ -703,6 +706,15 @@ spec:
                           - Destructive
                         effect:
                           description: Summary of the change, such as 2 → 6 nodes.
+                          type: string
+                        unlisted:
+                          description: Fields that make the impact High, because they are not known to be harmless.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        sum:
+                          description: This change together with the recent ones that had no approval. The impact and the rules count this sum.
                           type: string
                         fields:
                           description: Fields that change, with their values before and after.
@@ -1120,6 +1132,18 @@ spec:
                           required:
                           - spec
                           - digest
+                        tolerated:
+                          description: Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        resumed:
+                          description: True if an interrupted run of the task has made this change already.
+                          type: boolean
+                        created:
+                          description: True if that run created the target.
+                          type: boolean
                       required:
                       - change
                       - kind
@@ -1138,8 +1162,14 @@ spec:
                           description: Name of the check in status.checks.
                           type: string
                         change:
-                          description: Change that the check follows. Empty if it follows all changes.
+                          description: Change that the check follows. Empty if it follows all changes, or is of a policy.
                           type: string
+                        onFailure:
+                          description: 'For a check of a policy: what the policy says about its failure.'
+                          type: string
+                          enum:
+                          - Rollback
+                          - Hold
                         check:
                           description: Content of the check.
                           type: object
@@ -1170,6 +1200,97 @@ spec:
                 required:
                 - digest
                 - hourlyDelta
+              interrupted:
+                description: Targets of an admission that was withdrawn before the task had ended. The next one keeps their earlier values.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    change:
+                      description: Name of the change.
+                      type: string
+                    kind:
+                      description: Kind of the target.
+                      type: string
+                      maxLength: 317
+                    apiVersion:
+                      description: API version of the target. Empty for Interlock's own kinds.
+                      type: string
+                    name:
+                      description: Name of the target.
+                      type: string
+                    operation:
+                      description: Apply, Delete or Run.
+                      type: string
+                      enum:
+                      - Apply
+                      - Delete
+                      - Run
+                    uid:
+                      description: UID of the target. Empty if the change creates it.
+                      type: string
+                    before:
+                      description: Digest of the previously admitted spec. Empty if there is none.
+                      type: string
+                    after:
+                      description: Digest of the target's new spec. Empty for Delete.
+                      type: string
+                    spec:
+                      description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    over:
+                      description: 'For a lease: nodes that the pool had without the lease when Interlock admitted it.'
+                      type: integer
+                      format: int64
+                    earlier:
+                      description: Earlier values of the target, for a rollback.
+                      type: object
+                      properties:
+                        spec:
+                          description: Earlier values of the fields that the change sets. Fields without one are missing.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        digest:
+                          description: Digest of the whole earlier spec.
+                          type: string
+                        owners:
+                          description: Field managers that owned these fields. A rollback returns the fields to them.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - spec
+                      - digest
+                    tolerated:
+                      description: Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                    resumed:
+                      description: True if an interrupted run of the task has made this change already.
+                      type: boolean
+                    created:
+                      description: True if that run created the target.
+                      type: boolean
+                  required:
+                  - change
+                  - kind
+                  - name
+                  - operation
+                x-kubernetes-list-type: atomic
+              failure:
+                description: Why the task makes no more changes. It fails when the checks of policies have ended.
+                type: string
+              endingJobs:
+                description: Jobs that the task no longer waits for, until they and their pods are gone.
+                type: array
+                items:
+                  type: string
+                x-kubernetes-list-type: atomic
               lease:
                 description: Start and end of the task's lease.
                 type: object
@@ -1237,6 +1358,10 @@ spec:
                           description: When the Job started.
                           type: string
                           format: date-time
+                        ranFrom:
+                          description: When its program began to run. Empty if no pod was seen running.
+                          type: string
+                          format: date-time
                         endedAt:
                           description: When the Job ended.
                           type: string
@@ -1299,6 +1424,10 @@ spec:
                       description: Since when the value has been within the limits, outside of them, or unknown.
                       type: string
                       format: date-time
+                    progress:
+                      description: 'For a check of a policy: how far the task was when it began. It runs again if the task went on since.'
+                      type: integer
+                      format: int64
                     message:
                       description: Why the check has this phase.
                       type: string
@@ -1371,6 +1500,10 @@ spec:
                               type: string
                             startedAt:
                               description: When the Job started.
+                              type: string
+                              format: date-time
+                            ranFrom:
+                              description: When its program began to run. Empty if no pod was seen running.
                               type: string
                               format: date-time
                             endedAt:
@@ -1993,7 +2126,7 @@ spec:
                     format: int64
                     minimum: 0
                   scaleWindow:
-                    description: 'Time over which maxScaleFactor and maxScaleStep add up several changes. With 0s, each change counts alone. Default: 1h.'
+                    description: 'Time over which several changes of a pool add up: for maxScaleFactor and maxScaleStep, and for the impact and cost of those without approval. With 0s, each change counts alone. Default: 1h.'
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
@@ -2200,7 +2333,7 @@ spec:
                     description: Whether these images must have a digest, as in example.com/eval@sha256:….
                     type: boolean
                   serviceAccounts:
-                    description: Service accounts of pods. Without this bound, a change cannot choose another one than default.
+                    description: Service accounts of pods. A change can choose another one than default only if a policy lists it in allow.
                     type: object
                     properties:
                       allow:
@@ -2253,6 +2386,43 @@ spec:
                     type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                  warmPools:
+                    description: SandboxWarmPools of tasks. A task gets a sandbox only of a pool that a policy lists in allow.
+                    type: object
+                    properties:
+                      allow:
+                        description: 'Allowed names. * matches any text. If set, all other names are denied. Maximum: 256 entries.'
+                        type: array
+                        items:
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                          x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\p{C}\p{Z}\x22\x27\x60\p{Pi}\p{Pf}\x{201A}\x{201E}](([^\p{C}\p{Z}]| )*[^\p{C}\p{Z}\x22\x27\x60\p{Pi}\p{Pf}\x{201A}\x{201E}])?$")
+                            message: a name does not begin or end with a space or quote, and contains no invisible character
+                          - rule: '!self.matches(r"^[^\s,;=()]+(\s*[,;]\s*[^\s,;=()]+)+$")'
+                            message: 'write each name as its own entry: a comma does not separate names'
+                        x-kubernetes-list-type: set
+                        minItems: 1
+                        maxItems: 256
+                      deny:
+                        description: 'Denied names. * matches any text. Maximum: 256 entries.'
+                        type: array
+                        items:
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                          x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\p{C}\p{Z}\x22\x27\x60\p{Pi}\p{Pf}\x{201A}\x{201E}](([^\p{C}\p{Z}]| )*[^\p{C}\p{Z}\x22\x27\x60\p{Pi}\p{Pf}\x{201A}\x{201E}])?$")
+                            message: a name does not begin or end with a space or quote, and contains no invisible character
+                          - rule: '!self.matches(r"^[^\s,;=()]+(\s*[,;]\s*[^\s,;=()]+)+$")'
+                            message: 'write each name as its own entry: a comma does not separate names'
+                        x-kubernetes-list-type: set
+                        minItems: 1
+                        maxItems: 256
+                    x-kubernetes-validations:
+                    - rule: has(self.allow) || has(self.deny)
+                      message: set allow or deny
               budget:
                 description: Maximum cost of everything that the policy matches.
                 type: object
@@ -2909,7 +3079,7 @@ spec:
                 type: object
                 properties:
                   checks:
-                    description: 'Checks after all changes of a task, in addition to its own. Maximum: 16 entries.'
+                    description: 'Checks after each change of a task, beside its own. Maximum: 16 entries.'
                     type: array
                     items:
                       type: object
@@ -3035,6 +3205,13 @@ spec:
                     x-kubernetes-list-type: map
                     x-kubernetes-list-map-keys:
                     - name
+                  onFailure:
+                    description: "What happens when one of these checks fails. Rollback restores the earlier values, whatever the task says. Hold leaves it to the task's onFailure. Default: Rollback."
+                    type: string
+                    enum:
+                    - Rollback
+                    - Hold
+                    default: Rollback
                   onMissingData:
                     description: What happens to a task whose checks have no data for a long time.
                     type: object
@@ -4450,6 +4627,9 @@ spec:
                   requester:
                     description: User who requested the change.
                     type: string
+                  approved:
+                    description: True if a person approved the plan.
+                    type: boolean
                   generation:
                     description: Generation of the admitted spec.
                     type: integer
@@ -4584,6 +4764,29 @@ spec:
                   required:
                   - from
                   - to
+                maxItems: 64
+                x-kubernetes-list-type: atomic
+              unapproved:
+                description: 'Sizes before the changes since the last approval, latest first. The next change adds up with them. Maximum: 64 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    at:
+                      description: When Interlock admitted the change.
+                      type: string
+                      format: date-time
+                    replicas:
+                      description: Nodes before the change, without those of leases.
+                      type: integer
+                      format: int64
+                    floor:
+                      description: Floor before the change.
+                      type: integer
+                      format: int64
+                  required:
+                  - replicas
+                  - floor
                 maxItems: 64
                 x-kubernetes-list-type: atomic
               provider:
@@ -4731,6 +4934,15 @@ spec:
                           - Destructive
                         effect:
                           description: Summary of the change, such as 2 → 6 nodes.
+                          type: string
+                        unlisted:
+                          description: Fields that make the impact High, because they are not known to be harmless.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        sum:
+                          description: This change together with the recent ones that had no approval. The impact and the rules count this sum.
                           type: string
                         fields:
                           description: Fields that change, with their values before and after.
@@ -5964,6 +6176,9 @@ spec:
                   requester:
                     description: User who requested the change.
                     type: string
+                  approved:
+                    description: True if a person approved the plan.
+                    type: boolean
                   generation:
                     description: Generation of the admitted spec.
                     type: integer
@@ -6834,6 +7049,15 @@ spec:
                           - Destructive
                         effect:
                           description: Summary of the change, such as 2 → 6 nodes.
+                          type: string
+                        unlisted:
+                          description: Fields that make the impact High, because they are not known to be harmless.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        sum:
+                          description: This change together with the recent ones that had no approval. The impact and the rules count this sum.
                           type: string
                         fields:
                           description: Fields that change, with their values before and after.

@@ -16,7 +16,8 @@ extension AdmissionService {
             name: change ?? "", kind: .gpuNodePool, target: name, targetUID: pool.metadata.uid,
             labels: pool.metadata.labels, before: pool.status.withoutLeases?.json, after: after.json,
             scaling: pool.status.scaling, nodes: pool.status.nodes)
-        return objection(to: request(of: task, for: [leased]), for: task.status.changing, agent: agent(of: task), at: now)?
+        return objection(
+            to: request(of: task, for: [leased]), for: task.status.changing, agent: agent(of: task), at: now)?
             .message
     }
 }

@@ -72,7 +72,8 @@ struct GateResult: Sendable {
 
     /// When an approval expires or begins to count, a step leaves a sum, or an access review is repeated.
     func nextCheck(at now: Timestamp) -> Duration? {
-        let times = [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
+        let times =
+            [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
             + [assessment.sumChangesAt]
         return (times.map { time in time.map { max($0 - now, .zero) } } + [retryAfter]).compactMap(\.self).min()
     }

@@ -57,7 +57,9 @@ enum TaskMachine {
     /// When the task fails if it has not ended. It counts from the start of the session, so an edited task has the full
     /// time again.
     static func deadline(spec: AgentTaskSpec, status: AgentTaskStatus) -> Timestamp? {
-        guard status.failure == nil, let length = spec.deadline, let start = status.session?.startedAt else { return nil }
+        guard status.failure == nil, let length = spec.deadline, let start = status.session?.startedAt else {
+            return nil
+        }
         return start + length.duration
     }
 

@@ -106,9 +106,11 @@ extension TaskReconciler {
             now: step.now)
         guard step.record(action) else { return }
         let title = step.admitted.title
-        let result = try await gate.perform(.change(step.change, step.admitted, live: live), for: step.task, at: step.now)
+        let result = try await gate.perform(
+            .change(step.change, step.admitted, live: live), for: step.task, at: step.now)
         try step.record(
-            result, written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
+            result,
+            written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
     }
 
     /// Writes no target: the pool's reconciler adopts the lease from this task's status, as soon as the step has begun.

@@ -69,7 +69,9 @@ extension TaskReconciler {
 
     private func agent(of task: AgentTask, requestedBy provenance: Provenance) async throws -> AgentEligibility {
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
-        guard ObjectName.isPossible(key.name) else { return .denied("spec.agent: " + ObjectName.problem(with: key.name)) }
+        guard ObjectName.isPossible(key.name) else {
+            return .denied("spec.agent: " + ObjectName.problem(with: key.name))
+        }
         // People create both with one command, and a denial would last until somebody edits the task.
         if context.cluster.agents.store[key] == nil,
             try await context.client.get(ResourceReference(kind: AgentConfig.kind, key: key)) != nil
@@ -90,8 +92,10 @@ extension TaskReconciler {
         let access = targets(of: task)
         if change.operation == .run || (task.spec.lease == nil && !change.target.kind.isOwn) {
             if let other = admission.lock.assumed.task(changing: change.target, besides: task) {
-                return [.waiting(
-                    "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")]
+                return [
+                    .waiting(
+                        "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")
+                ]
             }
             return try await access.planObject(change, for: request(of: task, by: agent, provenance))
         }

@@ -130,7 +130,8 @@ struct TaskReconciler: Reconciler {
         guard TaskMachine.action(spec: task.spec, status: status, generation: generation, now: now) == .begin else {
             return status
         }
-        return TaskMachine.beginning(after: status, uid: task.metadata.uid, generation: generation, changes: task.spec.changesDigest, now: now)
+        return TaskMachine.beginning(
+            after: status, uid: task.metadata.uid, generation: generation, changes: task.spec.changesDigest, now: now)
     }
 
     private func status(of task: AgentTask, after error: Status) -> AgentTaskStatus {
@@ -204,7 +205,8 @@ extension TaskReconciler.Update {
             outcome = .waitForChange
         } else if task.spec.lease == nil, status.failure == nil, status.owesPolicyChecks {
             status.failure = reason
-            status.enter(.verifying, message: "\(reason); waits for the checks of policies", generation: generation, at: now)
+            status.enter(
+                .verifying, message: "\(reason); waits for the checks of policies", generation: generation, at: now)
             outcome = .requeue
         } else {
             status.failure = nil

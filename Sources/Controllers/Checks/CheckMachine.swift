@@ -31,7 +31,8 @@ enum CheckMachine {
     /// One that still runs is not started again: with many steps, a task could put its end off.
     ///
     /// - Parameter progress: of the task, for a check of a policy; otherwise nil.
-    static func current(_ status: CheckStatus, _ check: Verification, progress: Int?, at now: Timestamp) -> CheckStatus {
+    static func current(_ status: CheckStatus, _ check: Verification, progress: Int?, at now: Timestamp) -> CheckStatus
+    {
         let isOutdated = status.phase == .passed && status.progress != nil && status.progress != progress
         guard status.from == nil || isOutdated else { return status }
         var next = CheckStatus(name: status.name)

@@ -28,7 +28,9 @@ enum ChecksState: Sendable, Hashable {
                 times.append(next)
             }
         }
-        self = times.min().map { .waiting(messages.joined(separator: "; "), lackingSince: lacking.min(), next: $0) } ?? .passed
+        self =
+            times.min().map { .waiting(messages.joined(separator: "; "), lackingSince: lacking.min(), next: $0) }
+            ?? .passed
     }
 }
 
@@ -119,7 +121,8 @@ extension TaskReconciler {
             let isStalled = update.status.missingDataRule(since: since, at: now) != nil
             update.status.enter(
                 isStalled ? .stalled : .verifying,
-                message: prefix + (isStalled ? "the changes stay until there is data or a person decides; " : "") + message,
+                message: prefix + (isStalled ? "the changes stay until there is data or a person decides; " : "")
+                    + message,
                 generation: generation, at: now)
             update.outcome = .after(max(next - now, .seconds(1)))
         }
@@ -130,7 +133,8 @@ extension TaskReconciler {
         if let object = admitted.check.object {
             return await value(of: object, for: task, isOfPolicy: admitted.isOfPolicy)
         }
-        return await checks?.value(of: admitted.check, isOfTask: !admitted.isOfPolicy, at: now) ?? .unknown("this process measures nothing")
+        return await checks?.value(of: admitted.check, isOfTask: !admitted.isOfPolicy, at: now)
+            ?? .unknown("this process measures nothing")
     }
 }
 

@@ -63,7 +63,8 @@ extension TaskReconciler {
             _ = try await context.client.get(ResourceReference(kind: kind, key: key))
             return nil
         } catch let status as Status where status.code == 403 {
-            return "the controller may not read \(object.kind) \(object.name); give its service account the right to get it"
+            return
+                "the controller may not read \(object.kind) \(object.name); give its service account the right to get it"
         }
     }
 

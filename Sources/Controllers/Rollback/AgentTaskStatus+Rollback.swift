@@ -49,7 +49,9 @@ extension AgentTaskStatus {
 
     /// The changes for which something may have been written, also in an interrupted run.
     var begunChanges: Set<String> {
-        Set(steps.filter(\.hasBegun).map(\.name) + (admission?.targets ?? []).filter { $0.isResumed == true }.map(\.change))
+        Set(
+            steps.filter(\.hasBegun).map(\.name)
+                + (admission?.targets ?? []).filter { $0.isResumed == true }.map(\.change))
     }
 
     /// Whether a failure rolls back what was changed. Without data, nothing shows that the changes are wrong.
@@ -64,7 +66,8 @@ extension AgentTaskStatus {
             checks.contains { $0.phase == .unknown } && !checks.contains { $0.phase == .failed || $0.phase == .failing }
         // A Job that never ran or never ended, as with an image that cannot be pulled, has shown nothing, either.
         let lacksResult = steps.contains { step in
-            step.phase == .failed && step.attempts > 0 && step.job.map { $0.endedAt == nil || $0.ranFrom == nil } == true
+            step.phase == .failed && step.attempts > 0
+                && step.job.map { $0.endedAt == nil || $0.ranFrom == nil } == true
         }
         return failure == .rollback && !lacksData && !lacksResult
     }

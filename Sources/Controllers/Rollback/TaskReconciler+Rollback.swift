@@ -94,7 +94,8 @@ extension StepStatus {
         case .written:
             attempts += 1
             phase = .waiting
-            message = "\(target.title) " + (action == .delete ? "is being deleted" : "has its earlier values; waits for it")
+            message =
+                "\(target.title) " + (action == .delete ? "is being deleted" : "has its earlier values; waits for it")
             // No cache shows changes of other kinds.
             return target.kind.isOwn ? .after(.seconds(30)) : .after(.seconds(1))
         }

@@ -60,7 +60,8 @@ struct ScheduledTaskReconciler: Reconciler {
                 case .written, .outdated: continue
                 case .held(let reason), .refused(let reason), .differs(let reason):
                     return try await report(
-                        "AgentTask \(run.name) could not be replaced: \(reason)", reason: "Refused", on: object, status, now)
+                        "AgentTask \(run.name) could not be replaced: \(reason)", reason: "Refused", on: object, status,
+                        now)
                 }
             }
             return .requeue
@@ -160,7 +161,9 @@ extension ScheduledTaskReconciler {
         }
     }
 
-    private func create(_ schedule: ScheduledTask, at time: Timestamp, askedBy provenance: Provenance, now: Timestamp) async throws -> WriteResult {
+    private func create(_ schedule: ScheduledTask, at time: Timestamp, askedBy provenance: Provenance, now: Timestamp)
+        async throws -> WriteResult
+    {
         let name = ScheduleMachine.name(of: schedule.metadata.name, at: time)
         let template = schedule.spec.taskTemplate
         var annotations = template.metadata.annotations.filter { !$0.key.contains(InterlockGroup.name) }
@@ -184,9 +187,12 @@ extension ScheduledTaskReconciler {
     }
 
     /// The result is `outdated` if the task has changed, because it may have been admitted. That reconciles the schedule again.
-    private func delete(_ run: ScheduleMachine.Run, of schedule: ScheduledTask, at now: Timestamp) async throws -> WriteResult {
+    private func delete(_ run: ScheduleMachine.Run, of schedule: ScheduledTask, at now: Timestamp) async throws
+        -> WriteResult
+    {
         try await gate.perform(
-            .deleteTask(uid: run.uid, resourceVersion: run.resourceVersion), for: task(named: run.name, of: schedule), at: now)
+            .deleteTask(uid: run.uid, resourceVersion: run.resourceVersion), for: task(named: run.name, of: schedule),
+            at: now)
     }
 
     /// A task of the schedule, as far as halts need to know it.

@@ -72,7 +72,9 @@ extension Ledgers {
             var status = one.ledger.status
             status.reservations = one.reservations + [reservation]
             status.reserved = status.reservations.reduce(.zero) { $0 + $1.hourly }
-            guard try await context.cluster.ledgerCache.write(status, of: one.ledger, through: context.client(of: self)) != nil
+            guard
+                try await context.cluster.ledgerCache.write(status, of: one.ledger, through: context.client(of: self))
+                    != nil
             else {
                 throw ControllerError.outdatedRead("SpendLedger \(one.ledger.metadata.name)")
             }

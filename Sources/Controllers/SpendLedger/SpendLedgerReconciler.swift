@@ -88,7 +88,9 @@ struct SpendLedgerReconciler: Reconciler {
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.setReservations(try await ledgers.releaseStale(newest.status.reservations, at: now))
             guard update.isWorthWriting(over: newest.status) else { return (update, nil) }
-            guard try await context.cluster.ledgerCache.write(update.status, of: newest, through: context.client(of: self)) != nil
+            guard
+                try await context.cluster.ledgerCache.write(
+                    update.status, of: newest, through: context.client(of: self)) != nil
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.isWritten = true
             return (update, nil)

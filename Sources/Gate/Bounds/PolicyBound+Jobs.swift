@@ -83,7 +83,9 @@ extension PolicyBound {
         }
     }
 
-    private static func nameLimit(_ bounds: NameBounds, of subject: String, check: (NameList) -> BoundCheck) -> BoundLimit {
+    private static func nameLimit(_ bounds: NameBounds, of subject: String, check: (NameList) -> BoundCheck)
+        -> BoundLimit
+    {
         let list = NameList(allow: bounds.allow, deny: bounds.deny, comparison: .exact, syntax: .text)
         let denied = list.deny.isEmpty ? [] : ["\(subject) \(list.deny.joined(separator: " or "))"]
         let others = list.allow.isEmpty ? [] : ["\(subject) other than \(list.allow.joined(separator: " or "))"]

@@ -62,7 +62,9 @@ enum ImpactTable {
             // The controller would write the weights of that route.
             return ["/spec/routing/httpRoute"]
         case .object(_, _?) where change.change.operation == .run:
-            let pool = change.change.pool.flatMap { context.commitments[ObjectKey(namespace: request.namespace, name: $0)] }
+            let pool = change.change.pool.flatMap {
+                context.commitments[ObjectKey(namespace: request.namespace, name: $0)]
+            }
             return HarmlessJobs.unlisted(in: change, taints: pool?.admitted?.taints ?? [])
         case .object(_, _?): return HarmlessObjects.unlisted(in: change)
         case .agent, .object, .pool, .cloudResource, .unreadable: return []

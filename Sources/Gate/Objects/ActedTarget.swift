@@ -72,7 +72,8 @@ extension ActedTarget {
     public func protection(from actor: TargetChange) -> String? {
         let kind = target.kind
         let reason =
-            kind.isOwn ? "a change of a \(kind.name) needs a plan of its own; change it in a task" : ProtectedKinds.reason(kind)
+            kind.isOwn
+            ? "a change of a \(kind.name) needs a plan of its own; change it in a task" : ProtectedKinds.reason(kind)
         return reason.map { "\(actor.kind.name) \(actor.target) acts on \(kind.name) \(target.name): \($0)" }
     }
 }

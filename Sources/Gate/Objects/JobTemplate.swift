@@ -13,7 +13,8 @@ public enum JobTemplate {
     /// node or the control plane.
     ///
     /// - Parameter pool: the pool that runs the Job, with its admitted spec; nil if the spec selects the nodes.
-    public static func prepared(_ spec: JSONObject, on pool: (key: ObjectKey, admitted: GPUNodePoolSpec)?) -> JSONObject {
+    public static func prepared(_ spec: JSONObject, on pool: (key: ObjectKey, admitted: GPUNodePoolSpec)?) -> JSONObject
+    {
         var spec = spec
         func fill(_ object: inout JSONObject, _ key: String, _ value: JSONValue) {
             if object[key] == nil { object[key] = value }

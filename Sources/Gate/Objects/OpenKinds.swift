@@ -38,7 +38,8 @@ enum OpenKinds {
         return [
             denial(
                 "warmPools",
-                "no policy allows a sandbox of warm pool \(pool); an admin can add it to bounds.warmPools.allow of a policy")
+                "no policy allows a sandbox of warm pool \(pool); an admin can add it to bounds.warmPools.allow of a policy"
+            )
         ]
     }
 

@@ -35,7 +35,8 @@ struct RuleFacts: Sendable {
             ]
         }
         plan = Value([
-            "impact": .string(max(impacts.max() ?? .none, request.warmPool == nil ? .none : .medium).rawValue), "changes": .array(planned),
+            "impact": .string(max(impacts.max() ?? .none, request.warmPool == nil ? .none : .medium).rawValue),
+            "changes": .array(planned),
         ])
         task = Value(request.task ?? .null)
         agent = Value(Self.document(of: request.agent))

@@ -39,7 +39,9 @@ struct GateInput: Sendable {
     /// A task that changes this many objects has High impact, whatever each change is.
     private static let manyObjects = 10
 
-    var impact: Impact { max(impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : .medium) }
+    var impact: Impact {
+        max(impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : .medium)
+    }
 
     /// Without a Terraform plan, which lists every resource.
     private var changesMany: Bool {

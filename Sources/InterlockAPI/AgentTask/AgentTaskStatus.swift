@@ -49,7 +49,8 @@ public struct AgentTaskStatus: SchemaObject {
             "Targets of an admission that was withdrawn before the task had ended. The next one keeps their earlier values.",
             .atomicItems),
         .optional(
-            "failure", \.failure, "Why the task makes no more changes. It fails when the checks of policies have ended."),
+            "failure", \.failure, "Why the task makes no more changes. It fails when the checks of policies have ended."
+        ),
         .collection(
             "endingJobs", \.endingJobs, "Jobs that the task no longer waits for, until they and their pods are gone.",
             .atomicItems),

@@ -48,7 +48,8 @@ public struct AdmittedCheck: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the check in status.checks."),
-        .optional("change", \.change, "Change that the check follows. Empty if it follows all changes, or is of a policy."),
+        .optional(
+            "change", \.change, "Change that the check follows. Empty if it follows all changes, or is of a policy."),
         .optional("onFailure", \.onFailure, "For a check of a policy: what the policy says about its failure."),
         .required("check", \.content, "Content of the check."),
     ]

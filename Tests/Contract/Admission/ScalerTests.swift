@@ -53,6 +53,24 @@ extension ContractSuite {
                             "an agent has \(apiVersion ?? "no group") \(target) scaled", .adminAgent,
                             .create(kind, scaler("s", apiVersion, target)), isDenied ? denial(target) : .allowed()))
                 }
+                try await sandbox.bind("cluster-admin", toUser: AdmissionManifests.controllerUser)
+                try await eventually("the controller's role to be in force") {
+                    do throws(APIError) {
+                        _ = try await sandbox.server.controller.list(kind, namespace: sandbox.namespace)
+                        return true
+                    } catch  where error.isForbidden {
+                        return false
+                    }
+                }
+                for (apiVersion, target, isDenied) in Self.targets {
+                    let refusal = ExpectedResponse.denied(
+                        "interlock-controller-scalers",
+                        "Interlock may never write an autoscaler for kind \(target); change the GPUNodePool instead")
+                    try await fixture.check(
+                        AdmissionRow(
+                            "the controller has \(apiVersion ?? "no group") \(target) scaled", .controller,
+                            .create(kind, scaler("s", apiVersion, target)), isDenied ? refusal : .allowed()))
+                }
                 let own = scaler("own", "interlock.dev/v1alpha1", "GPUNodePool")
                 try await fixture.check(
                     AdmissionRow("a person has a pool scaled", .root, .create(kind, own), .allowed(), isDryRun: false))

@@ -19,7 +19,8 @@ struct CheckScenarioTests {
             let task = try await checks.cluster.expectPhase(.succeeded, of: key)
             #expect(task.status.checks.map(\.phase) == [.passed])
             #expect(task.status.checks.first?.value == "0.7")
-            #expect(checks.prometheus.questions.map(\.query) == ["p95"])
+            // Once for its syntax, and once for its value.
+            #expect(checks.prometheus.questions.map(\.query) == ["p95", "p95"])
         }
     }
 

@@ -14,6 +14,10 @@ struct SandboxScenarioTests {
     func life() async throws {
         try await ObjectScenario.run { objects in
             try await objects.define(SandboxClaim.kind)
+            try await objects.open {
+                $0.bounds = PolicyBounds()
+                $0.bounds?.warmPools = NameBounds(allow: ["agents", "nowhere"])
+            }
             let key = try await objects.scenario.submit([.scale("h100", to: 3)]) {
                 $0.spec.sandbox = SandboxRequest(warmPool: "agents")
             }
@@ -43,6 +47,10 @@ struct SandboxScenarioTests {
     func neverReady() async throws {
         try await ObjectScenario.run { objects in
             try await objects.define(SandboxClaim.kind)
+            try await objects.open {
+                $0.bounds = PolicyBounds()
+                $0.bounds?.warmPools = NameBounds(allow: ["agents", "nowhere"])
+            }
             let key = try await objects.scenario.submit([.scale("h100", to: 3)]) {
                 $0.spec.sandbox = SandboxRequest(warmPool: "nowhere", timeout: .hours(5))
             }

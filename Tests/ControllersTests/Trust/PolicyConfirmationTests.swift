@@ -39,7 +39,7 @@ struct PolicyConfirmationTests {
                 other.withLock { $0 += 1 }
             }
         }
-        try await versions.confirm(at: access)
+        try await versions.confirm(at: ReadingClient(access))
         #expect(other.withLock { $0 } == 0)
         return asked.withLock { $0 }
     }

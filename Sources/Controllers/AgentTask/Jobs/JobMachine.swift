@@ -55,7 +55,8 @@ enum JobMachine {
         let programs = pods.map(PodState.init).flatMap(\.programs).filter(hasStarted)
         if result.ranFrom == nil, !programs.isEmpty || condition("Complete", of: job) != nil {
             let starts = programs.compactMap { program in
-                time(program[path: "state", "running", "startedAt"] ?? program[path: "state", "terminated", "startedAt"])
+                time(
+                    program[path: "state", "running", "startedAt"] ?? program[path: "state", "terminated", "startedAt"])
             }
             result.ranFrom = starts.min() ?? result.startedAt ?? result.endedAt
         }

@@ -49,7 +49,8 @@ extension TargetAccess {
         {
             pool = (known.key, admitted)
         }
-        let spec = JobTemplate.identified(JobTemplate.prepared(change.spec ?? [:], on: pool), by: "\(uid)/\(change.name)")
+        let spec = JobTemplate.identified(
+            JobTemplate.prepared(change.spec ?? [:], on: pool), by: "\(uid)/\(change.name)")
         return Self.job(named: name, in: task.namespace, spec, metadata)
     }
 

@@ -12,7 +12,8 @@ extension TaskReconciler {
         guard let name = step.status.job?.name else {
             // The status names the Job before it exists, so that no crash and no edit loses it.
             let session = step.update.status.session?.id ?? ""
-            step.record(JobResult(name: TargetAccess.jobName(of: step.change, task: task.metadata.uid, session: session)))
+            step.record(
+                JobResult(name: TargetAccess.jobName(of: step.change, task: task.metadata.uid, session: session)))
             return step.continueSoon()
         }
         let reference = targets(of: task).jobReference(named: name)

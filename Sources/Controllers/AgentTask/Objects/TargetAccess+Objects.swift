@@ -14,7 +14,8 @@ extension TargetAccess {
         let policies = context.cluster.policySetNow
         if let denial = policies.denial(of: change.target, for: request) { return [.denied(denial)] }
         do {
-            let planned = change.operation == .run ? try await planJob(change, of: request.uid) : try await planChange(change)
+            let planned =
+                change.operation == .run ? try await planJob(change, of: request.uid) : try await planChange(change)
             guard case .planned(let direct, _, _) = planned else { return [planned] }
             for acted in ActedTarget.all(of: direct) {
                 if let denial = acted.protection(from: direct) { return [.denied(denial)] }

@@ -25,12 +25,14 @@ extension TaskReconciler {
             case .waiting(let reason): message = "waits for sandbox \(reference.key.name): \(reason)"
             }
         } else {
-            switch try await gate.perform(.sandbox(request, until: sandboxEnd(of: task, now: now)), for: task, at: now) {
+            switch try await gate.perform(.sandbox(request, until: sandboxEnd(of: task, now: now)), for: task, at: now)
+            {
             case .written, .outdated: message = "waits for sandbox \(reference.key.name): it is claimed"
             case .refused(let reason), .differs(let reason):
                 message = "the API server refused sandbox \(reference.key.name): \(reason)"
             case .held(let reason):
-                update.status.enter(.applying, message: "held: \(reason)", generation: task.metadata.generation, at: now)
+                update.status.enter(
+                    .applying, message: "held: \(reason)", generation: task.metadata.generation, at: now)
                 update.outcome = .after(.seconds(60))
                 return update
             }
@@ -56,7 +58,9 @@ extension TaskReconciler {
         guard task.spec.sandbox != nil,
             try await context.client.resourceKind(kind.kind, apiVersion: kind.apiVersion) == nil
         else { return [] }
-        return ["the API server does not serve SandboxClaim in \(kind.apiVersion); install agent-sandbox, or remove spec.sandbox"]
+        return [
+            "the API server does not serve SandboxClaim in \(kind.apiVersion); install agent-sandbox, or remove spec.sandbox"
+        ]
     }
 
     /// Nil also if the controller may not read it: the refusal of the write then says so.
@@ -69,7 +73,8 @@ extension TaskReconciler {
     }
 
     /// Returns the sandbox of an ended task. Returns when to try again; nil if the task has none any more.
-    func releaseSandbox(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration? {
+    func releaseSandbox(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration?
+    {
         guard let sandbox = status.sandbox, sandbox.endedAt == nil else { return nil }
         let reference = ResourceReference(
             kind: SandboxClaim.kind, key: ObjectKey(namespace: task.metadata.namespace, name: sandbox.claim))

@@ -18,7 +18,9 @@ struct WriteGate: Sendable {
         let access = TargetAccess(task: task.key, context: context, marksTargets: true)
         let preparation = WritePreparation(task: task, access: access)
         func objection(to changes: [TargetChange], for purpose: WritePurpose) -> WriteResult? {
-            switch admission.objection(to: admission.request(of: task, for: changes), for: purpose, agent: agent, at: now) {
+            switch admission.objection(
+                to: admission.request(of: task, for: changes), for: purpose, agent: agent, at: now)
+            {
             case .held(let message)?: .held(message)
             case .refused(let message)?: .refused(message)
             case nil: nil
@@ -55,7 +57,8 @@ struct WriteGate: Sendable {
         case .apply(let manifest, let isForced):
             return try await client.apply(reference, manifest, as: manager, mode: ApplyMode(isForced: isForced))
         case .merge(let patch): return try await client.merge(reference, patch, into: .object)
-        case .create(let manifest): return try await client.create(reference.kind, in: reference.key.namespace, manifest)
+        case .create(let manifest):
+            return try await client.create(reference.kind, in: reference.key.namespace, manifest)
         case .delete(let uid, let version):
             try await client.delete(reference, uid: uid, resourceVersion: version)
             return nil

@@ -81,7 +81,9 @@ struct WritePreparation: Sendable {
                 verb: .apply(access.manifest(of: change, reference.kind, live: live, plan: plan), isForced: isForced),
                 reference: reference, changes: try await withIndirect(direct), purpose: purpose)
             write.result = { [access] stored in
-                let result = Swift.Result { try access.snapshot(change.target, stored ?? .null, fields: change.content) }
+                let result = Swift.Result {
+                    try access.snapshot(change.target, stored ?? .null, fields: change.content)
+                }
                 if case .success(let snapshot) = result, snapshot.specDigest == digest { return .written }
                 return .refused("the API server stored another spec of \(title) than the admitted one")
             }

@@ -129,7 +129,8 @@ struct CheckJudge {
             let pool = try GPUNodePool(json: settled(subject))
             let status = live?.snapshot.pools[subject.key]?.status
             return PlannedManifest(
-                pool: pool, admitted: status?.admitted, scaling: status?.scaling ?? [], unapproved: status?.unapproved ?? [], requester: settings.requester,
+                pool: pool, admitted: status?.admitted, scaling: status?.scaling ?? [],
+                unapproved: status?.unapproved ?? [], requester: settings.requester,
                 namespaceLabels: labels)
         case .agent:
             let agent = try AgentConfig(json: settled(subject))
