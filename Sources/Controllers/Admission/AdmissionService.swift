@@ -55,13 +55,10 @@ struct AdmissionService: Sendable {
     /// can arrive before the policy or the halt that was written earlier.
     func knowsAllPolicies() async throws -> Bool {
         try await context.client.metadata(of: GuardPolicy.kind).allSatisfy { policy in
-            guard let name = policy[path: "metadata", "name"]?.stringValue,
-                let cached = context.cluster.policies.store[ObjectKey(name: name)],
-                cached.uid == policy[path: "metadata", "uid"]?.stringValue,
-                context.cluster.compiledPolicy(name) != nil
-            else { return false }
-            let generation = cached.document.integer(at: "metadata", "generation").map { Int64($0) }
-            return generation ?? 0 >= policy[path: "metadata", "generation"]?.integerValue ?? 0
+            context.cluster.hasCompiled(
+                policy: policy[path: "metadata", "name"]?.stringValue ?? "",
+                uid: policy[path: "metadata", "uid"]?.stringValue ?? "",
+                generation: policy[path: "metadata", "generation"]?.integerValue ?? 0)
         }
     }
 

@@ -108,6 +108,9 @@ struct TargetAccess: Sendable {
             return .rejected(
                 "\(missing(change.target)); check the name, or give the whole spec to create one, also \(fields)")
         case 404 where live != nil: return .outdated
+        // No role helps against an admission policy or a webhook.
+        case 403 where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
+            return .rejected(rejection)
         case 403 where !change.target.kind.isOwn: return .rejected(Self.missingRight(to: change.target, status))
         case 400, 404, 405, 413, 422: return .rejected(rejection)
         case 500 where Self.undecodable.contains(where: status.message.contains): return .rejected(rejection)

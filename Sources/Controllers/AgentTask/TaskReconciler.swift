@@ -112,6 +112,8 @@ struct TaskReconciler: Reconciler {
         case .plan:
             return try await plan(task, status, now: now).requeued(at: deadline, now: now)
         case .apply:
+            // A session of an earlier version lacks the digest, and a suspension would end its Job.
+            if status.session?.changes == nil { status.session?.changes = task.spec.changesDigest }
             let watched = await watchPolicyChecks(of: task, status, now: now)
             // A measurement is written before the next step, whose errors would otherwise lose it again and again.
             guard watched.status == status else { return Update(status: watched.status, outcome: .requeue) }

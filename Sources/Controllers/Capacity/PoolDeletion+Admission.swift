@@ -26,6 +26,7 @@ extension PoolDeletion {
             evidence.provenance, after: pool.status.approvals)
         let preview = gateResult(admitted, earlier, evidence, now)
         guard preview.isAdmitted else { return try await reconciler.hold(pool, earlier, explained(preview), now: now) }
+        guard try await reconciler.admission.knowsAllPolicies() else { return .outdatedPolicies }
         if !isConfirmed { try await reconciler.approvals.confirm(evidence.provenance) }
         return try await reconciler.admission.lock.withLock {
             if let reason = reconciler.context.cluster.notReadyReason() { throw ControllerError.blocked(reason) }

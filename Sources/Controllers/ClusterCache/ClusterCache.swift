@@ -33,6 +33,7 @@ final class ClusterCache: Sendable {
     /// If the API server has not confirmed a cache for this long, nothing is admitted.
     let staleAfter: Duration
     // Mutexes: informers write these values, and decisions read them.
+    private let compiledVersions = Mutex<[String: (uid: String, generation: Int64)]>([:])
     private let compiled = Mutex<[ObjectKey: CompiledPolicy]>([:])
     private let policySet = Mutex<PolicySet>(PolicySet([]))
     private let priceTable = Mutex<PriceTable>(.none)
@@ -86,6 +87,11 @@ final class ClusterCache: Sendable {
     var spendBookNow: SpendBook { openLedgers.withLock { $0.book(from: ledgerCache) } }
     /// Ledgers that have not counted their whole period.
     var openLedgersNow: [SpendLedger] { openLedgers.withLock { $0.all(from: ledgerCache) } }
+    /// Whether `policySetNow` has this version of a policy, or a newer one.
+    func hasCompiled(policy name: String, uid: String, generation: Int64) -> Bool {
+        compiledVersions.withLock { $0[name].map { $0.uid == uid && $0.generation >= generation } ?? false }
+    }
+
     func compiledPolicy(_ name: String) -> CompiledPolicy? { compiled.withLock { $0[ObjectKey(name: name)] } }
 
     /// The prices at `now`. If a price has begun or ended since the last call, this updates the totals and calls the
@@ -134,6 +140,9 @@ final class ClusterCache: Sendable {
         policies.onChange { [self] change in
             // Each admission changes the status of policies, which is not compiled.
             if change.changesSpec { compile(change) }
+            let generation = change.object.document.integer(at: "metadata", "generation").map { Int64($0) } ?? 0
+            let isDeleted = if case .deleted = change { true } else { false }
+            compiledVersions.withLock { $0[change.key.name] = isDeleted ? nil : (change.object.uid, generation) }
         }
         prices.onChange { [self] change in
             recordUnreadable(change, of: PriceBook.kind)

@@ -85,6 +85,7 @@ struct PoolLeases: Sendable {
                 case .success(let task) = cached.content,
                 LeaseAdoption.activeLease(for: pool, by: task, at: now) != nil
             else { continue }
+            guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
             let outcome = try await admission.lock.withLock { () -> (Outcome?, AssumedAdmissions.Entry?) in
                 try await adoptLease(of: key, for: pool, now: now)
             }

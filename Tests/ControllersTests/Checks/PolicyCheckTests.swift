@@ -34,7 +34,10 @@ struct PolicyCheckTests {
             case .deadline: task.spec.deadline = .seconds(45)
             case .slowCheck:
                 task.spec.changes[0].verify = [
-                    CheckScenario.check("own") { ($0.max, $0.prometheus?.query) = (FixedDecimal(5), "rate(a[20h])") }
+                    CheckScenario.check("own") {
+                        $0.max = FixedDecimal(5)
+                        $0.prometheus?.query = "rate(a[20h])"
+                    }
                 ]
             case .failingCheck:
                 var check = ObjectScenario.failingCheck
@@ -129,7 +132,10 @@ struct PolicyCheckTests {
             "looks back for more than",
             {
                 $0.spec.verify = [
-                    CheckScenario.check("c") { ($0.max, $0.prometheus?.query) = (FixedDecimal(1), "a offset 2d") }
+                    CheckScenario.check("c") {
+                        $0.max = FixedDecimal(1)
+                        $0.prometheus?.query = "a offset 2d"
+                    }
                 ]
             }
         ),

@@ -30,7 +30,9 @@ enum JobMachine {
             return .wait("waits for \(title): it is suspended, as Jobs in a queue are")
         }
         // An image that cannot be pulled is no failure of the Job, which would wait for ever.
-        return .wait("waits for \(title): \(result.reason ?? (pods.isEmpty ? "it has no pod yet" : "it is running"))")
+        let state =
+            pods.isEmpty ? "it has no pod yet" : result.ranFrom == nil ? "its pod has not started" : "it is running"
+        return .wait("waits for \(title): \(result.reason ?? state)")
     }
 
     /// The result as far as it is known. Kubernetes deletes the pods of a Job that runs out of time, so what they showed
