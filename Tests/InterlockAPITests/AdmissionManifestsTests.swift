@@ -61,7 +61,7 @@ struct AdmissionManifestsTests {
         let texts = rendered.flatMap(texts)
         #expect(!texts.contains { $0.contains("'ai-agents'") || $0.contains("interlock-system") })
         #expect(texts.count { $0.contains(#"['bots', 'it\'s \\ \n']"#) } == 8)
-        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 9)
+        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 10)
         #expect(texts.contains("guard"))
         #expect(texts.contains("agents may not write in the namespace guard"))
     }

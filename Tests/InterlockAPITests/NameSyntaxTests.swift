@@ -12,7 +12,7 @@ struct NameSyntaxTests {
             let isBound = node.path.hasPrefix("spec.bounds.")
             return isText && (isBound || node.path.hasPrefix("spec.match.") && !node.path.contains("Selector"))
         }
-        #expect(chosen.count == 25)
+        #expect(chosen.count == 27)
         for node in chosen {
             #expect(node.schema["x-kubernetes-validations"]?.arrayValue?.isEmpty == false, "\(node.path)")
         }

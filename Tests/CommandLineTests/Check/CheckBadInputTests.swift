@@ -79,7 +79,7 @@ struct CheckBadInputTests {
             (0..<30).reduce("a0: &a0 [x, x, x, x, x, x, x, x, x]\n") {
                 let names = Array(repeating: "*a\($1)", count: 9).joined(separator: ", ")
                 return $0 + "a\($1 + 1): &a\($1 + 1) [\(names)]\n"
-            }, "error: aliases and merges make this text too long"),
+            }, "error: aliases and merges add more than the limit of 1048576 bytes"),
         Case(
             "brackets without end", String(repeating: "[", count: 100_000), "error: nested more than 256 levels deep"),
     ]

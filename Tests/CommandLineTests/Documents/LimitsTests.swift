@@ -66,6 +66,18 @@ struct LimitsTests {
         "form of the console": ["Sources/interlock/Console/ConsoleCommand.swift", "maximumBodyBytes: "],
         "request to the webhook": ["Sources/Controllers/Webhook/StampWebhook.swift", "maximumBodyBytes: "],
         "HTTP headers": ["Sources/HTTPServer/HTTPServer+Configuration.swift", "maximumHeaderBytes: Int = "],
+        "values in an OTLP request": ["Sources/OpenTelemetry/SpanAllowance.swift", "maximumValues = "],
+        "spans in an OTLP request": ["Sources/OpenTelemetry/SpanAllowance.swift", "maximumSpans = "],
+        "OTLP requests at the same time, together": [
+            "Sources/Controllers/AgentCalls/SpanAnswer.swift", "maximumTotalBodyBytes = ",
+        ],
+        "acts that wait for the journal's disk": ["Sources/Controllers/Journal/JournalQueue.swift", "let maximum = "],
+        "hours that a check's query looks back, and hours of its `for`": [
+            "Sources/Controllers/Checks/CheckRules.swift", "longestPeriod = DurationString.hours(",
+        ],
+        "hours of a check's `timeout`": [
+            "Sources/Controllers/Checks/CheckRules.swift", "longestTimeout = DurationString.hours(",
+        ],
         "OTLP request, packed and unpacked": [
             "Sources/Controllers/AgentCalls/SpanAnswer.swift", "maximumBodyBytes = ",
         ],

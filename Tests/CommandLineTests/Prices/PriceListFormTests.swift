@@ -174,7 +174,7 @@ struct PriceListFormTests {
     @Test(
         "zeros and binary noise after the sixth place, and notes that begin with a digit, change no amount",
         arguments: [
-            ("31.7500000000,", "31.75"), ("0.30000000000000004,", "0.3"), ("2.9999999999999996,", "3"),
+            ("31.7500000000,", "31.75"), ("0.30000000000000004,", "0.30"), ("2.9999999999999996,", "3"),
             ("31.75,8 GPUs", "31.75"), ("31,8x H100", "31"), ("31,2026-02-01", "31"), ("0.1234567,", nil),
             ("0.00000000001,", nil), ("0.3333333333333333,", nil),
         ] as [(String, String?)])
@@ -191,7 +191,7 @@ struct PriceListFormTests {
             ])
         #expect(Self.reading("instanceType;hourly\na;0,526\nb;3.912").errors.first?.hasSuffix("or 3,9120") == true)
         let prices = Self.reading("instanceType;hourly\na;1,200.5\nb;3,912").book.prices
-        #expect(prices.map(\.hourly.description) == ["1200.5", "3912"])
+        #expect(prices.map(\.hourly.description) == ["1200.50", "3912"])
     }
 
     @Test("prices for the same nodes and time are found in any order of the lines")

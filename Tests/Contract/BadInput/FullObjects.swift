@@ -118,6 +118,7 @@ enum FullObjects {
             maxJobGPUs: 8
             maxJobDuration: 2h
             maxJobCost: "400"
+            warmPools: {allow: [agents], deny: [gpus]}
           budget:
             currency: USD
             maxHourly: "250"

@@ -1,11 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
-import InterlockTestKit
 import JSON
 import KubeClient
 import KubeCore
-import Providers
 import Seeds
 import Testing
 
@@ -81,14 +78,13 @@ extension ContractSuite {
 
         /// Nil if the server refuses the Job, which denies the task.
         private static func stored(_ spec: JSONValue, in sandbox: Sandbox) async throws -> JSONValue? {
-            let kind = ResourceKind(group: "batch", version: "v1", kind: "Job", plural: "jobs")
             let job: JSONValue = ["apiVersion": "batch/v1", "kind": "Job", "metadata": ["name": "walk"], "spec": spec]
-            do {
-                let stored = try await sandbox.cluster.access.apply(
-                    ResourceReference(kind: kind, key: sandbox.key("walk")), job, as: "test",
-                    mode: ApplyMode(isDryRun: true))
+            do throws(APIError) {
+                let stored = try await sandbox.client.raw(
+                    "POST", "/apis/batch/v1/namespaces/\(sandbox.namespace)/jobs", query: [("dryRun", "All")], body: job
+                )
                 return JobTemplate.judged(stored["spec"] ?? [:])
-            } catch let status as Status where [400, 422, 500].contains(status.code) {
+            } catch  where [400, 422].contains(error.status?.code) {
                 return nil
             }
         }
@@ -122,6 +118,9 @@ extension ContractSuite {
             if first == "[]" { return [setting(path.dropFirst(), to: value, in: old?[0])] }
             var object = old?.objectValue ?? [:]
             let key = first == "*" ? "example.com/key" : first
+            // With what they need, so that the server accepts more of them.
+            if key == "volumes" { object[key] = [["name": "data"]] }
+            if key == "initContainers" { object[key] = [["name": "first", "image": "x"]] }
             object[key] = setting(path.dropFirst(), to: value, in: object[key])
             return .object(object)
         }

@@ -105,7 +105,8 @@ struct PolicyCheckTests {
         arguments: [true, false])
     func bounds(isNewer: Bool) async throws {
         try await CheckScenario.run { checks in
-            try await checks.scenario.addPool("big", floor: 9)
+            let grown = try await checks.scenario.submit([.scale("h100", to: 9)], as: "earlier")
+            try await checks.cluster.expectPhase(.succeeded, of: grown)
             let bound: @Sendable () async throws -> Void = {
                 try await checks.scenario.policy {
                     $0.bounds = PolicyBounds()
@@ -114,7 +115,7 @@ struct PolicyCheckTests {
             }
             if !isNewer { try await bound() }
             checks.prometheus.answer(.value("0.9"))
-            let key = try await checks.submit([.apply(.gpuNodePool, "big", ["floor": 3])]) {
+            let key = try await checks.submit([.scale("h100", to: 3)]) {
                 ($0.max, $0.timeout) = (FixedDecimal(millionths: 1), .seconds(1))
             }
             try await checks.cluster.expectPhase(.verifying, of: key)
@@ -122,7 +123,7 @@ struct PolicyCheckTests {
             try await checks.advance(by: .seconds(65), of: key)
             let task = try await checks.cluster.expectPhase(isNewer ? .failed : .rolledBack, of: key)
             #expect(task.status.message?.contains("maxNodesPerPool") == isNewer)
-            #expect(try await checks.scenario.admittedReplicas("big") == (isNewer ? 3 : 9))
+            #expect(try await checks.scenario.admittedReplicas() == (isNewer ? 3 : 9))
         }
     }
 

@@ -58,7 +58,9 @@ struct TaskSequenceTests {
                 }
             }
             let counted = life.approvals.withLock { $0 }
-            #expect(!counted.isEmpty && counted.subtracting(recorded) == [], "seed \(seed)")
+            #expect(
+                !counted.isEmpty && counted.subtracting(recorded) == [],
+                "seed \(seed): \(counted.subtracting(recorded))")
         }
     }
 
@@ -151,9 +153,9 @@ private final class Life: Sendable {
                 }
                 task = try await resting(key, isHalted: false)
             }
-            if let digest = task.status.admission?.digest {
+            if task.status.admission != nil {
                 let given = (task.status.approvals?.given ?? []).filter(\.counts)
-                approvals.withLock { $0.formUnion(given.map { "\(key.name) \($0.by) \(digest)" }) }
+                approvals.withLock { $0.formUnion(given.map { "\(key.name) \($0.by) \($0.digest)" }) }
             }
         }
         let owners = try await objects.cluster.access.list(.job, in: Scenario.namespace, labelled: nil)
@@ -173,7 +175,7 @@ private final class Life: Sendable {
             return switch status.phase {
             case .verifying, .awaitingApproval: !isDue
             case .applying: !isDue && status.steps.contains { $0.phase == .waiting && ($0.job != nil || isHalted) }
-            case .planning: message.contains("waits")
+            case .planning: message.contains("wait")
             case .rollingBack: isHalted && message.contains("waits")
             case nil: false
             default: true
