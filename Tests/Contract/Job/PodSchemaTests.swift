@@ -79,12 +79,13 @@ extension ContractSuite {
         /// Nil if the server refuses the Job, which denies the task.
         private static func stored(_ spec: JSONValue, in sandbox: Sandbox) async throws -> JSONValue? {
             let job: JSONValue = ["apiVersion": "batch/v1", "kind": "Job", "metadata": ["name": "walk"], "spec": spec]
-            do throws(APIError) {
+            do {
                 let stored = try await sandbox.client.raw(
                     "POST", "/apis/batch/v1/namespaces/\(sandbox.namespace)/jobs", query: [("dryRun", "All")], body: job
                 )
                 return JobTemplate.judged(stored["spec"] ?? [:])
-            } catch  where [400, 422].contains(error.status?.code) {
+            } catch {
+                guard [400, 422].contains(error.status?.code ?? 0) else { throw error }
                 return nil
             }
         }
