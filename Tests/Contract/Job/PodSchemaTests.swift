@@ -49,7 +49,7 @@ extension ContractSuite {
                     let spec = Self.setting(leaf.path[...], to: value, in: Self.plain)
                     var judged = [spec]
                     // The server drops the fields of features that are off.
-                    if let stored = try await Self.stored(spec, in: sandbox), stored != plain {
+                    if let stored = try await Self.stored(spec, in: sandbox), Self.has(leaf.path, stored) {
                         judged.append(stored)
                         accepted += 1
                     }
@@ -112,6 +112,12 @@ extension ContractSuite {
             case "object": ["a": "b"]
             default: .string("x\(Int.random(in: 0..<100_000, using: &random))")
             }
+        }
+
+        private static func has(_ path: [String], _ spec: JSONValue) -> Bool {
+            path.reduce(Optional(spec)) { value, part in
+                part == "[]" ? value?[0] : value?[part == "*" ? "example.com/key" : part]
+            } != nil
         }
 
         private static func setting(_ path: ArraySlice<String>, to value: JSONValue, in old: JSONValue?) -> JSONValue {

@@ -106,6 +106,31 @@ struct JobLifeTests {
         }
     }
 
+    @Test("a halt holds the deletions of a rollback and of a Job that is not needed any more")
+    func halt() async throws {
+        try await ObjectScenario.run { objects in
+            try await objects.open(.job, .configMap)
+            let key = try await objects.scenario.submit([
+                ObjectScenario.change(.configMap, "switches", ["fast": "yes"]), JobScenarioTests.job(),
+            ]) { ($0.spec.onFailure, $0.spec.deadline) = (.rollback, .hours(1)) }
+            let name = try await running(objects, key, generation: 1)
+            try await objects.open(.job, .configMap) { $0.halt = true }
+            objects.clock.advance(by: .seconds(3_601))
+            let held = try await objects.cluster.expect(AgentTask.self, key, to: "have a rollback that is held") {
+                $0.status.phase == .rollingBack && $0.status.message?.contains("held: ") == true
+            }
+            #expect(held.status.endingJobs == [name])
+            #expect(try await objects.read(.configMap, "switches") != nil)
+            #expect(try await jobs(objects) == [name])
+            try await objects.open(.job, .configMap)
+            try await objects.cluster.expect(AgentTask.self, key, to: "have deleted both") {
+                $0.status.phase == .rolledBack && $0.status.endingJobs.isEmpty
+            }
+            #expect(try await objects.read(.configMap, "switches") == nil)
+            #expect(try await jobs(objects) == [])
+        }
+    }
+
     @Test("the result of a Job is that of its program, not of a sidecar that ends later")
     func sidecar() {
         func ended(_ name: String, _ code: Int, at second: Int) -> JSONValue {
