@@ -84,6 +84,15 @@ struct ObjectRulesTests {
             "12 GPUs of Job eval are more than the 8 of maxJobGPUs of policy guard"
         ) { $0.maxJobGPUs = 8 },
         Case(
+            "more GPUs by a sidecar",
+            job(
+                pods(gpus: 4) {
+                    $0["initContainers"] = [
+                        ["name": "side", "restartPolicy": "Always", "resources": ["limits": ["nvidia.com/gpu": 5]]]
+                    ]
+                }), "9 GPUs of Job eval are more than the 8 of maxJobGPUs of policy guard"
+        ) { $0.maxJobGPUs = 8 },
+        Case(
             "GPUs through resource claims", job(pods { $0["resourceClaims"] = [["name": "gpu"]] }),
             "the GPUs of Job eval are not known, because it has resourceClaims, and maxJobGPUs of policy guard limits them"
         ) { $0.maxJobGPUs = 8 },
