@@ -125,6 +125,8 @@ let package = Package(
                 "CEL", "Cryptography", "InterlockAPI", "JSON", "KubeCEL", "KubeCore", "SSHSignature", "Text",
                 "TimeZones", hashTree,
             ]),
+        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "KubeCore"], settings: quickly),
+        Layer.domain.library("Differences", [], settings: quickly),
         Layer.domain.library("Machines", ["InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
         Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"], settings: quickly),
         Layer.domain.library(
@@ -158,14 +160,16 @@ let package = Package(
         Layer.tools.library(
             "InterlockClient",
             [
-                "CManifests", "Controllers", "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
+                "CManifests", "Controllers", "Cryptography", "Differences", "Summaries", "Evidence", "Gate", "HTTP",
+                "HTTPServer", "InterlockAPI",
                 "JSON", "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Providers", "SSHSignature",
                 "Text", "YAML", system,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockReports",
             [
-                "Controllers", "Cryptography", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON", "KubeCore",
+                "Controllers", "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON",
+                "KubeCore",
                 "Text", "YAML",
             ], settings: quickly),
         Layer.tools.library(
@@ -177,7 +181,8 @@ let package = Package(
         Layer.tools.library(
             "InterlockConsole",
             [
-                "Cryptography", "Evidence", "Gate", "HTML", "HTTPServer", "InterlockAPI", "InterlockClient",
+                "Cryptography", "Differences", "Evidence", "Gate", "HTML", "HTTPServer", "InterlockAPI",
+                "InterlockClient",
                 "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Text",
             ], settings: quickly),
         Layer.tools.library(

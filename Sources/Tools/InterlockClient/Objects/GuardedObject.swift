@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Summaries
 
 /// What reports need of a task, a pool or an agent.
 package struct GuardedObject: Sendable {
@@ -18,6 +19,8 @@ package struct GuardedObject: Sendable {
     package var justification: String?
     package var objective: String?
     package var context: [ContextReference] = []
+    /// Nil for a pool or an agent.
+    package var task: AgentTaskSpec?
     /// What a task does after its changes.
     package var afterwards: String?
     package var plan: PlanStatus?
@@ -48,6 +51,16 @@ package struct GuardedObject: Sendable {
     var wasAdmitted = false
     /// Whether something stops the task for a time.
     var isHeld = false
+
+    /// Nil before the first plan.
+    package var summary: PlanSummary? {
+        plan.map { plan in
+            PlanSummary(
+                PlanSummary.Source(
+                    namespace: metadata.namespace, plan: plan, verdict: verdict, approvals: approvals, task: task,
+                    wasAdmitted: wasAdmitted))
+        }
+    }
 
     /// Whether it waits for an approval.
     package var isWaiting: Bool { state == TaskPhase.awaitingApproval.rawValue && plan != nil }
@@ -93,6 +106,7 @@ package struct GuardedObject: Sendable {
         justification = task.spec.justification
         objective = task.spec.objective
         context = task.spec.context
+        self.task = task.spec
         afterwards = Self.afterwards(task.spec)
         plan = task.status.plan
         verdict = task.status.verdict
