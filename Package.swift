@@ -178,10 +178,13 @@ let package = Package(
                 "Controllers", "DevCluster", "Evidence", "Gate", "InterlockAPI", "InterlockClient", "InterlockReports",
                 "JSON", "KubeCEL", "KubeCore", "Machines", "Terraform", "Text", "YAML", system,
             ], settings: quickly),
+        .target(
+            name: "CConsoleFiles", path: "Sources/Tools/CConsoleFiles", exclude: ["console.js", "icon.svg", "style"]),
         Layer.tools.library(
             "InterlockConsole",
             [
-                "Cryptography", "Differences", "Evidence", "Gate", "HTML", "HTTPServer", "InterlockAPI",
+                "CConsoleFiles", "Summaries", "YAML", "Cryptography", "Differences", "Evidence", "Gate", "HTML",
+                "HTTPServer", "InterlockAPI",
                 "InterlockClient",
                 "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Text",
             ], settings: quickly),

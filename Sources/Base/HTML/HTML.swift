@@ -37,7 +37,7 @@ public struct HTML: Sendable, Hashable, ExpressibleByStringInterpolation {
     public init(_ parts: [HTML]) { markup = parts.map(\.markup).joined() }
 
     private static let markStart = #"<mark dir="ltr" title="Invisible characters">"#
-    private static let withoutEnd: Set = ["br", "input", "link", "meta"]
+    private static let withoutEnd: Set = ["br", "img", "input", "link", "meta"]
     private static let addresses: Set = ["action", "href", "src"]
 
     /// An element. An attribute with nil is left out, and one with an empty text has only its name.

@@ -5,6 +5,8 @@ package struct ChangeDifference: Sendable, Hashable {
     package var lines: [Line]
     /// Why the lines are not the whole change; nil if they are, and match the plan's digest.
     package var gap: String?
+    /// False if what would be written could not be shown and checked against the plan.
+    package var isVerified: Bool = true
 
     package init(change: String, lines: [Line], gap: String? = nil) {
         self.change = change

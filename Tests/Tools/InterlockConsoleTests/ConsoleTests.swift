@@ -103,7 +103,10 @@ struct ConsoleTests {
         let evil = "<script>alert(1)</script>"
         var task = AgentTask.make("evil", in: "shop", agent: "helper", changes: [.scale("h100", to: 4)])
         (task.spec.objective, task.spec.justification, task.status.message) = (evil, "\" onclick=\"x", evil)
-        let page = ObjectPage(object: GuardedObject(task), task: nil, reader: nil, now: Timestamp(seconds: 0)).page
+        let plan = PlanView(
+            object: GuardedObject(task), summary: nil, differences: [], reader: nil, user: "alice",
+            now: Timestamp(seconds: 0))
+        let page = TaskPage(task: task, plan: plan, timeline: "").page
         let markup = HTML(page.content).markup
         #expect(!markup.contains("<script") && markup.contains("&lt;script&gt;") && !markup.contains("\" onclick"))
 

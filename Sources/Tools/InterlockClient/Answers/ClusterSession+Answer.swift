@@ -75,6 +75,21 @@ extension ClusterSession {
         return GivenAnswer(draft: draft, currentDigest: digest)
     }
 
+    /// The object when the controller has read the answer; nil if it has not within the limit, or the object is gone.
+    package func counted(_ given: GivenAnswer, limit: Duration) async throws -> GuardedObject? {
+        let before = given.draft.object
+        let (kind, answers, emergencies) = (before.kind, before.approvals?.given, before.breakGlass)
+        let found = try await wait(
+            for: kind, namespace: before.metadata.namespace, name: before.metadata.name, limit: limit
+        ) { json in
+            guard let object = GuardedObject.decodable(among: json.map { [$0] } ?? [], kind: kind).first else {
+                return true
+            }
+            return object.approvals?.given != answers || object.breakGlass != emergencies
+        }
+        return try found.object.flatMap { found.isSatisfied ? try GuardedObject(json: $0, kind: kind) : nil }
+    }
+
     /// Writes the answer without a check whether it counts.
     @discardableResult
     package func answer(

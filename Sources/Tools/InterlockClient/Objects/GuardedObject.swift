@@ -27,6 +27,7 @@ package struct GuardedObject: Sendable {
     package var verdict: VerdictStatus?
     package var approvals: ApprovalStatus?
     package var admittedBy: AdmittedBy?
+    package var admittedAt: Timestamp?
     package var breakGlass: [BreakGlassRecord] = []
     package var steps: [StepStatus] = []
     package var checks: [CheckStatus] = []
@@ -46,9 +47,9 @@ package struct GuardedObject: Sendable {
     /// When a waiting task ends by itself.
     package var deadline: Timestamp?
     /// Whether the plan is for an older version of the spec.
-    var isPlanOutdated = false
+    package var isPlanOutdated = false
     /// Whether the plan is admitted. Answers have no effect then.
-    var wasAdmitted = false
+    package var wasAdmitted = false
     /// Whether something stops the task for a time.
     var isHeld = false
 
@@ -96,7 +97,7 @@ package struct GuardedObject: Sendable {
         objects.compactMap { try? GuardedObject(json: $0, kind: kind) }
     }
 
-    init(_ task: AgentTask) {
+    package init(_ task: AgentTask) {
         kind = AgentTask.kind
         metadata = task.metadata
         state = task.status.phase?.rawValue ?? "not seen yet"
@@ -124,6 +125,7 @@ package struct GuardedObject: Sendable {
         }
         isPlanOutdated = task.status.observedGeneration != task.metadata.generation
         wasAdmitted = task.status.admission != nil
+        admittedAt = task.status.admission?.at
         isHeld = task.status.isHeld
     }
 
@@ -138,6 +140,7 @@ package struct GuardedObject: Sendable {
         verdict = pool.status.verdict
         approvals = pool.status.approvals
         admittedBy = pool.status.admittedBy
+        admittedAt = admittedBy?.at
         terms = LeaseLines.lines(of: pool)
         breakGlass = pool.status.breakGlass
         since = Self.since(pool.status.conditions, pool.metadata)
@@ -145,7 +148,7 @@ package struct GuardedObject: Sendable {
         involvedPeople = coEditors.map { InvolvedPerson(name: $0, part: .editor) }
     }
 
-    init(_ config: AgentConfig) {
+    package init(_ config: AgentConfig) {
         kind = AgentConfig.kind
         metadata = config.metadata
         state = Self.state(of: config.status.conditions)
@@ -155,6 +158,7 @@ package struct GuardedObject: Sendable {
         verdict = config.status.verdict
         approvals = config.status.approvals
         admittedBy = config.status.admittedBy
+        admittedAt = admittedBy?.at
         breakGlass = config.status.breakGlass
         since = Self.since(config.status.conditions, config.metadata)
         isPlanOutdated = config.status.observedGeneration != config.metadata.generation

@@ -48,6 +48,12 @@ package struct PendingList: Sendable {
         }
     }
 
+    /// What needs a person for something other than an approval.
+    package var others: [GuardedObject] {
+        objects.values.flatMap(\.values).filter { $0.attention != nil && !$0.isWaiting }
+            .sorted { ($0.metadata.key, $0.kind.kind) < ($1.metadata.key, $1.kind.kind) }
+    }
+
     /// The number of tasks that wait for something other than an approval.
     package var otherWaitingTasks: Int {
         (objects[AgentTask.kind] ?? [:]).values.count { $0.state == TaskPhase.planning.rawValue }

@@ -14,6 +14,22 @@ package struct TaskRollback {
         case none
         /// With the reason.
         case keep(String)
+
+        package var writes: Bool {
+            switch self {
+            case .restore, .delete: true
+            case .none, .keep: false
+            }
+        }
+
+        package var text: String {
+            switch self {
+            case .restore(let spec): "restores \(spec.keys.sorted().joined(separator: ", "))"
+            case .delete: "deletes it, because the task created it"
+            case .none: "is as before the task"
+            case .keep(let reason): "stays: it \(reason)"
+            }
+        }
     }
 
     let kind: ResourceKind

@@ -48,14 +48,9 @@ struct RollbackCommand: AsyncParsableCommand {
             let found = try AgentTask(json: try await session.named(AgentTask.kind, key))
             let steps = try await session.rollback(of: found)
             var table = Table("OBJECT", "ROLLBACK")
-            for step in steps { table.add([printable(step.title), printable(Self.text(of: step.action))]) }
+            for step in steps { table.add([printable(step.title), printable(step.action.text)]) }
             table.lines().forEach { terminal.line($0) }
-            let open = steps.filter { step in
-                switch step.action {
-                case .restore, .delete: true
-                case .none, .keep: false
-                }
-            }
+            let open = steps.filter(\.action.writes)
             if !open.isEmpty {
                 guard yes || confirmation.agrees(to: "Roll back \(open.count == 1 ? "this change" : "these changes")?")
                 else {
@@ -95,14 +90,5 @@ struct RollbackCommand: AsyncParsableCommand {
                 "AgentConfig \(printable(agent)) \(printable(reason ?? "changed meanwhile; run the command again"))")
         }
         terminal.line("Rolled back: \(revision). See \(why)")
-    }
-
-    private static func text(of action: TaskRollback.Action) -> String {
-        switch action {
-        case .restore(let spec): "restores \(spec.keys.sorted().joined(separator: ", "))"
-        case .delete: "deletes it, because the task created it"
-        case .none: "is as before the task"
-        case .keep(let reason): "stays: it \(reason)"
-        }
     }
 }

@@ -1,0 +1,34 @@
+import InterlockAPI
+import KubeCore
+import Summaries
+
+/// Why an object needs a person.
+package enum Attention: String, Sendable, Hashable {
+    case approval = "Approval"
+    /// A rollout is paused.
+    case promotion = "Promotion"
+    case stalled = "Stalled"
+    /// A change was admitted in an emergency.
+    case review = "Review"
+}
+
+extension GuardedObject {
+    /// Nil if it needs nobody.
+    package var attention: Attention? {
+        if isWaiting { return .approval }
+        if unreviewed != nil { return .review }
+        if state == TaskPhase.stalled.rawValue { return .stalled }
+        return rollout?.phase == .paused ? .promotion : nil
+    }
+
+    /// What a person is asked to do; empty if nothing.
+    package var attentionText: String {
+        switch attention {
+        case .approval?: summary?.headline ?? ""
+        case .promotion?: "Promote or roll back the new revision of agent \(metadata.name)"
+        case .stalled?: "Stalled: \(summary?.headline ?? metadata.name)"
+        case .review?: "Review the emergency approval by \(unreviewed?.by ?? "")"
+        case nil: ""
+        }
+    }
+}

@@ -1,0 +1,115 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+import Text
+
+/// What waits for people, and what they have decided.
+struct ApprovalsPage {
+    let queue: Queue
+    let address: PageAddress
+    /// Which namespaces were read.
+    let scope: String
+    let now: Timestamp
+
+    static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        ApprovalsPage(queue: try await Queue.read(visit), address: visit.address, scope: visit.scope, now: visit.now)
+            .page
+    }
+
+    private enum View: String { case mine, all, decided }
+
+    private var order: Queue.Order { address["order"].flatMap(Queue.Order.init) ?? .danger }
+
+    var page: ConsolePage {
+        let mine = queue.entries.count(where: \.isForVisitor)
+        // An empty first view must not look as if nothing waits.
+        let view = address["view"].flatMap(View.init) ?? (mine > 0 ? .mine : .all)
+        let decided = queue.objects.compactMap(DecidedPlan.init)
+        let views: [(View, String, Int)] = [
+            (.mine, "For me", mine), (.all, "All", queue.count), (.decided, "Decided", decided.count),
+        ]
+        let tabs = ConsoleParts.tabs(
+            "Views",
+            views.map { .init(title: $1, count: $2, address: address.with("view", $0.rawValue), isCurrent: $0 == view) }
+        )
+        let orders: [(Queue.Order, String)] = [(.danger, "Danger first"), (.cost, "Highest cost"), (.age, "Oldest")]
+        let sorting = ConsoleParts.tabs(
+            "Order",
+            orders.map { .init(title: $1, address: address.with("order", $0.rawValue), isCurrent: $0 == order) })
+        let toolbar = HTML("div", ["class": "toolbar"], tabs, view == .decided || queue.count < 2 ? "" : sorting)
+        return ConsolePage(
+            title: "Approvals", section: .approvals, below: HTML(headline(mine: mine)),
+            content: [toolbar] + (view == .decided ? DecidedPlan.list(decided, at: address, now: now) : list(view)),
+            waiting: queue.count)
+    }
+
+    /// It has no sum of the costs: plans for one object exclude each other, and a saving pays for no increase.
+    private func headline(mine: Int) -> String {
+        guard queue.count > 0 else { return "Nothing waits \(scope)." }
+        let deletions = queue.entries.count { $0.item?.plan.impact == .destructive }
+        return "\(queue.count.groupedText) \(queue.count == 1 ? "thing waits" : "things wait") \(scope)"
+            + (mine < queue.count ? ", \(mine.groupedText) for you." : ".")
+            + (deletions > 0 ? " \(deletions.groupedText) \(deletions == 1 ? "is" : "are") destructive." : "")
+    }
+
+    private func list(_ view: View) -> [HTML] {
+        let entries = queue.sorted(by: order).filter { view == .all || $0.isForVisitor }
+        guard !entries.isEmpty else {
+            return [
+                queue.count == 0
+                    ? ConsoleParts.empty(
+                        "Nothing waits for approval", "Changes that need a person appear here at once.")
+                    : ConsoleParts.empty(
+                        "Nothing waits for you", "What waits needs other approvers, or you have answered it.")
+            ]
+        }
+        let paging = Paging(total: entries.count, at: address)
+        return [HTML("ol", ["class": "queue"], entries[paging.range].map(row)), paging.html]
+    }
+
+    private func row(_ entry: Queue.Entry) -> HTML {
+        let object = entry.object
+        guard let item = entry.item, let summary = object.summary else { return row(ofOther: object) }
+        var about = [object.metadata.namespace, item.asker.isEmpty ? "" : "by \(item.asker)"]
+        if entry.rivals > 0 { about.append("\(NumberText.count(entry.rivals, "other plan")) for the same object") }
+        if case .no(let reason)? = item.eligibility {
+            about.append(reason)
+        } else {
+            about.append(object.objective ?? "")
+        }
+        let address = PageAddress(
+            object.path, query: ["plan": String(DigestText.digits(of: summary.digest).prefix(12))])
+        let time = item.expires.map { HTML(["ends ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
+        return HTML(
+            "li", ["class": summary.impact == .destructive ? "destructive" : nil],
+            HTML("div", ["class": "impact"], ConsoleParts.impact(summary.impact)),
+            what(summary.headline, at: address.text, about: about), ConsoleParts.cost(summary.cost, style: "cost"),
+            HTML("div", ["class": "term"], HTML(summary.term.text)),
+            ConsoleParts.lines(ConsoleParts.approvals(summary.approvals), time, style: "answers"))
+    }
+
+    private func row(ofOther object: GuardedObject) -> HTML {
+        let (badge, detail): (HTML, String?) =
+            switch object.attention {
+            case .promotion?: (ConsoleParts.badge("Rollout", .info), object.rollout?.message)
+            case .review?: (ConsoleParts.badge("Emergency", .danger), object.summary?.headline)
+            case .stalled?, .approval?, nil: (ConsoleParts.badge("Stalled", .danger), object.message)
+            }
+        let time = object.unreviewed?.reviewBy.map { HTML(["due ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
+        return HTML(
+            "li", [:], HTML("div", ["class": "impact"], badge),
+            what(object.attentionText, at: object.path, about: [object.metadata.namespace, detail ?? ""]),
+            ConsoleParts.lines("", time, style: "answers"))
+    }
+
+    private func asked(_ object: GuardedObject) -> HTML { object.since.map { ConsoleParts.time($0, now: now) } ?? "" }
+
+    private func what(_ headline: String, at address: String, about: [String]) -> HTML {
+        ConsoleParts.lines(
+            ConsoleParts.link(headline, to: address),
+            ConsoleParts.excerpt(about.filter { !$0.isEmpty }.joined(separator: " · ")),
+            style: "what")
+    }
+}

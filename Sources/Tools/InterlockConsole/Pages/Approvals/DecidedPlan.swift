@@ -1,0 +1,70 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+import Text
+
+/// A plan that people approved or denied.
+struct DecidedPlan {
+    private let object: GuardedObject
+    private let answers: [GivenApproval]
+    private let at: Timestamp?
+
+    /// Nil if it still waits, or no person answered.
+    init?(_ object: GuardedObject) {
+        answers = object.decidingAnswers
+        guard !object.isWaiting, !answers.isEmpty else { return nil }
+        self.object = object
+        at = answers.compactMap(\.at).max()
+    }
+
+    /// The newest first.
+    static func list(_ plans: [DecidedPlan], at address: PageAddress, now: Timestamp) -> [HTML] {
+        guard !plans.isEmpty else {
+            return [
+                ConsoleParts.empty(
+                    "No decisions yet", "Plans that people approved or denied are listed while their objects exist.")
+            ]
+        }
+        let sorted = plans.sorted {
+            ($1.at?.microseconds ?? 0, $0.object.path) < ($0.at?.microseconds ?? 0, $1.object.path)
+        }
+        let paging = Paging(total: plans.count, at: address)
+        let table = ConsoleTable(
+            caption: "Decided plans",
+            columns: [.title("Change"), .prose("Decision"), .number("Cost"), .short("State"), .short("When")],
+            rows: sorted[paging.range].map { $0.row(now: now) })
+        return [table.html, paging.html]
+    }
+
+    private func row(now: Timestamp) -> [HTML] {
+        let summary = object.summary
+        let denials = answers.filter { $0.answer == .deny }
+        let deciding = denials.isEmpty ? answers : denials
+        let verb =
+            !denials.isEmpty
+            ? "Denied" : answers.contains { $0.answer == .breakGlass } ? "Emergency approval" : "Approved"
+        return [
+            ConsoleParts.lines(
+                ConsoleParts.link(summary?.headline ?? object.metadata.name, to: object.path),
+                HTML(object.metadata.namespace)),
+            ConsoleParts.lines(
+                "\(verb) by \(deciding.map(\.by).joined(separator: ", "))",
+                ConsoleParts.excerpt(deciding.last?.justification ?? "")),
+            ConsoleParts.cost(summary?.cost), ConsoleParts.state(object.state),
+            at.map { ConsoleParts.time($0, now: now) } ?? "",
+        ]
+    }
+}
+
+extension GuardedObject {
+    /// The answers that count for the current plan, or were used to admit it.
+    var decidingAnswers: [GivenApproval] {
+        guard let approvals, let plan else { return [] }
+        return approvals.given.filter { answer in
+            answer.counts
+                || (approvals.used.contains(answer.source) && DigestText.begins(plan.digest, with: answer.digest))
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// The words of a search. Something matches if it has all of them, in any case.
+struct SearchWords {
+    private let words: [String]
+
+    init(_ text: String) { words = text.lowercased().split(separator: " ").prefix(8).map(String.init) }
+
+    func match(_ texts: [String?]) -> Bool {
+        let text = texts.compactMap(\.self).joined(separator: " ").lowercased()
+        return words.allSatisfy { text.contains($0) }
+    }
+
+    func match(_ object: GuardedObject) -> Bool {
+        match(
+            [
+                object.metadata.name, object.metadata.namespace, object.agent, object.requester, object.objective,
+                object.message,
+            ]
+                + (object.plan?.changes ?? []).map(\.target))
+    }
+}
+
+/// Tasks, pools, agents and policies with some words.
+enum SearchPage {
+    private static let most: Int = 20
+
+    static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        guard let query = visit.address["q"] else {
+            return ConsolePage(
+                title: "Search", section: .search,
+                content: [ConsoleParts.empty("Type a few words", "The search finds tasks, pools, agents and policies.")]
+            )
+        }
+        let words = SearchWords(query)
+        var content: [HTML] = []
+        for (kind, title) in [(GPUNodePool.kind, "Pools"), (AgentConfig.kind, "Agents")] {
+            let found = try await visit.objects(kind).filter(words.match)
+            content.append(links(title, found.map { ("\($0.metadata.key)", $0.path) }))
+        }
+        let policies = (visit.policies ?? [:]).keys.sorted().filter { words.match([$0]) }
+        content.append(links("Policies", policies.map { ($0, "\(ConsoleSection.policies.path)#policy-\($0)") }))
+        let tasks = TasksPage.newestFirst(try await visit.objects(AgentTask.kind).filter(words.match))
+        if !tasks.isEmpty {
+            let all = PageAddress(ConsoleSection.tasks.path, query: ["q": query])
+            content.append(
+                ConsoleParts.card(
+                    "Tasks", aside: ConsoleParts.link("All \(tasks.count.groupedText), with filters", to: all.text),
+                    [TasksPage.table(Array(tasks.prefix(most)), now: visit.now)]))
+        }
+        if content.allSatisfy(\.markup.isEmpty) {
+            content = [ConsoleParts.empty("Nothing was found", "Try fewer words.")]
+        }
+        return ConsolePage(title: "Search", section: .search, below: "“\(query)” \(visit.scope).", content: content)
+    }
+
+    private static func links(_ title: String, _ links: [(text: String, address: String)]) -> HTML {
+        guard !links.isEmpty else { return "" }
+        let items = links.prefix(most).map { HTML("li", [:], ConsoleParts.link($0.text, to: $0.address)) }
+        return ConsoleParts.card(
+            title, aside: links.count > most ? "The first \(most) of \(links.count.groupedText)" : "",
+            [HTML("ul", ["class": "links"], items)])
+    }
+}

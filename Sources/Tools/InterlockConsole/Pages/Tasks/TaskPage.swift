@@ -1,0 +1,101 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+
+/// One task: its plan, the decision, and how far it is.
+struct TaskPage {
+    let task: AgentTask
+    let plan: PlanView
+    let timeline: HTML
+    /// What a rollback would do now; nil if the task cannot be rolled back.
+    var rollback: Result<[TaskRollback], ClientError>?
+
+    static func read(_ task: AgentTask, _ visit: ConsoleVisit) async throws -> ConsolePage {
+        let object = GuardedObject(task)
+        var page = TaskPage(
+            task: task, plan: try await PlanView.read(object, visit),
+            timeline: try ObjectTimeline.card(of: object, visit))
+        if task.status.admission != nil, task.spec.lease == nil, [.succeeded, .failed].contains(task.status.phase) {
+            page.rollback = try await visit.ifAllowed { try await visit.session.rollback(of: task) }
+        }
+        return page.page
+    }
+
+    var page: ConsolePage {
+        let (object, metadata) = (plan.object, task.metadata)
+        let progress = TaskProgress(task: task, approvals: plan.summary?.approvals)
+        let tone = ConsoleParts.tone(ofState: object.state)
+        let result = object.isWaiting ? nil : object.message.map { ConsoleParts.notice(tone, HTML($0)) }
+        let layout = plan.layout(
+            above: [ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card],
+            below: [progress.steps, progress.checks, timeline], side: [undo, request])
+        return ConsolePage(
+            title: task.spec.objective.isEmpty ? metadata.name : task.spec.objective,
+            section: plan.isOpen ? .approvals : .tasks,
+            above: [
+                ConsoleParts.state(object.state), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
+            ],
+            below: plan.sentence,
+            tools: plan.isOpen
+                ? [HTML("a", ["class": "button to-decision", "href": "#decision"], "Go to the decision")] : [],
+            content: plan.notices + [progress.stages, result ?? "", layout], binding: plan.binding)
+    }
+
+    private var request: HTML {
+        let (spec, object) = (task.spec, plan.object)
+        let agent = ConsoleSection.path(
+            of: AgentConfig.kind, ObjectKey(namespace: task.metadata.namespace, name: spec.agent))
+        let lease = task.status.lease
+        func time(_ time: Timestamp?) -> HTML? { time.map { ConsoleParts.time($0, now: plan.now) } }
+        let facts = ConsoleParts.facts([
+            ("Agent", ConsoleParts.link(spec.agent, to: agent)), ("Requester", HTML(object.requester ?? "unknown")),
+            ("Requested", time(task.metadata.creationTimestamp.flatMap { Timestamp(parsing: $0) })),
+            ("Deadline", task.status.phase?.isEnd == true ? nil : time(object.deadline)),
+            (lease?.endedAt == nil ? "Lease ends" : "Lease ended", time(lease?.endedAt ?? lease?.until)),
+            ("Sandbox", spec.sandbox.map { "from \($0.warmPool)" }), ("Afterwards", object.afterwards.map { HTML($0) }),
+        ])
+        let said = HTML("p", ["class": "said", "data-fact": "Justification"], HTML(spec.justification))
+        return ConsoleParts.card(
+            "Request", id: "request",
+            [
+                facts, spec.justification.isEmpty ? "" : HTML([ConsoleParts.quiet("The requester says:"), said]),
+                spec.context.isEmpty ? "" : HTML("ul", ["class": "links small"], spec.context.map(Self.source)),
+            ])
+    }
+
+    /// The link shows its address, because the agent chose both it and the name.
+    private static func source(_ source: ContextReference) -> HTML {
+        guard let address = source.uri else { return HTML("li", [:], HTML(source.name)) }
+        let link = HTML("a", ["href": address, "rel": "noreferrer nofollow"], HTML(address))
+        return HTML(
+            "li", [:], "\(source.name): ", address.hasPrefix("https://") ? link : HTML("code", [:], HTML(address)))
+    }
+
+    private var undo: HTML {
+        switch rollback {
+        case nil: return ""
+        case .failure(let refusal)?:
+            return ConsoleParts.card("Roll back", id: "undo", [ConsoleParts.quiet(refusal.message)])
+        case .success(let steps)?:
+            let list = HTML(
+                "ul", ["class": "links small"], steps.map { HTML("li", [:], "\($0.title): \($0.action.text)") })
+            let form = ConsoleForm.form(
+                "/rollback", next: plan.object.path,
+                values: [
+                    "namespace": task.metadata.namespace, "name": task.metadata.name,
+                    "digest": task.status.admission?.digest ?? "",
+                ],
+                isBound: true,
+                [
+                    ConsoleParts.quiet("This is an edit in your name, which policies judge like any other."),
+                    HTML("button", ["class": "stop"], "Roll back"),
+                ])
+            return steps.isEmpty
+                ? ""
+                : ConsoleParts.card(
+                    "Roll back", id: "undo", [list, steps.contains(where: \.action.writes) ? form : ""])
+        }
+    }
+}

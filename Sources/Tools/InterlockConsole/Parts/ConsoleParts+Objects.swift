@@ -1,0 +1,71 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+
+extension GuardedObject {
+    /// Of its page.
+    var path: String { ConsoleSection.path(of: kind, metadata.key) }
+}
+
+extension ConsoleParts {
+    /// The phase of a task, or the reason of a condition.
+    static func state(_ state: String) -> HTML { badge(words(ofState: state), tone(ofState: state)) }
+
+    /// `AwaitingApproval` as `Awaiting approval`.
+    static func words(ofState state: String) -> String {
+        var words = ""
+        var isAfterSmallLetter = false
+        for character in state {
+            words += character.isUppercase && isAfterSmallLetter ? " " + character.lowercased() : String(character)
+            isAfterSmallLetter = character.isLowercase
+        }
+        return words
+    }
+
+    static func tone(ofState state: String) -> Tone {
+        switch TaskPhase(rawValue: state) {
+        case .succeeded?: .good
+        case .denied?, .failed?, .stalled?, .rollingBack?, .rolledBack?: .danger
+        case .awaitingApproval?: .wait
+        case .applying?, .verifying?: .info
+        case .planning?, .suspended?: .plain
+        case nil: state == ConditionReason.ready || state == ConditionReason.delivered ? .good : .wait
+        }
+    }
+
+    static func tone(of impact: Impact) -> Tone {
+        switch impact {
+        case .none, .low: .plain
+        case .medium: .wait
+        case .high, .destructive: .danger
+        }
+    }
+
+    static func impact(_ impact: Impact) -> HTML {
+        impact == .destructive
+            ? HTML("span", ["class": "badge solid"], HTML(impact.rawValue)) : badge(impact.rawValue, tone(of: impact))
+    }
+
+    /// What a change adds or saves: per hour, and below it per month or in all.
+    static func cost(_ cost: PlanSummary.Cost?, style: String? = nil) -> HTML {
+        guard let cost else { return lines("", "no price", style: style) }
+        let total = cost.total.flatMap { $0 > .zero ? "at most \($0.text) in all" : nil }
+        guard cost.hourlyDelta != .zero else { return lines("", HTML(total ?? "same cost"), style: style) }
+        return lines(
+            "\(cost.hourlyDelta.signedText) \(cost.currency)/h",
+            HTML(cost.monthlyDelta.map { "\($0.signedText) a month" } ?? total ?? ""), style: style)
+    }
+
+    /// A dot for each approval that is needed, and the number in words.
+    static func approvals(_ approvals: PlanSummary.Approvals) -> HTML {
+        let dots = (0..<min(max(0, approvals.quorum), 6)).map {
+            HTML("span", ["class": $0 < approvals.have ? "given" : nil])
+        }
+        return HTML([
+            HTML("span", ["class": "dots", "aria-hidden": "true"], dots), " \(approvals.have) of \(approvals.quorum)",
+            HTML("span", ["class": "unseen"], " approvals"),
+        ])
+    }
+}

@@ -1,0 +1,153 @@
+import Gate
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+import Text
+
+/// Who has decided on a plan, and the buttons for the reader. They name the digest of the plan that the page shows.
+struct DecisionPanel {
+    let object: GuardedObject
+    let summary: PlanSummary
+    let reader: ReportReader?
+    let user: String
+    /// Whether the page shows all that would be written.
+    let isVerified: Bool
+    let now: Timestamp
+
+    /// What an approver types before a deletion: the names of what it deletes.
+    static func confirmation(of summary: PlanSummary) -> String { summary.deletedNames.joined(separator: " ") }
+
+    var html: HTML {
+        let answers = object.approvals?.given ?? []
+        guard object.isWaiting || object.unreviewed != nil || !answers.isEmpty else { return "" }
+        let content = [
+            HTML(
+                "header", [:], HTML("h2", [:], object.unreviewed == nil ? "Decision" : "Review"),
+                HTML("div", [:], summary.approvals.quorum > 0 ? ConsoleParts.approvals(summary.approvals) : "")),
+            object.unreviewed.map(emergency) ?? HTML("p", [:], HTML(summary.approvals.text)),
+            answers.isEmpty ? "" : HTML("ul", ["class": "results"], answers.map(answer)), action,
+        ]
+        let isDeletion = object.isWaiting && summary.impact == .destructive
+        return HTML(
+            "section", ["class": isDeletion ? "card decision destructive" : "card decision", "id": "decision"], content)
+    }
+
+    private func emergency(_ record: BreakGlassRecord) -> HTML {
+        HTML(
+            "p", [:],
+            "\(record.by) admitted this in an emergency, without the usual approvals. Another approver must review it",
+            record.reviewBy.map { HTML([", due ", ConsoleParts.time($0, now: now)]) } ?? "", ".")
+    }
+
+    private func answer(_ answer: GivenApproval) -> HTML {
+        let isDeciding = object.decidingAnswers.contains(answer)
+        let (word, tone): (String, Tone) =
+            switch answer.answer {
+            case .approve: ("Approved", .good)
+            case .deny: ("Denied", .danger)
+            case .breakGlass: ("Emergency", .wait)
+            }
+        return ConsoleParts.result(
+            isDeciding ? tone : .plain, title: answer.by, state: word,
+            [
+                answer.justification.isEmpty ? "" : HTML("p", ["class": "small"], HTML(answer.justification)),
+                isDeciding ? "" : ConsoleParts.quiet("It does not count: \(answer.reason)"),
+            ])
+    }
+
+    private var action: HTML {
+        guard let reader, !object.isPlanOutdated else { return "" }
+        if let record = object.unreviewed { return review(record, reader) }
+        guard object.isWaiting else { return "" }
+        if object.decidingAnswers.contains(where: { $0.by == user && $0.answer == .approve }) {
+            let approvals = summary.approvals
+            return HTML([
+                ConsoleParts.notice(.good, "Approved. \(approvals.have) of \(approvals.quorum)."),
+                ConsoleParts.more(
+                    "Withdraw it, and deny",
+                    [form(digest: summary.digest, [ConsoleForm.reason("Reason"), buttons([deny])])]),
+            ])
+        }
+        if isAnswerUnread {
+            return ConsoleParts.notice(.info, "Your answer is written. The controller has not counted it yet.")
+        }
+        let refusal = isVerified ? Self.refusal(reader.approval) : "this page cannot show all that would be written"
+        let mayDeny = Self.refusal(reader.denial) == nil
+        let hint = refusal.map { ConsoleParts.notice(.plain, "You cannot approve here: \($0).") } ?? ""
+        guard refusal == nil || mayDeny else { return hint }
+        let fields = [
+            hint, ConsoleForm.reason("Reason, for the record"), refusal == nil ? confirmation : "",
+            buttons([refusal == nil ? approve : "", mayDeny ? deny : ""]),
+            ConsoleParts.quiet("Your answer holds only for plan \(DigestText.short(summary.digest))."),
+        ]
+        return form(digest: summary.digest, fields)
+    }
+
+    private func review(_ record: BreakGlassRecord, _ reader: ReportReader) -> HTML {
+        if let refusal = Self.refusal(reader.approval) {
+            return ConsoleParts.notice(.plain, "You cannot review it: \(refusal).")
+        }
+        let other =
+            "The object has changed since. The emergency was about plan \(DigestText.short(record.digest)), which the journal has."
+        let button = HTML("button", ["class": "primary", "name": "verb", "value": "approve"], "Mark as reviewed")
+        return form(
+            digest: record.digest,
+            [
+                record.digest == summary.digest ? "" : ConsoleParts.notice(.wait, HTML(other)),
+                ConsoleForm.reason("What you found"), buttons([button]),
+            ])
+    }
+
+    /// Whether the object has the reader's answer to this plan, and the status does not.
+    private var isAnswerUnread: Bool {
+        let written = ApproverName.annotationKey(for: user).flatMap { object.metadata.annotations[$0] } ?? ""
+        return written.contains(DigestText.digits(of: summary.digest))
+            && !(object.approvals?.given ?? []).contains {
+                $0.by == user && DigestText.begins(summary.digest, with: $0.digest)
+            }
+    }
+
+    /// Nil if the answer may count. The server checks it again.
+    private static func refusal(_ eligibility: ApproverEligibility) -> String? {
+        switch eligibility {
+        case .counts, .unknown: nil
+        case .no(let reason), .signatureNeeded(let reason): reason
+        }
+    }
+
+    private var confirmation: HTML {
+        let names = Self.confirmation(of: summary)
+        guard !names.isEmpty else { return "" }
+        return HTML(
+            "label", [:], HTML("span", [:], "To approve, type ", HTML("code", [:], HTML(names))),
+            HTML(
+                "input",
+                [
+                    "id": "confirm", "name": "confirm", "autocomplete": "off", "autocapitalize": "none",
+                    "spellcheck": "false",
+                ]))
+    }
+
+    private var approve: HTML {
+        let isDeletion = !summary.deletedNames.isEmpty
+        return HTML(
+            "button", ["class": isDeletion ? "harmful" : "primary", "name": "verb", "value": "approve"],
+            isDeletion ? "Approve deletion" : "Approve")
+    }
+
+    private var deny: HTML { HTML("button", ["name": "verb", "value": "deny"], "Deny") }
+
+    private func buttons(_ buttons: [HTML]) -> HTML { HTML("div", ["class": "buttons"], buttons) }
+
+    private func form(digest: String, _ content: [HTML]) -> HTML {
+        ConsoleForm.form(
+            "/answer", next: object.path,
+            values: [
+                "kind": object.kind.kind, "namespace": object.metadata.namespace, "name": object.metadata.name,
+                "digest": digest,
+            ],
+            isBound: true, content)
+    }
+}

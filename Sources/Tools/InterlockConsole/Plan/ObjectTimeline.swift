@@ -1,0 +1,100 @@
+import Evidence
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// What happened to a task, a pool or an agent, the earliest first.
+enum ObjectTimeline {
+    /// An agent can report thousands of calls.
+    private static let most: Int = 100
+
+    /// From the journal if the console has it, and else from the status.
+    static func card(of object: GuardedObject, _ visit: ConsoleVisit) throws -> HTML {
+        guard let journal = visit.journal else { return card(moments(of: object), of: object, now: visit.now) }
+        var filter = JournalFilter()
+        (filter.kind, filter.namespace, filter.name) = (
+            object.kind.kind, object.metadata.namespace, object.metadata.name
+        )
+        var acts = try journal.acts(filter)
+        var entries: [JournalEntry] = []
+        while let act = try acts.next() { if act.entry.object.uid == object.metadata.uid { entries.append(act.entry) } }
+        let calls = try journal.calls(of: object)
+        let known = Set(entries.map(\.id))
+        let own = entries.isEmpty ? moments(of: object) : entries.map(moment)
+        return card(
+            own + calls.calls.filter { !known.contains($0.id) }.map(moment), of: object,
+            warning: acts.damage.warning ?? calls.damage.warning, now: visit.now)
+    }
+
+    static func card(_ moments: [ConsoleParts.Moment], of object: GuardedObject, warning: String? = nil, now: Timestamp)
+        -> HTML
+    {
+        let sorted = moments.sorted { $0.at < $1.at }
+        let calls = object.calls.reduce((0, 0)) { ($0.0 &+ $1.models, $0.1 &+ $1.tools) }
+        return ConsoleParts.card(
+            "What happened", id: "timeline",
+            aside: sorted.count > most ? "The last \(most) of \(sorted.count.groupedText)" : "",
+            [
+                warning.map { ConsoleParts.notice(.wait, "Warning: \($0).") } ?? "",
+                ConsoleParts.timeline(sorted.suffix(most), now: now),
+                calls == (0, 0)
+                    ? ""
+                    : ConsoleParts.quiet(
+                        "The agent reported \(calls.0) model calls and \(calls.1) tool calls for this task."),
+            ])
+    }
+
+    static func tone(ofAct act: String) -> Tone {
+        switch act {
+        case ActName.approved, ActName.admitted, ActName.checkPassed, TaskPhase.succeeded.rawValue: .good
+        case ActName.taskDenied, ActName.changeFailed, ActName.checkFailed: .danger
+        case ActName.changeStarted, ActName.changeApplied: .info
+        default: TaskPhase(rawValue: act) == nil ? .plain : ConsoleParts.tone(ofState: act)
+        }
+    }
+
+    private static func moment(_ entry: JournalEntry) -> ConsoleParts.Moment {
+        moment(entry.act, at: entry.at, by: entry.by, entry.message)
+    }
+
+    private static func moment(_ act: String, at: Timestamp, by: String? = nil, _ message: String?)
+        -> ConsoleParts.Moment
+    {
+        let title = HTML([
+            HTML("strong", [:], HTML(ConsoleParts.words(ofState: act))), HTML(by.map { " by \($0)" } ?? ""),
+        ])
+        return ConsoleParts.Moment(
+            at: at, content: ConsoleParts.lines(title, HTML(message ?? "")), tone: tone(ofAct: act))
+    }
+
+    /// The acts that the status has a time for, named as the journal names them.
+    static func moments(of object: GuardedObject) -> [ConsoleParts.Moment] {
+        var moments: [ConsoleParts.Moment] = []
+        func add(_ act: String, at: Timestamp?, by: String? = nil, _ message: String? = nil) {
+            if let at { moments.append(moment(act, at: at, by: by, message)) }
+        }
+        let created = object.metadata.creationTimestamp.flatMap { Timestamp(parsing: $0) }
+        if object.task == nil {
+            add("Created", at: created)
+        } else {
+            add(ActName.requested, at: created, by: object.requester)
+        }
+        for answer in object.decidingAnswers {
+            let act =
+                answer.answer == .approve
+                ? ActName.approved : answer.answer == .deny ? ConditionReason.denied : "EmergencyApproval"
+            add(act, at: answer.at, by: answer.by, answer.justification)
+        }
+        add(ActName.admitted, at: object.admittedAt, object.admittedBy?.task.map { "for task \($0)" })
+        for step in object.steps { add(ActName.changeStarted, at: step.startedAt, step.name) }
+        for check in object.checks where check.phase.isEnd {
+            add(check.phase == .passed ? ActName.checkPassed : ActName.checkFailed, at: check.measuredAt, check.name)
+        }
+        add(ActName.rollingBack, at: object.rollback?.startedAt, object.rollback?.reason)
+        if let phase = TaskPhase(rawValue: object.state), object.task != nil, phase.isEnd || phase == .stalled {
+            add(object.state, at: object.since, object.message)
+        }
+        return moments
+    }
+}

@@ -1,0 +1,109 @@
+import Gate
+import HTML
+import InterlockAPI
+import KubeCore
+import Summaries
+
+/// The figures, budgets and rules of a plan.
+struct PlanParts {
+    let summary: PlanSummary
+    let now: Timestamp
+
+    var tiles: HTML {
+        let impact = Tile(
+            label: "Impact", value: summary.impact.rawValue, note: summary.impactCause,
+            tone: ConsoleParts.tone(of: summary.impact))
+        let (undo, tone): (String, Tone) =
+            switch summary.undo.kind {
+            case .automatic: ("By itself", .good)
+            case .possible: ("Possible", .plain)
+            case .impossible: ("Not possible", .danger)
+            }
+        return HTML([
+            Tile.row([impact, cost, term, Tile(label: "Undo", value: undo, note: summary.undo.text, tone: tone)]),
+            HTML((summary.cost?.notes ?? []).map(ConsoleParts.quiet)),
+        ])
+    }
+
+    private var cost: Tile {
+        guard let cost = summary.cost else {
+            return Tile(label: "Cost", value: "No price", note: "Interlock does not price this change")
+        }
+        let period =
+            cost.monthlyDelta.map { "\($0.signedText) \(cost.currency) a month" }
+            ?? cost.total.map { "at most \($0.text) \(cost.currency) in all" }
+        return Tile(label: "Cost", value: cost.hourlyDelta.signedText, unit: "\(cost.currency)/h", note: period)
+    }
+
+    private var term: Tile {
+        switch summary.term {
+        case .permanent: Tile(label: "Duration", value: "Permanent", note: "until another change")
+        case .lease(let length): Tile(label: "Duration", value: "\(length)", note: "a lease, from its admission")
+        case .jobs: Tile(label: "Duration", value: "Once", note: "until the Job ends")
+        }
+    }
+
+    var budgets: HTML {
+        guard !summary.budgets.isEmpty else { return "" }
+        let at = summary.budgets.compactMap(\.at).min()
+        return ConsoleParts.card(
+            "Budget", id: "budgets", aside: at.map { HTML(["computed ", ConsoleParts.time($0, now: now)]) } ?? "",
+            summary.budgets.map(budget))
+    }
+
+    private func budget(_ budget: PlanSummary.Budget) -> HTML {
+        guard let before = budget.before, let after = budget.after else { return HTML("p", [:], HTML(budget.text)) }
+        let period =
+            switch budget.window {
+            case .task: "For one task"
+            case .hour: "Per hour"
+            case .day: "Today"
+            case .month: "This month"
+            }
+        let (change, left) = (after - before, budget.limit - after)
+        let bar = Bar(
+            label: budget.text,
+            parts: [
+                Bar.Part(amount: min(before, after).share, name: "\(before.text) without this change"),
+                Bar.Part(
+                    amount: abs(change.share), tone: left < .zero ? .danger : change < .zero ? .good : .wait,
+                    name: "\(change.signedText) by it"),
+            ], total: budget.limit.share, marks: left < .zero ? [budget.limit.share] : [])
+        let rest = left < .zero ? "\((-left).text) over" : "\(left.roundedDown.text) left of"
+        let owner = budget.policy + (budget.scope.map { ", for \($0)" } ?? "")
+        return HTML(
+            "div", ["class": "budget"],
+            HTML(
+                "div", ["class": "toolbar"],
+                HTML("p", [:], HTML("strong", [:], HTML(period)), HTML("span", ["class": "quiet"], " · \(owner)")),
+                HTML("p", [:], "\(rest) \(budget.limit.text) \(budget.currency)")), bar.html, bar.legend)
+    }
+
+    var rules: HTML {
+        guard !summary.rules.isEmpty else { return "" }
+        let passed = summary.rules.filter { $0.decision == .allow }
+        let others = summary.rules.filter { $0.decision != .allow }
+        func list(_ rules: [PlanSummary.Rule]) -> HTML { HTML("ul", ["class": "results"], rules.map(rule)) }
+        let folded = others.isEmpty ? list(passed) : ConsoleParts.more("\(passed.count) passed", [list(passed)])
+        return ConsoleParts.card(
+            "Rules", id: "rules", [others.isEmpty ? "" : list(others), passed.isEmpty ? "" : folded])
+    }
+
+    private func rule(_ rule: PlanSummary.Rule) -> HTML {
+        let (word, tone): (String, Tone) =
+            switch rule.decision {
+            case .allow: ("Passes", .good)
+            case .warn: ("Warns", .plain)
+            case .requireApproval: rule.isEnforced ? ("Asks", .wait) : ("Would ask", .plain)
+            case .deny: rule.isEnforced ? ("Denies", .danger) : ("Would deny", .plain)
+            }
+        let facts = rule.facts.filter { !rule.text.contains($0) }
+        return ConsoleParts.result(
+            tone, title: rule.name, state: word,
+            [
+                HTML("p", [:], HTML(rule.text)),
+                facts.isEmpty ? "" : HTML("ul", ["class": "values"], facts.map { HTML("li", [:], HTML($0)) }),
+                rule.expression.map { ConsoleParts.more("Condition", [HTML("pre", [:], HTML($0))]) } ?? "",
+            ])
+    }
+}

@@ -1,0 +1,68 @@
+import Differences
+import InterlockAPI
+import InterlockClient
+import JSON
+import KubeCore
+import Text
+
+/// What a form does: the same as the command of that name, as the same user.
+struct ConsoleActions: Sendable {
+    let session: ClusterSession
+
+    static let incomplete: ClientError = ClientError(.invalid, "the form is incomplete; load the page again")
+
+    func perform(_ path: String, _ form: [String: String]) async throws {
+        switch path {
+        case "/answer": try await answer(form)
+        case "/rollback": try await rollBack(form)
+        case "/halt", "/resume":
+            let policy = form["policy"].flatMap { $0.isEmpty ? nil : $0 }
+            let situation = try await session.haltSituation(policy)
+            _ = try await session.setHalt(path == "/halt", situation, name: policy, reason: form["reason"])
+        default: throw ClientError(.notFound, "there is no such action")
+        }
+    }
+
+    /// The form names the plan that the user has seen.
+    private func answer(_ form: [String: String]) async throws {
+        let reason = (form["reason"] ?? "").withoutOuterSpace
+        guard !reason.isEmpty else { throw ClientError(.invalid, "give a reason for the record") }
+        guard let verb = AnswerVerb(rawValue: form["verb"] ?? ""), verb != .breakGlass,
+            let kind = PendingList.kinds.first(where: { $0.kind == form["kind"] }), let name = form["name"],
+            let digest = form["digest"], DigestText.isComplete(digest)
+        else { throw Self.incomplete }
+        let place = session.inNamespace(form["namespace"] ?? "")
+        let request = AnswerRequest(
+            verb: verb, object: GuardedReference(kind: kind, name: name), justification: reason, digest: digest)
+        let check = try await place.check(try await place.draft(request))
+        if let reason = check.reason, !check.isWritten { throw ClientError(.conflict, reason) }
+        if verb == .approve, !check.draft.isReview {
+            try await confirm(check.draft.object, typed: form["confirm"], at: place)
+        }
+        let given = try await place.write(check.draft)
+        if let message = check.reason ?? given.outdatedMessage { throw ClientError(.conflict, message) }
+        // The next page is to say what the answer did. If the controller is slower than that, the page says so.
+        _ = try await place.counted(given, limit: .seconds(2))
+    }
+
+    private func confirm(_ object: GuardedObject, typed: String?, at place: ClusterSession) async throws {
+        let names = object.summary.map(DecisionPanel.confirmation) ?? ""
+        guard names.isEmpty || (typed ?? "").withoutOuterSpace == names else {
+            throw ClientError(.invalid, "nothing was approved: to approve this deletion, type \(names)")
+        }
+        if let unverified = await place.differences(of: object).first(where: { !$0.isVerified }) {
+            throw ClientError(
+                .conflict, "nothing was approved: \(unverified.gap ?? "the change cannot be shown whole")")
+        }
+    }
+
+    private func rollBack(_ form: [String: String]) async throws {
+        guard let namespace = form["namespace"], let name = form["name"] else { throw Self.incomplete }
+        let task = try AgentTask(
+            json: try await session.named(AgentTask.kind, ObjectKey(namespace: namespace, name: name)))
+        guard task.status.admission?.digest == form["digest"] else {
+            throw ClientError(.conflict, "the task has run again since the page was loaded, so nothing was rolled back")
+        }
+        for step in try await session.rollback(of: task) { try await session.apply(step, in: namespace) }
+    }
+}

@@ -1,0 +1,44 @@
+import HTTPServer
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// Which page an address has.
+enum ConsoleRoutes {
+    /// An answer that is no page; nil if the address has none.
+    static func document(_ visit: ConsoleVisit) async throws -> HTTPServer.Response? {
+        switch visit.address.path {
+        case "/waiting":
+            return ConsoleFrame.response(
+                200, document: try await Queue.read(visit).count.groupedText, type: "text/plain")
+        default: return nil
+        }
+    }
+
+    static func page(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        switch ConsoleSection(rawValue: visit.address.path) {
+        case .approvals?: try await ApprovalsPage.read(visit)
+        case .tasks?: try await TasksPage.read(visit)
+        case .search?: try await SearchPage.read(visit)
+        case .pools?, .money?, .agents?, .policies?, .schedules?, .activity?, .halt?: missing
+        case nil: try await object(visit)
+        }
+    }
+
+    private static var missing: ConsolePage { .error(404, "There is no such page.") }
+
+    /// `/KIND/NAMESPACE/NAME`.
+    private static func object(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        let parts = visit.address.path.split(separator: "/").map(String.init)
+        guard parts.count == 3, NamespaceName.isValid(parts[1]),
+            let kind = PendingList.kinds.first(where: { $0.kind.lowercased() == parts[0] })
+        else { return missing }
+        guard let json = try await visit.session.find(kind, namespace: parts[1], name: parts[2]) else {
+            return .error(404, "There is no \(kind.kind) \(parts[2]) in \(parts[1]). It may have been deleted.")
+        }
+        switch kind {
+        case AgentTask.kind: return try await TaskPage.read(AgentTask(json: json), visit)
+        default: return missing
+        }
+    }
+}
