@@ -27,6 +27,11 @@ extension CompiledPolicy {
         request.changes.contains { answer(for: $0, of: request) != .no }
     }
 
+    /// Whether the policy may match the requester, agent and namespace of a request, whatever it changes.
+    public func mayBeAbout(requesterOf request: ChangeRequest) -> Bool {
+        spec.map { $0.match.answer(for: request) != .no } ?? true
+    }
+
     /// The sums of the pools that the policy matches; nil where the commitments are not prepared for the policy.
     public func totals(in commitments: Commitments) -> CommittedTotals? {
         commitments.hasLedger(of: self)

@@ -11,6 +11,15 @@ extension Gate {
             .filter { PolicyScope($0, of: input) != nil }
             .flatMap { BudgetOutlook.all(of: $0, input: input) }
     }
+
+    /// What is left now of each budget that may apply to the requester, agent and namespace of a request, whatever it changes.
+    public static func budgets(forRequesterOf request: ChangeRequest, in context: GateContext) -> [BudgetOutlook] {
+        var idle = request
+        idle.changes = []
+        let input = GateInput(idle, in: context)
+        return context.policies.policies.filter { $0.enforcement == .enforce && $0.mayBeAbout(requesterOf: idle) }
+            .flatMap { BudgetOutlook.all(of: $0, input: input) }
+    }
 }
 
 extension BudgetOutlook {
