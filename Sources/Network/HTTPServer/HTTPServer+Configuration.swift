@@ -8,6 +8,8 @@ extension HTTPServer {
         /// `nil` speaks plain HTTP.
         public var tls: TLS?
         public var limits: Limits
+        /// Called with the address of each client that is refused because it speaks another protocol. It must not block.
+        public var onOtherProtocol: (@Sendable (OtherProtocol, _ client: String) -> Void)?
 
         public init(host: String = "127.0.0.1", port: Int = 0, tls: TLS? = nil, limits: Limits = Limits()) {
             self.host = host

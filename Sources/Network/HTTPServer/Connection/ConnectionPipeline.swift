@@ -7,6 +7,7 @@ struct ConnectionPipeline: Sendable {
     private let tls: TLSContext?
     private let limits: HTTPServer.Limits
     private let budget: BodyBudget
+    private let onOtherProtocol: (@Sendable (HTTPServer.OtherProtocol, String) -> Void)?
     private let handler: @Sendable (HTTPServer.Request) async -> HTTPServer.Response
 
     init(
@@ -16,12 +17,14 @@ struct ConnectionPipeline: Sendable {
         tls = if let tls = configuration.tls { try TLSContext.of(tls) } else { nil }
         limits = configuration.limits
         budget = BodyBudget(limit: limits.maximumTotalBodyBytes)
+        onOtherProtocol = configuration.onOtherProtocol
         self.handler = handler
     }
 
     func configure(_ channel: any Channel) throws {
         let pipeline = channel.pipeline.syncOperations
         if let tls { try pipeline.addHandler(TLSHandler(tls)) }
+        if let onOtherProtocol { try pipeline.addHandler(OpeningWatcher(report: onOtherProtocol)) }
 
         // The response writer sets the framing, because it knows the request's method and version.
         var encoding = HTTPResponseEncoder.Configuration()
