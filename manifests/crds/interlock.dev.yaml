@@ -8315,6 +8315,11 @@ spec:
                       type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                    cacheWrite:
+                      description: "Price of a million input tokens that are written to the provider's cache. Default: input."
+                      type: string
+                      pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
                     output:
                       description: Price of a million output tokens.
                       type: string

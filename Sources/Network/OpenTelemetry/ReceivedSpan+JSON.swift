@@ -15,16 +15,18 @@ extension ReceivedSpan {
         for resource in document["resourceSpans"]?.arrayValue ?? [] {
             let common = attributes(resource[path: "resource", "attributes"])
             for scope in resource["scopeSpans"]?.arrayValue ?? [] {
+                let library = scope[path: "scope", "name"]?.stringValue ?? ""
                 for span in scope["spans"]?.arrayValue ?? [] {
                     try allowance.takeSpan()
-                    spans.append(ReceivedSpan(json: span, common))
+                    spans.append(ReceivedSpan(json: span, scope: library, common))
                 }
             }
         }
         return spans
     }
 
-    private init(json: JSONValue, _ common: [String: JSONValue]) {
+    private init(json: JSONValue, scope: String, _ common: [String: JSONValue]) {
+        self.scope = scope
         trace = json["traceId"]?.stringValue?.lowercased() ?? ""
         id = json["spanId"]?.stringValue?.lowercased() ?? ""
         parent = json["parentSpanId"]?.stringValue?.lowercased() ?? ""

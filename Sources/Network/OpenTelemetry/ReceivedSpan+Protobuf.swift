@@ -16,8 +16,12 @@ extension ReceivedSpan {
                 }
             }
             try forEachField(2, of: resource) { scope throws(TraceDataError) in
+                var library = ""
+                try forEachField(1, of: scope) { scope throws(TraceDataError) in
+                    try forEachField(1, of: scope) { name in library = String(decoding: name, as: UTF8.self) }
+                }
                 try forEachField(2, of: scope) { span throws(TraceDataError) in
-                    spans.append(try ReceivedSpan(protobuf: span, common, &allowance))
+                    spans.append(try ReceivedSpan(protobuf: span, scope: library, common, &allowance))
                 }
             }
         }
@@ -25,9 +29,11 @@ extension ReceivedSpan {
     }
 
     private init(
-        protobuf bytes: ArraySlice<UInt8>, _ common: [String: JSONValue], _ allowance: inout SpanAllowance
+        protobuf bytes: ArraySlice<UInt8>, scope: String, _ common: [String: JSONValue],
+        _ allowance: inout SpanAllowance
     ) throws(TraceDataError) {
         try allowance.takeSpan()
+        self.scope = scope
         resource = common
         var reader = ProtobufReader(bytes)
         while let (field, value) = try reader.nextOfTrace() {

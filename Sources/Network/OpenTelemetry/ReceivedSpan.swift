@@ -8,6 +8,8 @@ public struct ReceivedSpan: Sendable, Hashable {
     public var id = ""
     public var parent = ""
     public var name = ""
+    /// The name of the library that made it.
+    public var scope: String = ""
     /// In nanoseconds since 1970.
     public var start: UInt64 = 0
     public var end: UInt64 = 0

@@ -466,7 +466,7 @@ enum FullObjects {
              from: "2026-11-01T00:00:00Z", until: "2027-01-01T00:00:00Z"}
           instanceTypes: [{name: g6.xlarge, gpuClass: nvidia-l4, gpus: 2, gpuName: l4, resource: nvidia.com/gpu}]
           devices: [{name: example.com/npu, gpus: "0.50"}]
-          models: [{model: large-*, input: "2.50", cachedInput: "0.25", output: "10"}]
+          models: [{model: large-*, input: "2.50", cachedInput: "0.25", cacheWrite: "3.125", output: "10"}]
         status:
           observedGeneration: 5
           prices: 1

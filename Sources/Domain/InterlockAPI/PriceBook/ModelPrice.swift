@@ -5,6 +5,7 @@ public struct ModelPrice: SchemaObject {
     public var model = ""
     public var input = Money.zero
     public var cachedInput: Money?
+    public var cacheWrite: Money?
     public var output = Money.zero
 
     public init() {}
@@ -14,6 +15,10 @@ public struct ModelPrice: SchemaObject {
         .required("input", \.input, "Price of a million input tokens.", .pattern(Money.nonNegativePattern)),
         .optional(
             "cachedInput", \.cachedInput, "Price of a million input tokens from the provider's cache. Default: input.",
+            .pattern(Money.nonNegativePattern)),
+        .optional(
+            "cacheWrite", \.cacheWrite,
+            "Price of a million input tokens that are written to the provider's cache. Default: input.",
             .pattern(Money.nonNegativePattern)),
         .required("output", \.output, "Price of a million output tokens.", .pattern(Money.nonNegativePattern)),
     ]

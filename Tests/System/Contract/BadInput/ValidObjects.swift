@@ -272,7 +272,7 @@ enum ValidObjects {
           devices:
           - {name: example.com/npu, gpus: "0.50"}
           models:
-          - {model: large-*, input: "2.50", cachedInput: "0.25", output: "10"}
+          - {model: large-*, input: "2.50", cachedInput: "0.25", cacheWrite: "3.125", output: "10"}
         ---
         kind: SpendLedger
         spec: {policy: gpu-guard, currency: USD, start: "2026-11-01T00:00:00Z", end: "2026-12-01T00:00:00Z", timeZone: UTC}
