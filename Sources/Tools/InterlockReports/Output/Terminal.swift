@@ -15,11 +15,14 @@ package struct Terminal: Sendable {
 
     let isColoured: Bool
     package let isInteractive: Bool
+    /// The number of columns; nil in a pipe, whose reader wants whole lines.
+    package let width: Int?
     private let sink: @Sendable (String) -> Void
 
-    init(isColoured: Bool, isInteractive: Bool, sink: @escaping @Sendable (String) -> Void) {
+    init(isColoured: Bool, isInteractive: Bool, width: Int? = nil, sink: @escaping @Sendable (String) -> Void) {
         self.isColoured = isColoured
         self.isInteractive = isInteractive
+        self.width = width
         self.sink = sink
     }
 
@@ -31,7 +34,9 @@ package struct Terminal: Sendable {
     private init(_ descriptor: Int32, _ environment: [String: String]) {
         let isInteractive = isatty(descriptor) == 1
         let isPlain = environment["NO_COLOR"].map { !$0.isEmpty } ?? false || environment["TERM"] == "dumb"
-        self.init(isColoured: isInteractive && !isPlain, isInteractive: isInteractive) { text in
+        var size = winsize()
+        let width = ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+        self.init(isColoured: isInteractive && !isPlain, isInteractive: isInteractive, width: width) { text in
             Terminal.write(text, to: descriptor)
         }
     }
