@@ -497,6 +497,7 @@ enum FullObjects {
           forecast: "300"
           budget: "1000"
           left: "700"
+          daily: [{namespace: shop, pool: h100, agent: scaler, amounts: ["0", "10"], remainders: [0, 5]}]
           days: [{amount: "10", remainder: 5, since: "2026-11-20T00:00:00Z"}]
           accounts:
           - namespace: ns

@@ -28,6 +28,11 @@ public enum SpendMeter {
             for nodes in pool.nodes { accounts.add(nodes, of: pool.key, from: from, until: until) }
         }
         status.days = days(status, adding: usage, from: from, until: until, zone: zone)
+        if spec.policy == nil {
+            var daily = DailySpending(status.daily)
+            daily.add(usage, from: from, until: until, start: start, zone: zone)
+            status.daily = daily.recorded
+        }
         status.through = until
         status.accounts = accounts.compacted(keeping: usage, per: per)
         status.spent = Self.spent(status).money

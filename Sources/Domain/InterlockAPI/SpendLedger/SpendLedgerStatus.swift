@@ -11,6 +11,7 @@ public struct SpendLedgerStatus: SchemaObject {
     public var budget: Money?
     public var left: Money?
     public var days: [SpentAmount] = []
+    public var daily: [DailySpend] = []
     public var accounts: [SpendAccount] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
@@ -36,6 +37,9 @@ public struct SpendLedgerStatus: SchemaObject {
             "left", \.left,
             "Amount of the budget that is neither spent nor committed. Negative if the budget is exceeded."),
         .collection("days", \.days, "Money spent on each day of the period.", .maximumItems(32), .atomicItems),
+        .collection(
+            "daily", \.daily, "Only in the ledger of the whole cluster: the days of each pool and agent.",
+            .maximumItems(DailySpend.maximumKept), .atomicItems),
         .collection("accounts", \.accounts, "Money spent by each pool, agent and task.", .atomicItems),
         .collection("reservations", \.reservations, "All reservations.", .itemsByKey(["uid"])),
         .collection(

@@ -21,11 +21,7 @@ extension AgentRelease {
     }
 
     /// The steps and metrics of the release. Nil if all sessions change at once.
-    var strictestRollout: AgentRollout? {
-        guard let stable, stable.content != newest.content else { return nil }
-        return AgentRollout(
-            strictestOf: ([stable.spec.rollout] + rollout.guards + [newest.spec.rollout]).compactMap(\.self))
-    }
+    var strictestRollout: AgentRollout? { newest.rollout(replacing: stable, guards: rollout.guards) }
 
     /// The evaluations that the newest revision needs and the stable one does not, as after a change of the risk class.
     var addedEvaluations: [String] {
