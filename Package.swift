@@ -125,7 +125,7 @@ let package = Package(
                 "CEL", "Cryptography", "InterlockAPI", "JSON", "KubeCEL", "KubeCore", "SSHSignature", "Text",
                 "TimeZones", hashTree,
             ]),
-        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "KubeCore"], settings: quickly),
+        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
         Layer.domain.library("Differences", [], settings: quickly),
         Layer.domain.library("Machines", ["InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
         Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"], settings: quickly),
@@ -138,7 +138,7 @@ let package = Package(
             [
                 "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON", "KubeClient",
                 "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Prometheus", "Providers", "SSHSignature",
-                "Text", lifecycle, log, metrics,
+                "Summaries", "Text", lifecycle, log, metrics,
             ], settings: quickly),
         Layer.operator.library(
             "Kueue",

@@ -1,5 +1,7 @@
+import Gate
 import InterlockAPI
 import KubeCore
+import Text
 
 extension PlanSummary {
     /// What a summary is made of: the status of a task, a pool or an agent, a preview, or a check of files.
@@ -8,13 +10,15 @@ extension PlanSummary {
         package var plan: PlanStatus
         package var verdict: VerdictStatus?
         package var approvals: ApprovalStatus?
-        /// Nil for a direct edit.
+        /// Nil for a direct edit. It is read only for a plan without an explanation: the spec may be newer than the plan.
         package var task: AgentTaskSpec?
         package var wasAdmitted: Bool
+        /// Whether the task is over, so that no approval is missing any more.
+        package var hasEnded: Bool
 
         package init(
             namespace: String, plan: PlanStatus, verdict: VerdictStatus?, approvals: ApprovalStatus? = nil,
-            task: AgentTaskSpec? = nil, wasAdmitted: Bool = false
+            task: AgentTaskSpec? = nil, wasAdmitted: Bool = false, hasEnded: Bool = false
         ) {
             self.namespace = namespace
             self.plan = plan
@@ -22,18 +26,92 @@ extension PlanSummary {
             self.approvals = approvals
             self.task = task
             self.wasAdmitted = wasAdmitted
+            self.hasEnded = hasEnded
         }
     }
 
     package init(_ source: Source) {
-        impact = source.plan.impact
-        digest = source.plan.digest
-        changes = source.plan.changes.map { change in
+        let plan = source.plan
+        let stored = plan.explanation.flatMap { $0.isOf(plan) ? $0 : nil }
+        let explanation = stored ?? PlanExplanation(guessedFrom: plan, task: source.task)
+        impact = plan.impact
+        impactCause = explanation.cause
+        digest = plan.digest
+        wasAdmitted = source.wasAdmitted
+        changes = zip(plan.changes, explanation.changes).map { change, words in
             Change(
                 name: change.name, kind: change.kind, target: change.target, operation: change.operation,
-                impact: change.impact, headline: change.effect ?? change.target)
+                impact: change.impact, headline: words.action + words.detail)
         }
-        headline = changes.first?.headline ?? ""
-        sentence = headline
+        (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
+        term = Term(plan, lease: explanation.lease)
+        cost = plan.cost.map { Cost($0, of: plan, term: term, explanation) }
+        budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
+        undo = Undo(plan, explanation)
+        rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []
+        approvals = Approvals(source)
+    }
+
+    /// Of the most harmful change. Among equals a deletion leads, and then what cannot be undone.
+    private static func sentences(of plan: PlanStatus, _ explanation: PlanExplanation, in namespace: String) -> (
+        headline: String, sentence: String
+    ) {
+        func harm(_ index: Int) -> (Impact, Int) {
+            let change = plan.changes[index]
+            return (change.impact, change.operation == .delete ? 2 : explanation.changes[index].loss == nil ? 0 : 1)
+        }
+        guard let first = plan.changes.indices.max(by: { harm($0) < harm($1) }) else {
+            return ("Change nothing", "Change nothing")
+        }
+        let others = plan.changes.indices.filter { $0 != first && plan.changes[$0].impact != .none }
+        let deletions = others.count { plan.changes[$0].operation == .delete }
+        var rest = ""
+        if deletions == others.count, deletions > 0 {
+            rest = "; and \(NumberText.count(deletions, "more deletion"))"
+        } else if !others.isEmpty {
+            rest = "; and \(NumberText.count(others.count, "more change"))"
+            if deletions > 0 { rest += ", with \(NumberText.count(deletions, "deletion"))" }
+        }
+        let words = explanation.changes[first]
+        let place = namespace.isEmpty ? "" : " in \(namespace)"
+        return (words.action + words.detail + rest, words.action + place + words.detail + rest)
+    }
+}
+
+extension PlanExplanation {
+    fileprivate func isOf(_ plan: PlanStatus) -> Bool {
+        digest == plan.digest && changes.elementsEqual(plan.changes) { $0.name == $1.name }
+    }
+}
+
+extension PlanSummary.Term {
+    fileprivate init(_ plan: PlanStatus, lease: DurationString?) {
+        if let lease {
+            self = .lease(lease)
+        } else {
+            let hasLasting = plan.changes.contains {
+                $0.operation != .run && $0.kind != .sandboxClaim && $0.impact != .none
+            }
+            let hasPassing = plan.changes.contains { $0.operation == .run || $0.kind == .sandboxClaim }
+            self = hasPassing && !hasLasting ? .jobs : .permanent
+        }
+    }
+}
+
+extension PlanSummary.Undo {
+    fileprivate init(_ plan: PlanStatus, _ explanation: PlanExplanation) {
+        let losses = zip(plan.changes, explanation.changes).filter { $1.loss != nil }
+        if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {
+            let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
+            self.init(kind: .impossible, text: worst + more)
+        } else if let lease = explanation.lease {
+            self.init(kind: .automatic, text: "the added nodes go when the lease ends, after \(lease)")
+        } else if plan.impact == .none {
+            self.init(kind: .possible, text: "there is nothing to undo")
+        } else if explanation.onFailure == .rollback {
+            self.init(kind: .possible, text: "a failed change or check rolls it back")
+        } else {
+            self.init(kind: .possible, text: "another change can take it back; nothing does so by itself")
+        }
     }
 }

@@ -24,6 +24,9 @@ package struct PlanSummary: Sendable, Hashable {
     package var approvals: Approvals = Approvals()
     package var digest: String = ""
 
+    /// Whether the plan has been admitted, so that nothing is left to decide.
+    package var wasAdmitted: Bool = false
+
     /// The names of the objects that the plan deletes. An approver types them.
     package var deletedNames: [String] { changes.filter { $0.operation == .delete }.map(\.target) }
 
@@ -47,6 +50,10 @@ package struct PlanSummary: Sendable, Hashable {
         package var monthlyDelta: Money?
         /// The most that a lease or a Job costs until it ends; nil for a permanent change.
         package var total: Money?
+        /// The most that it costs before a person can react; nil if nothing limits it.
+        package var worstCase: Money?
+        /// The time for which the worst case counts the hourly cost; nil if it is not known, or only Jobs run.
+        package var worstCasePeriod: DurationString?
         /// `+393.28 USD an hour, +287,094.40 a month`.
         package var text: String
         /// Sentences on what else it can cost: old nodes that overlap, and the worst case with its period.
@@ -112,7 +119,8 @@ package struct PlanSummary: Sendable, Hashable {
         package var isEnforced: Bool
         /// In words: the rule's `message`, or else what made its condition true.
         package var text: String
-        /// The values that made the condition true: `impact is High`, `cost.hourlyDelta is 393.28, more than 50`.
+        /// The values that made the condition true, unless `text` is made of them: `the impact is High`, `the added cost per
+        /// hour is 393.28 USD, more than 50`.
         package var facts: [String] = []
         /// The condition in CEL, for those who want it.
         package var expression: String?
@@ -128,5 +136,7 @@ package struct PlanSummary: Sendable, Hashable {
         /// `1 of 2: alice approved; 1 more of platform-approvers is missing`, `approved by alice and bob`. Empty if no approval
         /// is needed or can help.
         package var text: String = ""
+        /// Why no approval can count now, such as an unknown requester; `text` says it, too. Do not ask for approvals then.
+        package var obstacle: String?
     }
 }

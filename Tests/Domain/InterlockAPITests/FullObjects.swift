@@ -45,6 +45,19 @@ enum FullObjects {
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
             previous:
             - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z"}
+            explanation:
+              digest: \(digest)
+              cause: it deletes an agent
+              changes: [{name: more-h100, action: Delete agent devops-assistant, detail: ", now", loss: it is gone}]
+              lease: 6h
+              onFailure: Rollback
+              hourlyOfJobs: "1.50"
+              worstCasePeriod: 4h
+              rules: [{rule: gpu-guard/risky-or-dear, message: it is dear, facts: [the impact is High], expression: "true"}]
+              budgets:
+              - {policy: gpu-guard, window: Month, scope: agent ops, currency: USD, limit: "900", before: "100", after: "400",
+                 lasting: "950", unreservedHourly: "2.50", closedUntil: "2026-12-01T00:00:00Z", problem: none}
+              budgetsAt: "2026-11-21T10:07:59Z"
           verdict:
             decision: RequireApproval
             rules:
@@ -55,7 +68,8 @@ enum FullObjects {
                message: "us is denied by regions of policy trial", content: \(digest)}
           approvals:
             needed:
-            - {rule: gpu-guard/risky-or-dear, seat: owners, quorum: 2, have: 1, from: group platform-approvers}
+            - {rule: gpu-guard/risky-or-dear, seat: owners, quorum: 2, have: 1, from: group platform-approvers,
+               obstacle: the requester is unknown}
             given:
             - by: alice
               person: Alice A.
@@ -275,6 +289,7 @@ enum FullObjects {
           approvals:
           - name: gpu-class
             when: plan.impact in ['High']
+            message: large changes need two people
             quorum: 2
             from:
               groups: [platform-approvers]

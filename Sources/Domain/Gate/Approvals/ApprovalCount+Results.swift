@@ -48,6 +48,7 @@ extension ApprovalCount {
                 need.quorum = seat.quorum
                 need.have = have
                 need.from = requirement.approvers(of: seat)
+                need.obstacle = have < seat.quorum ? reasonAgainstAll(requirement, seat) : nil
                 return need
             }
         }

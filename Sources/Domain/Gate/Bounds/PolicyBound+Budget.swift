@@ -5,13 +5,14 @@ extension PolicyBound {
     /// The amounts of a budget. A change that costs nothing more is never denied by them.
     static let amounts: [PolicyBound] = [
         PolicyBound(budget: "maxPerTask", \.maxPerTask, kind: .hourlyBudget) { limit, budget in
-            limited(limit, "changes that add more than \(limit) \(budget.currency) per hour", per: .policy) {
+            limited(limit, "changes that add more than \(limit.text) \(budget.currency) per hour", per: .policy) {
                 taskFindings(limit, budget, $0, $1)
             }
         },
         PolicyBound(budget: "maxHourly", \.maxHourly, kind: .hourlyBudget) { limit, budget in
             limited(
-                limit, "a cost above \(limit) \(budget.currency) per hour for \(budget.per.pools)", per: budget.per,
+                limit, "a cost above \(limit.text) \(budget.currency) per hour for \(budget.per.pools)",
+                per: budget.per,
                 overrun: { rateOverrun(limit, budget, $0) }
             ) { rateFindings(limit, budget, $0, $1) }
         },
@@ -27,7 +28,7 @@ extension PolicyBound {
         let window = "calendar \(kind.rawValue.lowercased()) (\(zone))"
         let charge = budget.chargesRunning ? ", counting the nodes that run in autoscaled pools" : ""
         return limited(
-            limit, "a cost above \(limit) \(budget.currency) per \(window) for \(budget.per.pools)\(charge)",
+            limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.per.pools)\(charge)",
             per: budget.per
         ) { total, bound in
             WindowCheck(kind, limit: limit, of: total).map { windowFindings($0, budget, total, bound) } ?? []
@@ -52,7 +53,7 @@ extension PolicyBound {
         return [
             .denied(
                 """
-                the change adds \(increase) \(budget.currency) per hour, \(increase - limit) more than the \(limit) of \
+                the change adds \(increase.text) \(budget.currency) per hour, \((increase - limit).text) more than the \(limit.text) of \
                 \(bound)
                 """)
         ]
@@ -70,8 +71,8 @@ extension PolicyBound {
         return [
             .denied(
                 """
-                the change raises the cost of \(total.title) from \(Money(clamping: before)) to \(Money(clamping: after)) \
-                \(budget.currency) per hour, \(Money(clamping: after) - limit) more than the \(limit) of \(bound)
+                the change raises the cost of \(total.title) from \(Money(clamping: before).text) to \(Money(clamping: after).text) \
+                \(budget.currency) per hour, \((Money(clamping: after) - limit).text) more than the \(limit.text) of \(bound)
                 """)
         ]
     }
@@ -86,7 +87,7 @@ extension PolicyBound {
         }
         guard let cost, cost > limit else { return nil }
         return
-            "\(cost) \(budget.currency) per hour are committed\(place), more than the \(limit) of spec.budget.maxHourly"
+            "\(cost.text) \(budget.currency) per hour are committed\(place), more than the \(limit.text) of spec.budget.maxHourly"
     }
 
     private static func windowFindings(
@@ -106,7 +107,7 @@ extension PolicyBound {
             return [
                 .denied(
                     """
-                    too little is left of the \(limit) \(currency) of \(bound)\(place), and autoscaled pools \(are) closed until \
+                    too little is left of the \(limit.text) \(currency) of \(bound)\(place), and autoscaled pools \(are) closed until \
                     \(check.window.end); ask again then, or have the amount raised
                     """)
             ]
@@ -120,8 +121,8 @@ extension PolicyBound {
             findings.append(
                 .denied(
                     """
-                    the change costs \(ExactAmount(parts: check.need).shown) \(currency) until \(check.window.end), and \(rest) \
-                    of the \(limit) of \(bound)\(place) are left: \(spent.shown) are spent and \(check.committed.shown) \
+                    the change costs \(ExactAmount(parts: check.need).shown) \(currency) until \(check.window.end), and \(rest.text) \
+                    of the \(limit.text) of \(bound)\(place) are left: \(spent.shown) are spent and \(check.committed.shown) \
                     committed\(basis)
                     """))
         }
@@ -130,7 +131,7 @@ extension PolicyBound {
                 .denied(
                     """
                     a whole \(check.kind.rawValue.lowercased()) with the change costs \(check.lastingAfter.shown) \(currency), \
-                    more than the \(limit) of \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
+                    more than the \(limit.text) of \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
                     """))
         }
         return findings
@@ -143,5 +144,5 @@ extension PolicyBound {
 
 extension ExactAmount {
     /// For people: rounded up to a hundredth.
-    fileprivate var shown: Money { money.roundedUp }
+    fileprivate var shown: String { money.text }
 }

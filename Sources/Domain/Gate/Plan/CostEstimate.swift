@@ -115,6 +115,7 @@ struct CostEstimate: Sendable {
     var hourlyBefore: Money { Money(millionths: Int64(clamping: millionthsBefore)) }
     var hourlyAfter: Money { Money(millionths: Int64(clamping: millionthsAfter)) }
     var hourlyDelta: Money { hourlyAfter - hourlyBefore }
+    var hourlyOfJobs: Money { Money(clamping: jobs.hourly) }
     var isKnown: Bool { problems.isEmpty && unproven.isEmpty && uncountable.isEmpty }
 
     /// Why the worst case has no limit; nil where it has one.

@@ -120,7 +120,7 @@ final class WorkloadChange: Sendable {
         guard let start else { return nil }
         let gpus = "\(start.gpus) → \(after.gpusOutside) GPUs within \(window) without approval"
         guard isPriced, let currency, after.hourly > start.hourly else { return gpus }
-        return "\(gpus), +\(after.hourly - start.hourly) \(currency) per hour"
+        return "\(gpus), \((after.hourly - start.hourly).signedText) \(currency) per hour"
     }
 
     /// When the earliest step leaves the window.

@@ -6,6 +6,7 @@ import JSON
 struct CompiledRules: Sendable {
     struct RuleProgram: Sendable {
         var program: Program
+        var syntax: Expression
         var reads: MachineFields
     }
 
@@ -13,6 +14,7 @@ struct CompiledRules: Sendable {
         /// The name in expressions: `variables.<name>`.
         var name: String
         var program: Program
+        var syntax: Expression
     }
 
     struct Condition: Sendable {
@@ -63,7 +65,9 @@ struct CompiledRules: Sendable {
             compiler.variables.formUnion(compiled?.reads ?? [])
             // The name is known even if its expression has an error, so each error is reported once.
             compiler.environment = compiler.environment.extended(variables: [.init(name, program?.type ?? .dynamic)])
-            if let program { variables.append(Variable(name: name, program: program)) }
+            if let compiled {
+                variables.append(Variable(name: name, program: compiled.program, syntax: compiled.syntax))
+            }
         }
         for (index, rule) in (spec.rules?.validations ?? []).enumerated() {
             let field = "spec.rules.validations[\(index)]"
@@ -77,14 +81,14 @@ struct CompiledRules: Sendable {
                     PolicyProblem(field: field + ".approval", message: "spec.approvals has no rule \(name)"))
             }
             guard let program else { continue }
-            let digest = ContentDigest.sha256([rule.json, approval?.json ?? .null])
+            let digest = ContentDigest.sha256([rule.json, approval?.terms ?? .null])
             validations.append(
                 Validation(rule: rule, program: program, message: message, approval: approval, digest: digest))
         }
         for (index, rule) in spec.approvals.enumerated() {
             let field = "spec.approvals[\(index)].when"
             guard let when = compiler.compile(rule.when, field, expecting: .bool) else { continue }
-            approvals.append(Approval(rule: rule, when: when, digest: ContentDigest.sha256(rule.json)))
+            approvals.append(Approval(rule: rule, when: when, digest: ContentDigest.sha256(rule.terms)))
         }
         environment = compiler.environment
         problems += compiler.problems
@@ -115,9 +119,10 @@ struct CompiledRules: Sendable {
 
         mutating func compile(_ text: String, _ field: String, expecting type: ValueType? = nil) -> RuleProgram? {
             do throws(CompileError) {
+                let parsed = try environment.parse(Source(text))
                 return RuleProgram(
-                    program: try environment.compile(Source(text), expecting: type),
-                    reads: .read(by: try environment.parse(Source(text)).root, variables: variables))
+                    program: Program(try environment.check(parsed, expecting: type), in: environment),
+                    syntax: parsed.root, reads: .read(by: parsed.root, variables: variables))
             } catch {
                 for problem in error.problems.prefix(Self.maximumProblems) {
                     let (line, column) = error.source.position(at: problem.offset)
@@ -128,5 +133,14 @@ struct CompiledRules: Sendable {
                 return nil
             }
         }
+    }
+}
+
+extension ApprovalRule {
+    /// Without the message: other words for the same rule make no approval invalid.
+    fileprivate var terms: JSONValue {
+        var rule = self
+        rule.message = nil
+        return rule.json
     }
 }

@@ -176,21 +176,21 @@ enum BuiltInRules {
                 (
                     "maxHourlyIncrease",
                     """
-                    the plan adds \(delta)\(currency) per hour, \(delta - limit) more than the \(limit) of the task's \
+                    the plan adds \(delta.text)\(currency) per hour, \((delta - limit).text) more than the \(limit.text) of the task's \
                     maxHourlyIncrease
                     """
                 ))
         }
         if let limit = bounds.maxTotal, let reason = input.estimate.unlimited {
             denials.append(
-                ("maxTotal", "the plan can cost more than the \(limit) of the task's maxTotal, because \(reason)"))
+                ("maxTotal", "the plan can cost more than the \(limit.text) of the task's maxTotal, because \(reason)"))
         }
         if let limit = bounds.maxTotal, let worstCase, worstCase > max(limit, .zero) {
             denials.append(
                 (
                     "maxTotal",
                     """
-                    the plan can cost up to \(worstCase)\(currency), \(worstCase - limit) more than the \(limit) of \
+                    the plan can cost up to \(worstCase.text)\(currency), \((worstCase - limit).text) more than the \(limit.text) of \
                     the task's maxTotal
                     """
                 ))

@@ -94,9 +94,11 @@ public enum Gate {
     }
 
     /// No change of a task can have this name.
+    static let sandboxChange: String = "spec.sandbox"
+
     private static func sandbox(of warmPool: String) -> PlannedChange {
         var planned = PlannedChange()
-        planned.name = "spec.sandbox"
+        planned.name = sandboxChange
         planned.kind = .sandboxClaim
         planned.target = warmPool
         planned.impact = ImpactTable.sandbox

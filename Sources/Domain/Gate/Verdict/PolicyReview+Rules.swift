@@ -96,13 +96,13 @@ extension PolicyReview {
         }
     }
 
-    /// Why an approval is needed; nil where none is.
+    /// Why an approval is needed; nil where none is. The journal tells verdicts apart by these words, so the words for
+    /// people are in `Gate.explain`.
     private static func reason(for approval: CompiledRules.Approval, _ answer: RuleEvaluator.Answer) -> String? {
         switch answer {
         case .fails, .foreign: nil
         case .holds: line(approval.rule.when).map { String($0.prefix(200)) } ?? ""
-        case .unproven(let why): "its condition has no answer yet: \(why)"
-        case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
+        case .unproven, .broken, .gone: answer.whyUnanswered
         }
     }
 

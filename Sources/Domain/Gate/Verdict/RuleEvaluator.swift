@@ -18,6 +18,15 @@ final class RuleEvaluator {
         case foreign
         /// It reads `object`, which is null for a deletion. With the same reason.
         case gone(String)
+
+        /// Nil where it is known whether the rule applies.
+        var whyUnanswered: String? {
+            switch self {
+            case .holds, .fails, .foreign: nil
+            case .unproven(let why): "its condition has no answer yet: \(why)"
+            case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
+            }
+        }
     }
 
     /// One machine of one change. Every target but a mixed pool has only the machine 0.
@@ -30,14 +39,18 @@ final class RuleEvaluator {
     private let namesKinds: Bool
     private let facts: RuleFacts
     private let cost: Value
+    private let currency: String?
     private let budget: @Sendable (Limits) -> Evaluation
     private var activations: [Subject: Activation] = [:]
     private var rest = RuleLimits.perPolicy
+    /// Explanations have a limit of their own, so that they change no answer.
+    private var restForFacts: UInt64 = RuleLimits.perExpression
 
     init(_ policy: CompiledPolicy, facts: RuleFacts, input: GateInput) {
         rules = policy.rules
         namesKinds = policy.spec?.match.kinds.isEmpty == false
         self.facts = facts
+        currency = input.estimate.currency
         cost = RuleCost.value(input.summedEstimate, window: input.window(of: [policy]))
         budget = { _ in Evaluation(value: RuleCost.budget(of: policy, input: input)) }
     }
@@ -94,6 +107,20 @@ final class RuleEvaluator {
     func text(_ expression: CompiledRules.RuleProgram, of subject: Subject) -> String? {
         guard case .string(let text) = value(of: expression.program, for: subject) else { return nil }
         return text
+    }
+
+    /// The parts of a condition that give it its value, in words; empty for a literal.
+    func facts(of condition: CompiledRules.RuleProgram, being truth: Bool, for subject: Subject) -> [String] {
+        let variables = Dictionary(rules.variables.map { ($0.name, $0.syntax) }) { _, last in last }
+        let words = ValueWords(kind: facts.targets[subject.change].kind, currency: currency, variables: variables)
+        let activation = activation(of: subject)
+        var finder = ConditionFacts(variables: variables, words: words) { [self] part in
+            let program = Program(ParsedExpression(source: condition.program.source, root: part), in: rules.environment)
+            let evaluation = program.evaluate(activation, limits: Limits(cost: restForFacts))
+            restForFacts -= min(restForFacts, evaluation.cost)
+            return evaluation.value
+        }
+        return finder.facts(of: condition.syntax, being: truth)
     }
 
     /// Frees the values that expressions have read, after the last one.

@@ -4,6 +4,7 @@ import KubeCore
 public struct ApprovalRule: SchemaObject {
     public var name = ""
     public var when = ""
+    public var message: String?
     public var quorum = 1
     /// Empty if a committee decides.
     public var from = ApproverSet()
@@ -21,6 +22,10 @@ public struct ApprovalRule: SchemaObject {
             "when", \.when,
             "CEL expression for the changes that need approval. It can use plan, cost, budget, task, agent, requester and variables. The baseline approval applies to changes that no rule covers. With the literal \"false\", it does not apply to changes that the policy matches.",
             .minimumLength(1), .maximumLength(8192)),
+        .optional(
+            "message", \.message,
+            "Why these changes need approval, for the approvers. An edit of it makes no approval invalid.",
+            .maximumLength(1024)),
         .defaulted(
             "quorum", \.quorum, to: 1, "Number of different people in from who must approve.", .minimum(1), .maximum(32)
         ),

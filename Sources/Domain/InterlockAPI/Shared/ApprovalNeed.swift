@@ -5,6 +5,7 @@ public struct ApprovalNeed: SchemaObject {
     public var quorum = 1
     public var have = 0
     public var from = ""
+    public var obstacle: String?
 
     public init() {}
 
@@ -14,5 +15,6 @@ public struct ApprovalNeed: SchemaObject {
         .required("quorum", \.quorum, "Number of different people who must approve."),
         .required("have", \.have, "Number of people who approved."),
         .required("from", \.from, "Approvers, as text."),
+        .optional("obstacle", \.obstacle, "Why no approval can count now, such as an unknown requester."),
     ]
 }

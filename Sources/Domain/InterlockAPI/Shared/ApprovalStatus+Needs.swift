@@ -13,8 +13,11 @@ extension ApprovalNeed {
     /// The number of missing approvals, and the approvers.
     public var short: String {
         let (open, _) = max(1, quorum).subtractingReportingOverflow(have)
-        return "\(open) of \(Self.short(from))"
+        return "\(open) of \(approvers)"
     }
+
+    /// The approvers in few words: `platform-approvers or alice`.
+    package var approvers: String { Self.short(from) }
 
     private static let maximumLength = 40
 

@@ -60,6 +60,7 @@ public struct PlanStatus: SchemaObject {
     /// A short digest of each field in `purposes` that the task sets.
     public var purpose: [String: String] = [:]
     public var previous: [PreviousPlan] = []
+    public var explanation: PlanExplanation?
 
     /// The fields of a task's spec that explain the change to approvers.
     public static let purposes = ["objective", "justification", "context", checks, "sandbox"]
@@ -82,5 +83,6 @@ public struct PlanStatus: SchemaObject {
         .collection(
             "previous", \.previous, "Earlier digests of the plan, latest first, and why they changed.",
             .atomicItems, .maximumItems(PreviousPlan.maximumKept)),
+        .optional("explanation", \.explanation, "The plan in words, and what it does to budgets."),
     ]
 }

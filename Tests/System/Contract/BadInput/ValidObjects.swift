@@ -141,6 +141,7 @@ enum ValidObjects {
           approvals:
           - name: gpu-class
             when: plan.impact in ['High']
+            message: large changes need two people
             quorum: 2
             from:
               groups: [platform-approvers]

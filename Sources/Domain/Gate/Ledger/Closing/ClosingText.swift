@@ -41,6 +41,6 @@ struct ClosingText {
 
     private func amount(of closing: BudgetClosing) -> String {
         let field = closing.window == BudgetWindow.Kind.day.rawValue ? "maxDaily" : "maxMonthly"
-        return "budget.\(field)" + (closing.amount.map { " of \($0) \(currency)" } ?? "")
+        return "budget.\(field)" + (closing.amount.map { " of \($0.text) \(currency)" } ?? "")
     }
 }

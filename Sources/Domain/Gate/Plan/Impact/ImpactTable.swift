@@ -38,32 +38,42 @@ enum ImpactTable {
     /// Of a task that gets a sandbox.
     static let sandbox = Impact.medium
 
-    static func impact(of change: DecodedChange) -> Impact {
-        guard change.hasChanges || change.workload?.raises == true else { return .none }
+    typealias Rating = (impact: Impact, reason: ImpactReason)
+
+    static func impact(of change: DecodedChange) -> Impact { ratings(of: change).lazy.map(\.impact).max() ?? .none }
+
+    /// The lines that apply.
+    static func ratings(of change: DecodedChange) -> [Rating] {
+        guard change.hasChanges || change.workload?.raises == true else { return [] }
         let isDeletion = change.change.operation == .delete
-        if !change.unlisted.isEmpty { return .high }
+        if !change.unlisted.isEmpty { return [(.high, .unlisted)] }
         switch change.content {
-        case .unreadable: return isDeletion ? .destructive : .high
+        case .unreadable: return [isDeletion ? (.destructive, .deletion) : (.high, .unreadable)]
         case .pool(let before, let after):
-            guard let after else { return deletion(of: before, change.change) }
-            if change.unproven("replicas", "gpuClass", "gpusPerNode") != nil { return .high }
-            guard let before else { return after.desiredReplicas > 0 ? .high : .low }
+            guard let after else { return [(deletion(of: before, change.change), .deletion)] }
+            if change.unproven("replicas", "gpuClass", "gpusPerNode") != nil { return [(.high, .unknownSize)] }
+            guard let before else { return [(after.desiredReplicas > 0 ? .high : .low, .creation)] }
             let machines = change.machines?.after
-            let own = pool(from: before, to: after, machines)
-            let letsGo = change.released != nil && isWorthGoverning(before, change.change)
-            if change.replacement != nil || letsGo { return max(.high, own) }
-            return max(own, change.sum.map { scale(from: $0.start, to: after, machines) } ?? .none)
+            var ratings = pool(from: before, to: after, machines)
+            if change.replacement != nil { ratings.append((.high, .replacement)) }
+            if change.released != nil, isWorthGoverning(before, change.change) { ratings.append((.high, .release)) }
+            if let sum = change.sum.flatMap({ scale(from: $0.start, to: after, machines) }),
+                ratings.allSatisfy({ $0.impact < sum.impact })
+            {
+                ratings.append((sum.impact, .sum(sum.step)))
+            }
+            return ratings.isEmpty ? [(.low, .harmless)] : ratings
         case .agent(let before, let after):
-            guard let after else { return .destructive }
-            return before.map { agent(from: $0, to: after) } ?? enabling(after)
+            guard let after else { return [(.destructive, .deletion)] }
+            return before.map { agent(from: $0, to: after) } ?? [(enabling(after), .enabling)]
         case .cloudResource(let before, let after):
-            guard let after, !after.isReplaced else { return .destructive }
+            guard let after, !after.isReplaced else { return [(.destructive, .deletion)] }
             let encrypted = Set((before?.stores ?? []).filter { $0.isEncryptedAtRest == true }.map(\.identity))
             let opened = after.stores.contains { $0.isEncryptedAtRest != true && encrypted.contains($0.identity) }
-            return opened ? .high : .low
+            return [opened ? (.high, .encryption(isOn: false)) : (.low, before == nil ? .creation : .other)]
         case .object(_, let after):
-            if after == nil { return .destructive }
-            return change.workload?.isSteep == true ? .high : .medium
+            if after == nil { return [(.destructive, .deletion)] }
+            return [change.workload?.isSteep == true ? (.high, .steepWorkload) : (.medium, .harmless)]
         }
     }
 
@@ -101,37 +111,40 @@ enum ImpactTable {
     }
 
     private static func pool(from before: GPUNodePoolSpec, to after: GPUNodePoolSpec, _ machines: MachineChoices?)
-        -> Impact
+        -> [Rating]
     {
         let hasNodes = before.desiredReplicas > 0 || after.desiredReplicas > 0
-        var impact = max(.low, scale(from: before, to: after, machines))
-        if hardware(of: before) != hardware(of: after) { impact = max(impact, hasNodes ? .high : .medium) }
-        if evictions(of: before) != evictions(of: after) { impact = max(impact, hasNodes ? .high : .low) }
+        var ratings: [Rating] = []
+        if let size = scale(from: before, to: after, machines) { ratings.append((size.impact, .size(size.step))) }
+        if hardware(of: before) != hardware(of: after) { ratings.append((hasNodes ? .high : .medium, .hardware)) }
+        if evictions(of: before) != evictions(of: after) { ratings.append((hasNodes ? .high : .low, .eviction)) }
         switch (before.encryption?.atRest ?? false, after.encryption?.atRest ?? false) {
-        case (true, false): impact = max(impact, before.desiredReplicas > 0 ? .destructive : .high)
-        case (false, true): impact = max(impact, .medium)
+        case (true, false):
+            ratings.append((before.desiredReplicas > 0 ? .destructive : .high, .encryption(isOn: false)))
+        case (false, true): ratings.append((.medium, .encryption(isOn: true)))
         case (true, true), (false, false): break
         }
         if before.lease != after.lease || before.retireAfterIdle != after.retireAfterIdle || after.floor > before.floor
         {
-            impact = max(impact, .medium)
+            ratings.append((.medium, .term))
         }
-        return impact
+        return ratings
     }
 
-    /// A size in GPUs counts as the most nodes that it can be.
+    /// Nil if the size stays. A size in GPUs counts as the most nodes that it can be.
     private static func scale(from before: GPUNodePoolSpec, to after: GPUNodePoolSpec, _ machines: MachineChoices?)
-        -> Impact
+        -> (impact: Impact, step: ImpactReason.Step)?
     {
         func nodes(_ size: Int) -> Int128 { Int128(machines?.mostNodes(in: size) ?? max(0, size)) }
         let (oldNodes, newNodes) = (nodes(before.desiredReplicas), nodes(after.desiredReplicas))
         let (old, new) = (Int128(max(0, before.desiredReplicas)), Int128(max(0, after.desiredReplicas)))
-        if new == old { return .none }
+        if new == old { return nil }
         if new > old {
-            let doubles = new >= 2 * old || (newNodes > oldNodes && newNodes >= 2 * oldNodes)
-            return doubles || newNodes - oldNodes >= 4 ? .high : .medium
+            if new >= 2 * old || (newNodes > oldNodes && newNodes >= 2 * oldNodes) { return (.high, .doubling) }
+            return newNodes - oldNodes >= 4 ? (.high, .manyMore) : (.medium, .fewMore)
         }
-        return newNodes == 0 || new < Int128(before.floor) ? .high : .medium
+        if newNodes == 0 { return (.high, .emptying) }
+        return new < Int128(before.floor) ? (.high, .belowFloor) : (.medium, .fewer)
     }
 
     /// Fields that decide which nodes a pool has, and how they go.
@@ -154,17 +167,17 @@ enum ImpactTable {
 
     // MARK: Agents
 
-    private static func agent(from before: AgentConfigSpec, to after: AgentConfigSpec) -> Impact {
-        var impact = !before.enabled && after.enabled ? enabling(after) : .low
+    private static func agent(from before: AgentConfigSpec, to after: AgentConfigSpec) -> [Rating] {
+        var ratings: [Rating] = !before.enabled && after.enabled ? [(enabling(after), .enabling)] : []
         if before.tools != after.tools || before.retrieval != after.retrieval || before.owner != after.owner
             || before.endpoints != after.endpoints
         {
-            impact = max(impact, .medium)
+            ratings.append((.medium, .reach))
         }
         if before.prompt != after.prompt || before.features != after.features || before.flags != after.flags {
-            impact = max(impact, after.riskClass == .advisory ? .low : .medium)
+            ratings.append((after.riskClass == .advisory ? .low : .medium, .behaviour))
         }
-        return impact
+        return ratings.isEmpty ? [(.low, .harmless)] : ratings
     }
 
     private static func enabling(_ agent: AgentConfigSpec) -> Impact {

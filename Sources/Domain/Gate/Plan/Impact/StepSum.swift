@@ -61,7 +61,7 @@ struct StepSum: Sendable {
         guard case .success(let old) = prices.hourly(of: start), case .success(let new) = prices.hourly(of: after),
             let currency = prices.currency
         else { return nodes }
-        return "\(nodes), \(new < old ? "" : "+")\(new - old) \(currency) per hour"
+        return "\(nodes), \((new - old).signedText) \(currency) per hour"
     }
 }
 

@@ -56,7 +56,7 @@ extension AdmissionService {
         let written = try await context.write(status, of: pool)
         guard written == .written else { return written }
         let nodes = (pool.status.admitted?.desiredReplicas ?? 0, after.desiredReplicas)
-        let cost = plan.cost.map { ", \($0.hourlyDelta) \($0.currency) per hour" } ?? ""
+        let cost = plan.cost.map { ", \($0.hourlyDelta.signedText) \($0.currency) per hour" } ?? ""
         let when = after.hasMachines ? " once they are gone" : ""
         context.record(
             pool,

@@ -4,6 +4,9 @@ import KubeCore
 
 /// The gate's decision on one request, with the approvals on the object.
 struct GateResult: Sendable {
+    /// What the status of the object has.
+    typealias Stored = (plan: PlanStatus?, verdict: VerdictStatus?, approvals: ApprovalStatus?)
+
     var assessment: Assessment
     var admission: Admission
     /// The break-glass approvals that this decision uses.
@@ -43,6 +46,25 @@ struct GateResult: Sendable {
         {
             temporaryDenial = TemporaryDenial(assessment, of: request, in: context)
         }
+    }
+
+    /// For a pool or an agent, whose status keeps a plan only until it is admitted.
+    init(ofEdit request: ChangeRequest, in context: GateContext, evidence: ApprovalEvidence, stored: Stored) {
+        self.init(
+            request, in: context, evidence: evidence, earlier: stored.approvals, before: (stored.plan, stored.verdict))
+        if !isAdmitted { explain(request, in: context, stored: stored) }
+    }
+
+    /// Adds the words for people, which only a result that is stored or shown needs.
+    ///
+    /// - Parameter stored: from the object's status. Its explanation stays if nothing else is new, and budgets moved little.
+    mutating func explain(_ request: ChangeRequest, in context: GateContext, stored: Stored = (nil, nil, nil)) {
+        let fresh = Gate.explain(assessment, of: request, in: context)
+        assessment.plan.explanation = stored.plan?.explanation
+        let isStored =
+            assessment.plan == stored.plan && assessment.verdict == stored.verdict && approvals == stored.approvals
+        if isStored, let earlier = stored.plan?.explanation, fresh.isClose(to: earlier) { return }
+        assessment.plan.explanation = fresh
     }
 
     var isAdmitted: Bool {

@@ -63,8 +63,8 @@ extension GuardedReconciler {
         _ request: ChangeRequest, earlier: Resource.Status, evidence: ApprovalEvidence, now: Timestamp
     ) -> GateResult {
         GateResult(
-            request, in: ledgers.gateContext(for: request, at: now),
-            evidence: evidence, earlier: earlier.approvals, before: (earlier.plan, earlier.verdict))
+            ofEdit: request, in: ledgers.gateContext(for: request, at: now), evidence: evidence,
+            stored: (earlier.plan, earlier.verdict, earlier.approvals))
     }
 
     /// Records the spec as admitted. It takes effect at the next reconcile.

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Summaries
 
 /// The gate's decision on an object that is not written yet.
 public struct PlanPreview: Sendable {
@@ -33,6 +34,13 @@ public struct PlanPreview: Sendable {
     public var plannedAt = Timestamp(seconds: 0)
     /// A new object gets another digest when it is created, because the digest includes its UID.
     public var isDigestFinal = false
+
+    /// Nil if the change cannot be planned.
+    package var summary: PlanSummary? {
+        plan.map {
+            PlanSummary(PlanSummary.Source(namespace: key.namespace, plan: $0, verdict: verdict, approvals: approvals))
+        }
+    }
 
     init(kind: ResourceKind, key: ObjectKey, answer: Answer) {
         self.kind = kind

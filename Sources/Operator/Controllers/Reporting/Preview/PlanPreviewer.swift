@@ -139,7 +139,8 @@ public struct PlanPreviewer: Sendable {
     ) -> PlanPreview {
         let now = context.now()
         let gateContext = admission.lock.assumed.gateContext(for: request.uid, at: now)
-        let result = GateResult(request, in: gateContext, evidence: evidence, earlier: earlier)
+        var result = GateResult(request, in: gateContext, evidence: evidence, earlier: earlier)
+        result.explain(request, in: gateContext)
         var preview = PlanPreview(kind: kind, key: metadata.key, gateResult: result, isDigestFinal: isKnown)
         preview.lease = request.lease
         preview.plannedAt = now

@@ -38,7 +38,7 @@ struct BudgetUse: Sendable, Hashable {
     /// For messages: `120 of the 100 USD of budget.maxDaily`.
     func title(in currency: String) -> String {
         let owner = scope.title.map { " of \($0)" } ?? ""
-        return "\(spent.money) of the \(limit) \(currency) of budget.\(field)\(owner)"
+        return "\(spent.money.text) of the \(limit.text) \(currency) of budget.\(field)\(owner)"
     }
 }
 

@@ -79,6 +79,8 @@ enum JournalContent {
     static func json(of plan: PlanStatus) -> JSONValue {
         var plan = plan
         plan.previous = []
+        // It quotes values, and is no part of what was decided.
+        plan.explanation = nil
         for change in plan.changes.indices {
             let root: Place = dataKinds.contains(plan.changes[change].kind.rawValue) ? .hidden : .open
             plan.changes[change].differences = plan.changes[change].differences.map { difference in

@@ -17,7 +17,7 @@ enum PlanName {
     private static func weight(of plan: PlanStatus) -> String {
         let impact = "impact \(plan.impact.rawValue)"
         guard let cost = plan.cost else { return impact }
-        return impact + ", \(cost.hourlyDelta > .zero ? "+" : "")\(cost.hourlyDelta) \(cost.currency) per hour"
+        return impact + ", \(cost.hourlyDelta.signedText) \(cost.currency) per hour"
     }
 
     /// What the plan changes, for the journal.

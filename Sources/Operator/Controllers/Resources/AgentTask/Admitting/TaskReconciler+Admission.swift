@@ -38,7 +38,7 @@ extension TaskReconciler {
             let workloads = try ledgers.workloadLedger(for: request)
             var targets = try ledgers.targets(targets, leasedBy: request, at: now)
             // Another change may have been admitted after the preview, so only this result counts.
-            let result = gateResult(request, evidence, earlier: status, now: now)
+            let result = gateResult(request, evidence, earlier: status, after: preview, now: now)
             if let update = waiting(for: result, status, of: task, now: now) { return (update, nil) }
             admission.recordDenials(result.assessment, of: AgentTask.kind, task.metadata, at: now)
             if task.spec.onFailure == .rollback || !result.assessment.verification.isEmpty {
@@ -81,12 +81,22 @@ extension TaskReconciler {
         }
     }
 
+    /// - Parameter preview: its explanation serves for the same plan and verdict, so that the lock is not held for words.
     private func gateResult(
-        _ request: ChangeRequest, _ evidence: ApprovalEvidence, earlier: AgentTaskStatus, now: Timestamp
+        _ request: ChangeRequest, _ evidence: ApprovalEvidence, earlier: AgentTaskStatus,
+        after preview: GateResult? = nil, now: Timestamp
     ) -> GateResult {
+        let gateContext = ledgers.gateContext(for: request, at: now)
         var result = GateResult(
-            request, in: ledgers.gateContext(for: request, at: now),
-            evidence: evidence, earlier: earlier.approvals, before: (earlier.plan, earlier.verdict))
+            request, in: gateContext, evidence: evidence, earlier: earlier.approvals,
+            before: (earlier.plan, earlier.verdict))
+        if let known = preview?.assessment, known.plan.digest == result.assessment.plan.digest,
+            known.verdict == result.assessment.verdict
+        {
+            result.assessment.plan.explanation = known.plan.explanation
+        } else {
+            result.explain(request, in: gateContext, stored: (earlier.plan, earlier.verdict, earlier.approvals))
+        }
         if result.unknownRequesterReason != nil { result.unknownRequesterReason = UnprovenRequester.message }
         return result
     }

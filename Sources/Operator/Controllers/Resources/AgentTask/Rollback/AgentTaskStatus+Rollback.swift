@@ -43,7 +43,7 @@ extension AgentTaskStatus {
         guard let cost = plan?.cost, cost.hourlyDelta > .zero else { return "" }
         let hourly = cost.hourlyDelta
         return """
-            ; to keep them would cost \(hourly) \(cost.currency) per hour, \((hourly * 730).roundedUp) in a month
+            ; to keep them would cost \(hourly.text) \(cost.currency) per hour, \((hourly * Money.hoursPerMonth).text) in a month
             """
     }
 

@@ -93,9 +93,8 @@ extension PoolDeletion {
         _ admitted: GPUNodePoolSpec, earlier: GPUNodePoolStatus, evidence: ApprovalEvidence, now: Timestamp
     ) -> GateResult {
         GateResult(
-            request(admitted), in: admission.lock.assumed.gateContext(for: pool.metadata.uid, at: now),
-            evidence: evidence,
-            earlier: earlier.approvals, before: (earlier.plan, earlier.verdict))
+            ofEdit: request(admitted), in: admission.lock.assumed.gateContext(for: pool.metadata.uid, at: now),
+            evidence: evidence, stored: (earlier.plan, earlier.verdict, earlier.approvals))
     }
 
     private func explained(_ result: GateResult) -> GateResult {

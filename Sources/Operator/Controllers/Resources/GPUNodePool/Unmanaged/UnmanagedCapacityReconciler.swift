@@ -79,7 +79,7 @@ struct UnmanagedCapacityReconciler: Reconciler {
             if case .success(let cost) = prices.hourly(of: node) { return cost } else { return nil }
         }
         guard count > 0, costs.count == count, let currency = prices.currency else { return nil }
-        return "\(costs.reduce(Money.zero, +)) \(currency) per hour"
+        return "\(costs.reduce(Money.zero, +).text) \(currency) per hour"
     }
 
     private func report(_ supply: GPUSupply, costing cost: String?, of object: ObjectReference, advice: String) {

@@ -1,0 +1,86 @@
+import InterlockAPI
+import JSON
+
+/// The sentence of a change. It is made from the whole content, of which a status lists only a part.
+extension ExplainedChange {
+    init(_ decoded: DecodedChange) {
+        self.init()
+        let change = decoded.change
+        name = change.name
+        let (verb, detail) = decoded.sentence
+        action = "\(verb) \(change.kind.noun) \(change.target)"
+        self.detail = detail
+        loss = decoded.loss
+    }
+
+    init(sandboxOf warmPool: String) {
+        self.init()
+        name = Gate.sandboxChange
+        action = "Open a sandbox of warm pool \(warmPool)"
+        loss = "what the agent does in the sandbox is not undone"
+    }
+}
+
+extension DecodedChange {
+    typealias Sentence = (verb: String, detail: String)
+
+    fileprivate var sentence: Sentence {
+        let isDeletion = change.operation == .delete
+        if let actor = change.through { return ("Affect", ": \(effect ?? "\(actor) acts on it")") }
+        guard hasChanges || workload?.raises == true else {
+            return isDeletion ? ("Delete", ", which does not exist") : ("Leave", " as it is")
+        }
+        switch content {
+        case .unreadable: return (isDeletion ? "Delete" : "Change", ", whose content cannot be read")
+        case .pool(let before, let after): return poolSentence(from: before, to: after)
+        case .agent(let before, let after): return agentSentence(from: before, to: after)
+        case .cloudResource(let before, let after):
+            guard let after else { return ("Delete", "") }
+            if after.isReplaced { return ("Replace", ", which deletes it") }
+            return before == nil ? ("Create", "") : ("Change", fields(after: ": "))
+        case .object(let before, let after): return objectSentence(from: before, to: after)
+        }
+    }
+
+    private func agentSentence(from before: AgentConfigSpec?, to after: AgentConfigSpec?) -> Sentence {
+        guard let after else { return ("Delete", "") }
+        guard let before else {
+            let model = after.model.isPlainName ? ", with model \(after.model)" : ""
+            return ("Create", ", \(after.riskClass.rawValue)\(after.enabled ? "" : " and disabled")\(model)\(risks)")
+        }
+        guard before.enabled != after.enabled else { return ("Change", fields(after: ": ")) }
+        return (after.enabled ? "Enable" : "Disable", fields(after: ", and change ", but: ["/spec/enabled"]))
+    }
+
+    private func objectSentence(from before: JSONValue?, to after: JSONValue?) -> Sentence {
+        let gpus = workload?.summary.map { ", \($0)" } ?? ""
+        guard let after else { return ("Delete", gpus) }
+        if change.operation == .run { return ("Run", (job.map { " with \($0.summary)" } ?? "") + risks) }
+        guard let before else { return ("Create", gpus + fields(after: ": ")) }
+        guard let old = before["replicas"]?.integerValue, let new = after["replicas"]?.integerValue, old != new else {
+            return ("Change", fields(after: ": ") + gpus)
+        }
+        let sizes = " from \(old.groupedText) to \(new.groupedText) \(new == 1 ? "replica" : "replicas")"
+        return ("Scale", sizes + gpus + fields(after: ", and change ", but: ["/spec/replicas"]))
+    }
+
+    /// The fields of something new that are not known to be harmless.
+    private var risks: String { FieldTopic.list(paths: unlisted, of: change.kind).map { "; it sets \($0)" } ?? "" }
+
+    /// The changed fields but for those that the sentence has already; empty if there are none.
+    func fields(after separator: String, but said: Set<String> = []) -> String {
+        let rest = differences.filter { !said.contains($0.path) }
+        let harmful = change.kind == .gpuNodePool ? Self.poolFieldsByHarm : unlisted
+        return FieldTopic.list(rest, of: change.kind, first: harmful).map { separator + $0 } ?? ""
+    }
+
+    /// What no later change brings back.
+    fileprivate var loss: String? {
+        guard hasChanges, change.through == nil else { return nil }
+        if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }
+        let target = "\(change.kind.noun) \(change.target)"
+        if change.operation == .run { return "what \(target) does is not undone" }
+        if cloudResource?.isReplaced == true { return "the old \(target) is gone, with its data" }
+        return change.operation == .delete ? "\(target) is gone, and no rollback brings it back" : nil
+    }
+}

@@ -1,0 +1,96 @@
+import InterlockAPI
+import JSON
+
+/// The fields of a change under the names that people use: `image (web:1 → web:2), env and volumes`.
+///
+/// Agents write field names and values. One that could be read as words is left out.
+package enum FieldTopic {
+    private static let maximumNamed: Int = 4
+    /// Those whose short values say more than their names.
+    private static let withValues: Set<String> = [
+        "image", "model", "riskClass", "enabled", "gpuClass", "instanceType", "gpusPerNode", "capacityType", "region",
+        "floor", "ceiling", "lease", "retireAfterIdle", "replicas", "minReplicas", "maxReplicas", "serviceAccountName",
+        "suspend", "encryption",
+    ]
+
+    /// Nil without differences. If there are too many to name, the harmful ones are named.
+    ///
+    /// - Parameter harmful: paths, the most harmful first.
+    package static func list(_ differences: [FieldDifference], of kind: TargetKind, first harmful: [String]) -> String?
+    {
+        let fields = Dictionary(grouping: differences) { name(of: $0.path, in: kind) }
+        let names = (harmful + differences.map(\.path)).map { name(of: $0, in: kind) }.withoutRepetition
+            .filter { fields[$0] != nil }
+        return list(names) { topic in
+            guard kind != .configMap, withValues.contains(topic), let only = fields[topic], only.count == 1,
+                let from = word(only[0].from), let to = word(only[0].to)
+            else { return topic }
+            return "\(topic) (\(only[0].from == nil ? "" : "\(from) → ")\(to))"
+        }
+    }
+
+    /// Only the names.
+    package static func list(paths: [String], of kind: TargetKind) -> String? {
+        list(paths.map { name(of: $0, in: kind) }.withoutRepetition) { $0 }
+    }
+
+    private static func list(_ names: [String], text: (String) -> String) -> String? {
+        let named = names.count > maximumNamed + 1 ? maximumNamed : names.count
+        let rest = named < names.count ? ["\(names.count - named) more fields"] : []
+        return names.isEmpty ? nil : (names.prefix(named).map(text) + rest).inWords
+    }
+
+    private static func name(of path: String, in kind: TargetKind) -> String {
+        var steps = path.split(separator: "/").dropFirst()
+        if kind == .configMap { return steps.first.map { $0.isPlainName ? "key \($0)" : "a key" } ?? "data" }
+        if !kind.isOwn {
+            while steps.count > 2, ["template", "jobTemplate"].contains(steps.first) {
+                if steps.dropFirst().first == "metadata" { return "pod metadata" }
+                steps = steps.dropFirst(steps.dropFirst().first == "spec" ? 2 : 1)
+            }
+            if steps.first == "containers", steps.count > 2 { steps = steps.dropFirst(2) }
+        }
+        return steps.first.map { $0.isPlainName ? String($0) : "a field" } ?? "other fields"
+    }
+
+    private static func word(_ value: JSONValue?) -> String? {
+        switch value {
+        case nil: "none"
+        case .string(let text)?: text.isPlainName ? text : nil
+        case .integer(let number)?: "\(number)"
+        case .bool(let flag)?: "\(flag)"
+        default: nil
+        }
+    }
+}
+
+extension StringProtocol {
+    /// Whether it is one short word of the characters that names of objects, models and images have.
+    var isPlainName: Bool {
+        (1...100).contains(utf8.count)
+            && unicodeScalars.allSatisfy { scalar in
+                ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || ("0"..."9").contains(scalar)
+                    || "-_./:@".unicodeScalars.contains(scalar)
+            }
+    }
+}
+
+extension [String] {
+    /// `a, b and c`.
+    package var inWords: String {
+        guard let last, count > 1 else { return first ?? "" }
+        return dropLast().joined(separator: ", ") + " and " + last
+    }
+}
+
+extension TargetKind {
+    /// As sentences name it: `pool`, `agent`, `Deployment`.
+    package var noun: String {
+        switch self {
+        case .gpuNodePool: "pool"
+        case .agentConfig: "agent"
+        case .cloudResource: "resource"
+        default: name
+        }
+    }
+}

@@ -1,0 +1,102 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension Gate {
+    /// The plan of an assessment in words: what it does, why it has its impact, which values made rules ask, and what it does
+    /// to budgets.
+    ///
+    /// For people only. It takes about as long as the assessment did, so call it only for what is stored or shown.
+    ///
+    /// - Parameter assessment: of this request in this context.
+    public static func explain(_ assessment: Assessment, of request: ChangeRequest, in context: GateContext)
+        -> PlanExplanation
+    {
+        let input = GateInput(request, in: context)
+        let scopes = context.policies.policies.filter { $0.enforcement != .audit }
+            .compactMap { PolicyScope($0, of: input) }
+        let enforced = scopes.map(\.policy).filter { $0.enforcement == .enforce }
+        var explanation = PlanExplanation()
+        explanation.digest = assessment.plan.digest
+        explanation.cause = input.impactCause
+        explanation.changes = input.changes.map(ExplainedChange.init)
+        if let pool = request.warmPool { explanation.changes.append(ExplainedChange(sandboxOf: pool)) }
+        explanation.lease = request.lease
+        explanation.onFailure = request.task.map { task in
+            task[path: "spec", "onFailure"]?.stringValue.flatMap(OnFailure.init) ?? .hold
+        }
+        let verdicts = assessment.verdict.rules + assessment.verdict.warnings
+        let rules = scopes.lazy.flatMap { $0.explanations(of: verdicts, isOneChange: input.changes.count == 1) }
+        for rule in rules {
+            explanation.rules.append(rule)
+            if explanation.rules.count == PlanExplanation.maximumListed { break }
+        }
+        if assessment.plan.cost != nil {
+            explanation.hourlyOfJobs = input.estimate.hourlyOfJobs > .zero ? input.estimate.hourlyOfJobs : nil
+            explanation.worstCasePeriod = input.window(of: enforced)
+        }
+        // A plan without anything to price, such as a new prompt, does nothing to a budget.
+        guard assessment.plan.cost != nil || !input.estimate.isKnown else { return explanation }
+        explanation.budgets = enforced.flatMap { BudgetOutlook.all(of: $0, input: input) }
+            .prefix(PlanExplanation.maximumListed).map(BudgetEffect.init)
+        explanation.budgetsAt = explanation.budgets.isEmpty ? nil : Timestamp(seconds: context.now.second)
+        return explanation
+    }
+}
+
+extension PlanExplanation {
+    /// The most rules, and the most limits of budgets, in one status.
+    fileprivate static let maximumListed: Int = 24
+
+    /// Whether this says what `earlier` says, but for the money that was spent in between. That alone is no reason to write
+    /// the status of everything that waits.
+    public func isClose(to earlier: PlanExplanation) -> Bool {
+        budgets.elementsEqual(earlier.budgets) { $0.isClose(to: $1) } && withoutDrift == earlier.withoutDrift
+    }
+
+    private var withoutDrift: PlanExplanation {
+        var rest = self
+        // Expressions can read the amounts of their policy's budget.
+        for index in rules.indices
+        where budgets.contains(where: { $0.policy == RuleName(parsing: rules[index].rule)?.policy }) {
+            rest.rules[index].facts = []
+        }
+        (rest.budgets, rest.budgetsAt) = ([], nil)
+        return rest
+    }
+}
+
+extension BudgetEffect {
+    /// An amount has moved when it differs by more than the limit divided by this.
+    private static let parts: Int64 = 20
+
+    fileprivate init(_ outlook: BudgetOutlook) {
+        self.init()
+        policy = outlook.policy
+        window = outlook.window.rawValue
+        scope = outlook.of
+        currency = outlook.currency
+        limit = outlook.limit
+        problem = outlook.problem
+        closedUntil = outlook.closedUntil
+        guard let left = outlook.left else { return }
+        let used = (outlook.spent ?? .zero) + (outlook.committed ?? .zero)
+        let sum = outlook.limit - left
+        // The parts are rounded one by one, which must not look like a change.
+        before = (sum - used).millionths.magnitude <= 2 ? sum : used
+        after = sum
+        lasting = outlook.lasting
+        unreservedHourly = outlook.unreservedHourly
+    }
+
+    fileprivate func isClose(to earlier: BudgetEffect) -> Bool {
+        func isClose(_ one: Money?, _ other: Money?) -> Bool {
+            guard let one, let other else { return one == other }
+            return (one > limit) == (other > limit)
+                && (one - other).millionths.magnitude <= (limit.millionths / Self.parts).magnitude
+        }
+        return policy == earlier.policy && window == earlier.window && scope == earlier.scope
+            && currency == earlier.currency && limit == earlier.limit && isClose(before, earlier.before)
+            && isClose(after, earlier.after) && isClose(lasting, earlier.lasting) && closedUntil == earlier.closedUntil
+    }
+}

@@ -1,0 +1,75 @@
+import InterlockAPI
+
+extension GateInput {
+    /// Why the plan has its impact: `it deletes a pool with 14 nodes`.
+    var impactCause: String {
+        let highest = impact
+        let causing = zip(changes, impacts).filter { $0.1 == highest }.map(\.0)
+        guard highest != .none else { return "nothing changes" }
+        guard let first = causing.first else {
+            return highest == ImpactTable.sandbox
+                ? "the agent gets a sandbox" : "it changes \(changes.count(where: \.hasChanges)) objects at once"
+        }
+        let reasons = ImpactTable.ratings(of: first).filter { $0.impact == highest }.map { first.words(for: $0.reason) }
+        let cause = "it " + reasons.withoutRepetition.inWords
+        guard changes.count > 1 else { return cause }
+        return cause + " (\(first.title)" + (causing.count > 1 ? "; \(causing.count - 1) more as high)" : ")")
+    }
+}
+
+extension DecodedChange {
+    /// It follows `it`.
+    fileprivate func words(for reason: ImpactReason) -> String {
+        switch reason {
+        case .unlisted:
+            let fields = FieldTopic.list(paths: unlisted, of: change.kind) ?? "a field"
+            return "\(change.before == nil ? "sets" : "changes") what is not known to be harmless: \(fields)"
+        case .unreadable: return "has content that cannot be read"
+        case .unknownSize: return "gives a pool nodes or GPUs that are not known yet"
+        case .deletion:
+            if let released { return "lets go of \(released)" }
+            return poolBefore.map { "deletes a pool with \(extent(of: $0))" } ?? "deletes \(kindWithArticle)"
+        case .creation:
+            if let pool { return "creates a pool \(pool.desiredReplicas > 0 ? "with" : "without") nodes" }
+            return "creates \(kindWithArticle)"
+        case .size(let step): return words(for: step, from: poolBefore)
+        case .sum(let step): return words(for: step, from: sum?.start) + ", with the recent steps that nobody approved"
+        case .replacement: return replacement?.summary ?? "replaces nodes"
+        case .release: return "lets go of \(released ?? "what the pool governs")"
+        case .hardware: return "changes which nodes the pool has, or how they go"
+        case .eviction: return "changes a taint that evicts pods"
+        case .encryption(let isOn): return "turns encryption \(isOn ? "on" : "off")"
+        case .term: return "changes how long the pool keeps nodes, or raises its floor"
+        case .enabling:
+            guard let agent, agent.enabled else { return "creates an agent that is disabled" }
+            return "\(change.before == nil ? "creates" : "enables") an agent that is \(agent.riskClass.rawValue)"
+        case .reach: return "changes an agent's tools, indexes, endpoints or owner, and adds no reach"
+        case .behaviour:
+            return "changes the prompt, features or flags of an agent that is \(agent?.riskClass.rawValue ?? "")"
+        case .steepWorkload: return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
+        case .harmless:
+            return change.operation == .run
+                ? "runs a Job whose fields are known to be harmless"
+                : "changes only fields that are known to be harmless"
+        case .other: return "changes \(kindWithArticle)"
+        }
+    }
+
+    private func words(for step: ImpactReason.Step, from start: GPUNodePoolSpec?) -> String {
+        let sizes = "from \(start?.desiredReplicas ?? 0) to \(pool.map { $0.sizeText($0.desiredReplicas) } ?? "none")"
+        return switch step {
+        case .doubling:
+            start?.desiredReplicas == 0 ? "starts a pool that has no nodes" : "at least doubles a pool, \(sizes)"
+        case .manyMore: "adds 4 or more nodes, \(sizes)"
+        case .fewMore: "adds fewer than 4 nodes, \(sizes)"
+        case .emptying: "removes all nodes of a pool"
+        case .belowFloor: "shrinks a pool below its floor of \(start?.floor ?? 0)"
+        case .fewer: "removes some nodes, \(sizes)"
+        }
+    }
+
+    private var kindWithArticle: String {
+        let noun = change.kind.noun
+        return (noun.first.map("aeioAEIO".contains) == true ? "an " : "a ") + noun
+    }
+}

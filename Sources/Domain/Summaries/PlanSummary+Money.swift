@@ -1,0 +1,77 @@
+import Gate
+import InterlockAPI
+import KubeCore
+
+extension PlanSummary.Cost {
+    init(_ cost: PlanCost, of plan: PlanStatus, term: PlanSummary.Term, _ explanation: PlanExplanation) {
+        self.init(
+            currency: cost.currency, hourlyBefore: cost.hourlyBefore, hourlyAfter: cost.hourlyAfter,
+            hourlyDelta: cost.hourlyDelta, worstCase: cost.worstCase, text: "")
+        worstCasePeriod = term == .jobs ? nil : explanation.lease ?? explanation.worstCasePeriod
+        let hasJobs = plan.changes.contains { $0.operation == .run }
+        text = "\(hourlyDelta.signedText) \(currency) an hour"
+        if term != .permanent {
+            total = cost.worstCase
+            text += total.map { ", at most \($0.text) in all" } ?? ", without a limit in all"
+        } else if !hasJobs || explanation.worstCasePeriod != nil {
+            // A plan of an earlier release does not say which part ends with its Jobs.
+            let monthly = (hourlyDelta - (explanation.hourlyOfJobs ?? .zero)) * Money.hoursPerMonth
+            monthlyDelta = monthly
+            text += ", \(monthly.signedText) a month"
+        }
+        if let jobs = explanation.hourlyOfJobs, term == .permanent {
+            notes.append("\(jobs.text) \(currency) an hour end with the Jobs, and are not in the month")
+        }
+        if let overlap = cost.hourlyOverlap {
+            notes.append("old nodes cost up to \(overlap.text) \(currency) an hour beside their replacements")
+        }
+        notes += plan.changes.compactMap { change in change.sum.map { "\(change.target) in sum: \($0)" } }
+        notes += worstCaseNotes(assuming: cost.note, isTotal: term != .permanent)
+    }
+
+    private func worstCaseNotes(assuming note: String?, isTotal: Bool) -> [String] {
+        guard let worstCase else { return ["nothing limits the worst case" + (note.map { ": \($0)" } ?? "")] }
+        guard !isTotal, worstCase > .zero else { return [note].compactMap(\.self) }
+        let period = worstCasePeriod.map { "in the \($0) that a person may need to react" } ?? "until a person reacts"
+        return ["at worst \(worstCase.text) \(currency) \(period)"] + [note].compactMap(\.self)
+    }
+}
+
+extension PlanSummary.Budget {
+    /// Nil for a window of a later release.
+    init?(_ effect: BudgetEffect, at time: Timestamp?) {
+        guard let window = BudgetOutlook.Window(rawValue: effect.window) else { return nil }
+        let period =
+            switch window {
+            case .task: "per hour for one change"
+            case .hour: "per hour"
+            case .day: "today"
+            case .month: "this month"
+            }
+        self.init(
+            policy: effect.policy, window: window, scope: effect.scope, currency: effect.currency, limit: effect.limit,
+            before: effect.before, after: effect.after, at: time,
+            text: "\(effect.policy), \(period)\(effect.scope.map { " for \($0)" } ?? ""): \(Self.amounts(of: effect))")
+    }
+
+    private static func amounts(of effect: BudgetEffect) -> String {
+        let limit = "\(effect.limit.text) \(effect.currency)"
+        guard let before = effect.before, let after = effect.after else {
+            return "the use of \(limit) is not known" + (effect.problem.map { ": \($0)" } ?? "")
+        }
+        let left = effect.limit - after
+        let rest = left < .zero ? "\((after - effect.limit).text) too much" : "\(left.roundedDown.text) left"
+        let lasting = effect.lasting.map { ", but a full \(effect.window.lowercased()) costs \($0.text)" } ?? ""
+        return "\(before.text) → \(after.text) of \(limit), \(rest)\(lasting)\(running(effect, left: left))"
+    }
+
+    /// What it means that a budget charges what runs.
+    private static func running(_ effect: BudgetEffect, left: Money) -> String {
+        if let until = effect.closedUntil { return "; autoscaled pools are closed until \(until)" }
+        guard let hourly = effect.unreservedHourly, hourly > .zero, left >= .zero else { return "" }
+        let minutes = Int128(left.millionths) * 60 / Int128(hourly.millionths)
+        let time = minutes < 120 ? "\(minutes) min" : "\((minutes / 60).groupedText) hours"
+        return
+            "; it charges what runs: that pays for \(time) of all autoscaled pools at their full size before they close"
+    }
+}
