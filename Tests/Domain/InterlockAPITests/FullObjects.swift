@@ -41,7 +41,14 @@ enum FullObjects {
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval
               fields:
-              - {path: /spec/replicas, from: 2, to: {any: [thing]}}
+              - {path: /spec/replicas, from: 2, to: {any: [thing]}, fromDigest: \(digest), toDigest: \(digest)}
+              omitted: 3
+              remainder:
+                fields: [{path: /spec/model, from: a, to: b, fromDigest: \(digest), toDigest: \(digest)}]
+                missing: 1
+              impliedReplicas: {value: 2, field: floor}
+              digest: \(digest)
+              requestDigest: \(digest)
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
             previous:
             - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z"}

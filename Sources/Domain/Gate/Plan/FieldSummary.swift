@@ -5,20 +5,66 @@ import Text
 /// The fields of a plan in a form that fits into a status: long values by their beginning and digest, and a limited
 /// number.
 ///
-/// For people only. The digest of the plan covers the whole content.
-enum FieldSummary {
+/// The digest of the plan covers the whole content. Readers get the rest from the task and the target, and check it against
+/// the digests that are written here.
+package enum FieldSummary {
     /// The most fields that one plan lists, for all its changes together.
     static let maximumFields = 400
     /// Longer values are shortened. In bytes.
-    static let maximumBytes = 256
+    package static let maximumBytes = 256
+    /// How much of a shortened value stays. In scalars.
+    package static let beginningLength = 80
 
-    /// The first fields of a change. If there are more, the last entry has their number.
-    static func listed(_ differences: [FieldDifference], changes: Int) -> [FieldDifference] {
-        let limit = max(8, maximumFields / max(1, changes))
-        guard differences.count > limit else { return differences.map(shortened) }
-        let rest = differences.count - (limit - 1)
-        return differences.prefix(limit - 1).map(shortened)
-            + [FieldDifference(path: "/spec", from: nil, to: .string("… and \(rest) more fields"))]
+    /// Writes the fields of a change, and what a reader needs to complete them.
+    static func describe(_ change: DecodedChange, of request: ChangeRequest, in planned: inout PlannedChange) {
+        let all = change.differences
+        let limit = max(8, maximumFields / max(1, request.changes.count))
+        let listed = all.prefix(all.count > limit ? limit - 1 : limit).map(shortened)
+        planned.differences = listed
+        if listed.count < all.count {
+            let rest = all.count - listed.count
+            planned.omitted = rest
+            planned.differences.append(
+                FieldDifference(path: "/spec", from: nil, to: .string("… and \(rest) more fields")))
+        }
+        let after = change.change.operation == .delete ? nil : change.change.after
+        planned.digest = digest(before: change.change.before, after: after)
+        guard after != nil, let content = requestedContent(of: planned.name, in: request.task?["spec"]) else { return }
+        planned.requestDigest = ContentDigest.sha256(content)
+        planned.remainder = ChangeRemainder(
+            of: change, listed: listed, requested: content, among: request.changes.count)
+    }
+
+    /// What `PlannedChange.digest` is for this content.
+    package static func digest(before: JSONValue?, after: JSONValue?) -> String {
+        ContentDigest.sha256([before ?? .null, after ?? .null])
+    }
+
+    /// The spec or data of a change, or the spec of a check's Job, as the task has it.
+    package static func requestedContent(of name: String, in taskSpec: JSONValue?) -> JSONValue? {
+        let changes = taskSpec?["changes"]?.arrayValue ?? []
+        if let change = changes.first(where: { $0["name"] == .string(name) }) {
+            return change["spec"] ?? change["data"]
+        }
+        let checks = (changes + [taskSpec ?? .null]).flatMap { $0["verify"]?.arrayValue ?? [] }
+        return checks.first { $0["name"] == .string(name) && $0["job"] != nil }?[path: "job", "spec"]
+    }
+
+    /// Every value of this content by its path, as a plan would list it for a new object.
+    package static func leaves(of content: JSONValue, kind: TargetKind) -> [FieldDifference] {
+        JSONDifference.between(before: nil, after: content).map {
+            FieldDifference(path: "/" + kind.contentField + $0.path, from: nil, to: $0.to)
+        }
+    }
+
+    static func impliedReplicas(of change: DecodedChange) -> ImpliedReplicas? {
+        guard case .pool(let before?, let after?) = change.content, (before.replicas == nil) != (after.replicas == nil)
+        else { return nil }
+        let unset = before.replicas == nil ? before : after
+        var implied = ImpliedReplicas()
+        implied.value = unset.desiredReplicas
+        implied.field = unset.desiredReplicas == unset.floor ? "floor" : "initialReplicas"
+        return implied
     }
 
     /// The first of these paths. If there are more, the last entry has their number.
@@ -28,22 +74,25 @@ enum FieldSummary {
     }
 
     private static func shortened(_ difference: FieldDifference) -> FieldDifference {
-        FieldDifference(
-            path: difference.path, from: difference.from.map(shortened), to: difference.to.map(shortened))
+        var listed = difference
+        if let from = difference.from.flatMap(shortened) { (listed.from, listed.fromDigest) = from }
+        if let to = difference.to.flatMap(shortened) { (listed.to, listed.toDigest) = to }
+        return listed
     }
 
-    private static func shortened(_ value: JSONValue) -> JSONValue {
+    /// What stands for a long value; nil for one that is listed as it is.
+    package static func shortened(_ value: JSONValue) -> (value: JSONValue, digest: String)? {
         let text: String
         switch value {
-        case .null, .bool, .integer, .double: return value
+        case .null, .bool, .integer, .double: return nil
         case .string(let string): text = string
         case .array, .object: text = value.text()
         }
-        guard text.utf8.count > maximumBytes else { return value }
+        guard text.utf8.count > maximumBytes else { return nil }
         let digest = ContentDigest.sha256(value)
         // It stands first, because reports cut long values. One character can have any number of scalars.
         let warning = VisibleText.warning(about: VisibleText.pieces(of: text)).map { $0 + " " } ?? ""
-        let beginning = String(text.unicodeScalars.prefix(80))
-        return .string("\(warning)\(beginning)… (\(text.utf8.count) bytes, \(digest))")
+        let beginning = String(text.unicodeScalars.prefix(beginningLength))
+        return (.string("\(warning)\(beginning)… (\(text.utf8.count) bytes, \(digest))"), digest)
     }
 }

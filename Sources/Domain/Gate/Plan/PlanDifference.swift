@@ -58,7 +58,8 @@ public enum PlanDifference {
         for path in paths {
             let left = old.differences.first { $0.path == path }
             let right = new.differences.first { $0.path == path }
-            if left == right { continue }
+            // Statuses of earlier releases have no digests of values.
+            if left?.from == right?.from, left?.to == right?.to { continue }
             parts.append("\(path) of \(title) " + field(left, right))
         }
         return parts
@@ -75,8 +76,25 @@ public enum PlanDifference {
     private static func field(_ left: FieldDifference?, _ right: FieldDifference?) -> String {
         guard let right else { return "does not change any more" }
         guard let left else { return "is to be \(text(right.to)) (now \(text(right.from)))" }
-        if left.to != right.to { return "was to be \(text(left.to)) and is to be \(text(right.to))" }
-        return "was \(text(left.from)) and is \(text(right.from)) now, before the change"
+        if left.to != right.to {
+            guard right.toDigest == nil, left.toDigest == nil else { return "is to get another value than before" }
+            let (old, new) = texts(left.to, right.to)
+            return "was to be \(old) and is to be \(new)"
+        }
+        guard right.fromDigest == nil, left.fromDigest == nil else { return "has another value now, before the change" }
+        let (old, new) = texts(left.from, right.from)
+        return "was \(old) and is \(new) now, before the change"
+    }
+
+    /// Long texts from shortly before their first difference: their beginnings may be the same.
+    private static func texts(_ left: JSONValue?, _ right: JSONValue?) -> (String, String) {
+        guard let old = left?.stringValue, let new = right?.stringValue else { return (text(left), text(right)) }
+        let common = zip(old, new).prefix { $0 == $1 }.count
+        guard common > maximumValue / 2, max(old.count, new.count) > maximumValue else {
+            return (text(left), text(right))
+        }
+        let skipped = common - maximumValue / 3
+        return (text(.string("…" + old.dropFirst(skipped))), text(.string("…" + new.dropFirst(skipped))))
     }
 
     private static func text(_ value: JSONValue?) -> String {

@@ -89,7 +89,8 @@ public enum Gate {
             planned.gpusBefore = workload.before.unknownGPUs == nil ? workload.before.gpus : nil
             planned.gpusAfter = workload.after.unknownGPUs == nil ? workload.after.gpus : nil
         }
-        planned.differences = FieldSummary.listed(change.differences, changes: input.changes.count)
+        planned.impliedReplicas = FieldSummary.impliedReplicas(of: change)
+        FieldSummary.describe(change, of: input.request, in: &planned)
         return planned
     }
 

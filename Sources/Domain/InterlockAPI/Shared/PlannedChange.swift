@@ -5,6 +5,10 @@ public struct FieldDifference: SchemaObject {
     public var path = ""
     public var from: JSONValue?
     public var to: JSONValue?
+    /// Set exactly if `from` is shortened. A value can look like a shortened one, so its text proves nothing.
+    public var fromDigest: String?
+    /// Set exactly if `to` is shortened.
+    public var toDigest: String?
 
     public init() {}
 
@@ -18,6 +22,36 @@ public struct FieldDifference: SchemaObject {
         .required("path", \.path, "JSON pointer to the field."),
         .optional("from", \.from, "Value before the change. Missing if the field is new."),
         .optional("to", \.to, "Value after the change. Missing if the change removes the field."),
+        .optional("fromDigest", \.fromDigest, "Digest of the whole value before. Present only if from is shortened."),
+        .optional("toDigest", \.toDigest, "Digest of the whole value after. Present only if to is shortened."),
+    ]
+}
+
+/// What a change writes that neither its list of fields nor its task has in full.
+public struct ChangeRemainder: SchemaObject {
+    /// Without the values before.
+    public var differences: [FieldDifference] = []
+    /// How many more there are. Nobody can be shown these.
+    public var missing: Int = 0
+
+    public init() {}
+
+    public static let fields: [Field<Self>] = [
+        .collection("fields", \.differences, "Fields with their whole values after the change.", .atomicItems),
+        .required("missing", \.missing, "Number of further fields, which are too large or could be secret."),
+    ]
+}
+
+/// The number of nodes of a pool that does not set `replicas`.
+public struct ImpliedReplicas: SchemaObject {
+    public var value: Int = 0
+    public var field: String = ""
+
+    public init() {}
+
+    public static let fields: [Field<Self>] = [
+        .required("value", \.value, "Number of nodes."),
+        .required("field", \.field, "Field of the pool that gives the number: floor or initialReplicas."),
     ]
 }
 
@@ -35,6 +69,14 @@ public struct PlannedChange: SchemaObject {
     public var unlisted: [String] = []
     public var sum: String?
     public var differences: [FieldDifference] = []
+    /// How many fields `differences` leaves out; nil if it has all.
+    public var omitted: Int?
+    public var remainder: ChangeRemainder?
+    public var impliedReplicas: ImpliedReplicas?
+    /// Nil in the statuses of earlier releases.
+    public var digest: String?
+    /// Nil for a direct edit and a deletion.
+    public var requestDigest: String?
 
     public init() {}
 
@@ -56,5 +98,17 @@ public struct PlannedChange: SchemaObject {
             "sum", \.sum,
             "This change together with the recent ones that had no approval. The impact and the rules count this sum."),
         .collection("fields", \.differences, "Fields that change, with their values before and after.", .atomicItems),
+        .optional(
+            "omitted", \.omitted,
+            "Number of changed fields that are not listed. The last entry of fields then only repeats this number."),
+        .optional(
+            "remainder", \.remainder,
+            "What the change writes that neither fields nor the task has in full, such as further defaults of the API server."
+        ),
+        .optional(
+            "impliedReplicas", \.impliedReplicas,
+            "For a pool that gets or loses spec.replicas: its number of nodes without that field."),
+        .optional("digest", \.digest, "Digest of the target's whole content before and after the change."),
+        .optional("requestDigest", \.requestDigest, "Digest of the spec or data that the task had for this change."),
     ]
 }

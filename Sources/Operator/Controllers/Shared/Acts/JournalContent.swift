@@ -83,6 +83,8 @@ enum JournalContent {
         plan.explanation = nil
         for change in plan.changes.indices {
             let root: Place = dataKinds.contains(plan.changes[change].kind.rawValue) ? .hidden : .open
+            // It has whole values, and the recorded request has its fields.
+            plan.changes[change].remainder = nil
             plan.changes[change].differences = plan.changes[change].differences.map { difference in
                 var hidden = difference
                 let place = difference.path.utf8.split(separator: UInt8(ascii: "/")).reduce(root) { place, step in
