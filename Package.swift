@@ -191,8 +191,9 @@ let package = Package(
         Layer.tools.library(
             "InterlockDemo",
             [
-                "Controllers", "DevCluster", "InterlockAPI", "InterlockClient", "InterlockReports", "JSON",
-                "KubeClient", "KubeCore", "Programs", "Providers", "Simulations", "YAML", log,
+                "Controllers", "Cryptography", "DevCluster", "Evidence", "HTTPServer", "InterlockAPI",
+                "InterlockClient", "InterlockConsole", "InterlockReports", "JSON", "KubeClient", "KubeCore",
+                "KubeRuntime", "Programs", "Providers", "Simulations", "SSHSignature", "YAML", log,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockAgentTools",

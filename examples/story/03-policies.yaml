@@ -15,6 +15,7 @@ spec:
       deny: ["nvidia-a100-*"]
   approvals:
   - name: deletions
+    message: A deletion cannot be undone, so a person decides.
     when: plan.impact == 'Destructive'
     from:
       groups: [platform-approvers]
@@ -42,6 +43,7 @@ spec:
     maxHourly: "700"
   approvals:
   - name: risky-or-dear
+    message: In production, two people approve what is risky or adds more than 50 USD an hour.
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50
     quorum: 2
     from:

@@ -1,9 +1,27 @@
-// The YAML files of manifests/ and examples/story that the program carries, so that it needs no files beside it. A new file
+// The YAML files of manifests/ and examples/ that the program carries, so that it needs no files beside it. A new file
 // is one more of these, and a line in the table; a test names those that are missing.
 #include "CManifests.h"
 
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
+static const char examples_company_01_people[] = {
+#embed "../../../examples/company/01-people.yaml"
+};
+static const char examples_company_02_namespaces[] = {
+#embed "../../../examples/company/02-namespaces.yaml"
+};
+static const char examples_company_03_teams[] = {
+#embed "../../../examples/company/03-teams.yaml"
+};
+static const char examples_company_04_policies[] = {
+#embed "../../../examples/company/04-policies.yaml"
+};
+static const char examples_company_05_month[] = {
+#embed "../../../examples/company/05-month.yaml"
+};
+static const char examples_company_06_today[] = {
+#embed "../../../examples/company/06-today.yaml"
+};
 static const char examples_story_01_namespaces[] = {
 #embed "../../../examples/story/01-namespaces.yaml"
 };
@@ -116,6 +134,12 @@ static const char manifests_webhook_webhook[] = {
 #define CARRIED(path, text) {path, text, sizeof text}
 
 static const il_file files[] = {
+    CARRIED("examples/company/01-people.yaml", examples_company_01_people),
+    CARRIED("examples/company/02-namespaces.yaml", examples_company_02_namespaces),
+    CARRIED("examples/company/03-teams.yaml", examples_company_03_teams),
+    CARRIED("examples/company/04-policies.yaml", examples_company_04_policies),
+    CARRIED("examples/company/05-month.yaml", examples_company_05_month),
+    CARRIED("examples/company/06-today.yaml", examples_company_06_today),
     CARRIED("examples/story/01-namespaces.yaml", examples_story_01_namespaces),
     CARRIED("examples/story/02-prices.yaml", examples_story_02_prices),
     CARRIED("examples/story/03-policies.yaml", examples_story_03_policies),

@@ -3,8 +3,15 @@ import KubeClient
 import KubeCore
 
 extension ClusterSession {
+    /// The controller first records that the admission policies are in force. Only later approvals count.
+    func awaitAdmissionRecord() async throws {
+        let label = "interlock.dev/admission-record"
+        if try await awaitObject(.configMap, in: Manifests.defaultNamespace, labelled: label) { return }
+        throw ClientError(.conflict, "the controller did not find the admission policies; its log says why")
+    }
+
     /// Watches until a namespace has an object with the label. Returns `false` at the time limit.
-    func awaitObject(
+    private func awaitObject(
         _ kind: ResourceKind, in namespace: String, labelled label: String, limit: Duration = .seconds(30)
     ) async throws -> Bool {
         try await withThrowingTaskGroup(of: Bool.self) { group in

@@ -11,24 +11,12 @@ import traceback
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import sync_playwright
 
-from model import scripted
-from stage import EXAMPLE, INTERLOCK, stage, wait
+import agents
+from stage import INTERLOCK, stage, wait
+from steps import finish, step
 
 PAGES = ["/", "/tasks", "/pools", "/money", "/agents", "/policies", "/halt"]
 SCRIPT = "<img src=x onerror=document.title='taken'>"
-results = {"passed": 0, "failed": 0}
-
-
-@contextlib.contextmanager
-def step(title):
-    """A failed step is reported, and the next one runs."""
-    try:
-        yield
-        results["passed"] += 1
-    except Exception:
-        results["failed"] += 1
-        print(f"✘ {title}")
-        traceback.print_exc(limit=2, file=sys.stdout)
 
 
 @contextlib.contextmanager
@@ -124,64 +112,9 @@ def in_browser(place, browser):
             assert "not signed in" in page.content() or "not sent by a page" in page.content()
 
 
-def as_agent(place):
-    options = ["--kubeconfig", place.config("agent-bot"), "--agent", "slo-keeper", "-n", "checkout"]
-    environment = os.environ | {"PATH": os.path.dirname(INTERLOCK) + ":" + os.environ["PATH"]}
-    example = os.path.join(EXAMPLE, "../../mcp/agent.py")
-    with step("an agent is denied, asks for what fits, waits for a person and goes on"):
-        command = [sys.executable, "-B", example, "h100-checkout", "12", *options]
-        agent = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment)
-
-        def name():
-            waiting = place.kubectl("get", "agenttasks", "-n", "checkout", "-o", "name").split()
-            return next((n for n in waiting if "slo-keeper-" in n and place.state(n.split("/")[1]) == "AwaitingApproval"), None)
-
-        place.approve("agenttask/" + wait("the agent's task", name).split("/")[1], "INC-4213")
-        output = agent.communicate(timeout=60)[0]
-        assert output.strip().endswith("nodes: Succeeded"), output
-    with step("clients of earlier revisions work, too"):
-        messages = [
-            {"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"protocolVersion": "2025-06-18"}},
-            {"jsonrpc": "2.0", "method": "notifications/initialized"},
-            {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "list_pools"}},
-        ]
-        process = subprocess.Popen(
-            [INTERLOCK, "mcp", *options], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        for message in messages:
-            process.stdin.write(json.dumps(message) + "\n")
-        process.stdin.flush()
-        answers = sorted((json.loads(process.stdout.readline()) for _ in range(2)), key=lambda a: a["id"])
-        process.stdin.close()
-        assert process.wait(2) == 0
-        assert answers[0]["result"]["protocolVersion"] == "2025-06-18"
-        assert answers[1]["result"]["structuredContent"]["pools"][0]["name"] == "h100-checkout"
-
-
-def scale(nodes):
-    return {"changes": [{"target": {"kind": "GPUNodePool", "name": "h100-checkout"}, "spec": {"replicas": nodes}}], "reason": "more"}
-
-
-def with_model(place):
-    goal = """{apiVersion: interlock.dev/v1alpha1, kind: AgentTask, metadata: {name: faster, namespace: checkout},
-        spec: {agent: slo-keeper, objective: p95 under 800 ms, justification: Customers wait}}"""
-    with step("a person names an objective, a model finds changes that can pass, and a repeated Job does nothing"):
-        place.kubectl("create", "-f", "-", text=goal)
-        with scripted(scale(400), scale(3)) as model:
-            command = [INTERLOCK, "propose", "--task", "faster", "-n", "checkout", "--kubeconfig", place.config("agent-bot")]
-            for _ in range(2):
-                subprocess.run([*command, "--model-url", model, "--model", "m"], check=True, capture_output=True)
-        wait("the task with the objective", lambda: place.state("faster") == "Succeeded")
-        assert place.field("gpunodepool/h100-checkout", ".status.admitted.replicas") == "3"
-
-
 with stage() as place, sync_playwright() as playwright:
     browser = playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
     in_browser(place, browser)
     browser.close()
-# On a new cluster, because the pool may only double within an hour.
-with stage() as place:
-    as_agent(place)
-with stage() as place:
-    with_model(place)
-print(f"{results['passed']} passed, {results['failed']} failed")
-sys.exit(results["failed"] > 0)
+agents.run()
+finish()

@@ -119,7 +119,7 @@ struct DocumentsTests {
     @Test("the program contains every manifest and story file unchanged")
     func carried() throws {
         var files: [String: String] = [:]
-        for folder in ["manifests", "examples/story", "examples/lease"] {
+        for folder in ["manifests", "examples/story", "examples/lease", "examples/company"] {
             let all = FileManager.default.enumerator(atPath: repositoryRoot.appending(path: folder).path)
             while let path = all?.nextObject() as? String {
                 // The definitions come from the types, and kustomize's lists are for kubectl alone.

@@ -65,12 +65,17 @@ struct ConsoleCommand: AsyncParsableCommand {
     private func serveHere(_ session: ClusterSession) async throws {
         let console = try await RunningConsole(for: session, port: port, journal: journal.map { JournalFolder($0) })
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
-        terminal.line("The console is at \(console.origin)")
-        if let file = console.signInFile {
-            terminal.line("To sign in, open \(file.url.absoluteString)")
-            if open { await file.openBrowser(environment: ConnectionOptions.environment) }
-        }
+        await console.announce(on: terminal, opensBrowser: open)
         await InterruptSignal.wait()
         await console.stop()
+    }
+}
+
+extension RunningConsole {
+    func announce(on terminal: Terminal, opensBrowser: Bool) async {
+        terminal.line("The console is at \(origin)")
+        guard let signInFile else { return }
+        terminal.line("To sign in, open \(signInFile.url.absoluteString)")
+        if opensBrowser { await signInFile.openBrowser(environment: ConnectionOptions.environment) }
     }
 }

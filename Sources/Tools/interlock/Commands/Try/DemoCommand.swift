@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockConsole
 import InterlockDemo
 import InterlockReports
 
@@ -13,6 +14,12 @@ struct DemoCommand: AsyncParsableCommand {
 
             Afterwards the API server stays up, so that you can try more with kubectl. Press Ctrl-C to stop it. With --once, the \
             command ends after the story: with 0 if all checks passed, otherwise with 1.
+
+            With --console, your browser opens the console of a simulated company instead: a month of history, and changes \
+            that wait for your decision.
+
+              interlock demo --console
+              interlock demo --console --no-open --console-port 8099
             """)
 
     @Flag(help: "End after the story, with 0 if all checks passed.")
@@ -21,11 +28,46 @@ struct DemoCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The API server's port on 127.0.0.1. 0 selects a free port.", valueName: "port"))
     var port = 0
 
+    @Flag(help: "Open the console of a simulated company.")
+    var console = false
+
+    @Flag(inversion: .prefixedNo, help: "With --console: open the browser.")
+    var open = true
+
+    @Option(help: ArgumentHelp("With --console: its port on this machine. Default: a free one.", valueName: "port"))
+    var consolePort: Int?
+
+    @Option(
+        help: ArgumentHelp("With --console: play these files instead of examples/company.", valueName: "folder"),
+        completion: .directory)
+    var company: String?
+
+    func validate() throws {
+        guard console || (open && consolePort == nil && company == nil) else {
+            throw ValidationError("--no-open, --console-port and --company need --console")
+        }
+        guard [port, consolePort ?? 0].allSatisfy((0...65_535).contains) else {
+            throw ValidationError("a port must be between 0 and 65535")
+        }
+    }
+
     func run() async throws {
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        if console {
+            return try await CompanyDemo(on: terminal).run(company: company, port: port, consolePort: consolePort ?? 0)
+            {
+                if !once { await visit($0, on: terminal) }
+            }
+        }
         let isGood = try await Demo.run(
             port: port, environment: ConnectionOptions.environment, on: terminal, staysUp: !once,
             until: InterruptSignal.wait)
         if !isGood { throw CommandExit(code: .error, message: nil) }
+    }
+
+    private func visit(_ console: RunningConsole, on terminal: Terminal) async {
+        await console.announce(on: terminal, opensBrowser: open)
+        terminal.line("Press Ctrl-C to stop.")
+        await InterruptSignal.wait()
     }
 }

@@ -48,6 +48,11 @@ struct DevClusterCommand: AsyncParsableCommand {
             terminal.line()
             terminal.line("export KUBECONFIG=\(folder)/kubeconfig")
             terminal.line()
+            if !bare {
+                terminal.line("Nothing is decided until a controller runs. In another terminal:")
+                terminal.line("  " + Invocation.command("controller --kubeconfig \(folder)/kubeconfig-controller"))
+                terminal.line()
+            }
             terminal.line("Press Ctrl-C to stop.")
         } catch {
             await cluster.shutdown()

@@ -15,18 +15,8 @@ extension DemoStory {
         try await installKarpenterDefinitions()
         try await stage.startController()
         report.progress("waiting until the controller accepts approvals")
-        try await waitUntilApprovalsCount()
+        try await stage.admin.awaitAdmissionRecord()
         terminal.clearProgress()
-    }
-
-    /// The controller first records that the admission policies are in force. Only later approvals count.
-    private func waitUntilApprovalsCount() async throws {
-        let label = "interlock.dev/admission-record"
-        guard try await stage.admin.awaitObject(.configMap, in: Manifests.defaultNamespace, labelled: label)
-        else {
-            throw ClientError(
-                .conflict, "the controller did not find the admission policies; see \(stage.controllerLog.path)")
-        }
     }
 
     /// Commands to try with the user's own kubectl.
@@ -44,6 +34,7 @@ extension DemoStory {
             "KUBECONFIG=$KUBECONFIG-alice interlock approve agenttask/retire-h100 -n checkout-prod -m \"CHG-902\"",
             #"kubectl -n checkout-prod patch gpool h100-inference --type merge -p '{"spec":{"replicas":7}}'   # waits, too"#,
         ] { terminal.line("  " + terminal.styled(command, .cyan)) }
+        terminal.line("To decide in a browser, at a company with a month of history: interlock demo --console")
         terminal.line(
             "The same folder has kubeconfigs for alice, bob, agent-bot and the controller. Press Ctrl-C to stop.")
     }

@@ -1,0 +1,26 @@
+import InterlockClient
+import JSON
+import KubeClient
+import KubeCore
+import Logging
+
+extension ClusterSession {
+    /// Calls `body` with every object of a kind, and again after each change, until the task is cancelled. After an
+    /// error it begins anew.
+    func followAll(_ kind: ResourceKind, logger: Logger, _ body: (JSONValue) async throws -> Void) async {
+        while !Task.isCancelled {
+            do {
+                for try await event in try await client.watch(kind) {
+                    switch event {
+                    case .added(let object), .modified(let object): try await body(object.value)
+                    case .deleted, .bookmark, .error: break
+                    }
+                }
+            } catch {
+                if Task.isCancelled { return }
+                logger.info("a simulation begins anew", metadata: ["kind": "\(kind.kind)", "error": "\(error)"])
+                do { try await Task.sleep(for: .milliseconds(200)) } catch { return }
+            }
+        }
+    }
+}

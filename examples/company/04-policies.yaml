@@ -1,0 +1,98 @@
+# What the company allows. ../policies/company.test.yaml tries these policies.
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: production}
+spec:
+  match:
+    namespaceSelector: {matchLabels: {env: prod}}
+    kinds: [GPUNodePool]
+  bounds:
+    regions: {allow: ["eu-*"]}
+    maxNodesPerPool: 16
+    requireEncryptionAtRest: true
+  budget: {currency: USD, maxHourly: "480", maxDaily: "11500", maxMonthly: "350000", alertAt: [80, 95]}
+  approvals:
+  - name: risky-or-expensive
+    message: In production, two people approve what is risky or adds more than 50 USD an hour.
+    when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50.0
+    quorum: 2
+    from: {groups: [platform-approvers]}
+    requireJustification: true
+    validFor: 24h
+  - name: more-capacity
+    message: In production, one person approves what adds more than 10 USD an hour.
+    when: plan.impact in ['Low', 'Medium'] && cost.hourlyDelta > 10.0 && cost.hourlyDelta <= 50.0
+    from: {groups: [platform-approvers]}
+  breakGlass:
+    from: {groups: [sre-on-call]}
+---
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: research}
+spec:
+  match:
+    namespaces: [research]
+    kinds: [GPUNodePool]
+  bounds:
+    gpuClasses: {deny: ["nvidia-h100-*"]}
+    maxLease: 48h
+  budget: {currency: USD, maxHourly: "200", maxDaily: "4800", maxMonthly: "82000", alertAt: [50, 80, 95]}
+  approvals:
+  - name: large-experiments
+    message: Research spends up to 50 USD an hour more without asking.
+    when: cost.hourlyDelta > 50.0 || plan.impact == 'Destructive'
+    from: {groups: [platform-approvers]}
+  - {name: nothing-else, when: "false"}
+---
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: development}
+spec:
+  match:
+    namespaceSelector: {matchLabels: {env: dev}}
+  bounds:
+    gpuClasses: {allow: [nvidia-l4]}
+  budget: {currency: USD, maxHourly: "10", maxMonthly: "6000"}
+  approvals:
+  - {name: nothing, when: "false"}
+---
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: workloads}
+spec:
+  match:
+    kinds: [Deployment.apps, ConfigMap, Job.batch]
+  bounds:
+    images: {allow: ["registry.example.com/*"]}
+  approvals:
+  - name: production-workloads
+    message: A person reads each change of what runs in production.
+    when: namespaceObject.metadata.labels.env == 'prod'
+    from: {groups: [platform-approvers]}
+---
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: customer-agents}
+spec:
+  match:
+    namespaces: [support-prod]
+    kinds: [AgentConfig]
+  bounds:
+    models: {allow: ["example/*"]}
+  approvals:
+  - name: talks-to-customers
+    message: These agents talk to customers, so a person reads each change of them.
+    when: "true"
+    from: {groups: [platform-approvers]}
+---
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: small-steps}
+spec:
+  # On trial: it records what it would stop, and stops nothing.
+  enforcement: Audit
+  match:
+    kinds: [GPUNodePool]
+  bounds:
+    maxScaleFactor: "1.5"
+    maxLease: 24h
