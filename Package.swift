@@ -101,8 +101,9 @@ let package = Package(
         Layer.network.library("TLS", ["COpenSSL", nioCore]),
         Layer.network.library("HTTP", ["CCurl"]),
         Layer.network.library("HTTPServer", ["CZlib", "Text", "TLS", nioCore, nioHTTP1, nioPosix]),
-        Layer.network.library("ObjectStorage", ["Cryptography", "HTTP", "Text"]),
-        Layer.network.library("Prometheus", ["HTTP", "JSON", "Text"]),
+        Layer.network.library("AWS", ["Cryptography", "HTTP", "JSON", "Text"], settings: quickly),
+        Layer.network.library("ObjectStorage", ["AWS", "Cryptography", "HTTP", "Text"]),
+        Layer.network.library("Prometheus", ["AWS", "HTTP", "JSON", "Text"]),
 
         Layer.kubernetes.library("KubeCore", ["JSON", "Text"]),
         Layer.kubernetes.library("KubeCEL", ["CEL", "JSON", "KubeCore"]),
@@ -136,7 +137,7 @@ let package = Package(
         Layer.operator.library(
             "Controllers",
             [
-                "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON", "KubeClient",
+                "AWS", "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON", "KubeClient",
                 "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Prometheus", "Providers", "SSHSignature",
                 "Summaries", "Text", lifecycle, log, metrics,
             ], settings: quickly),
@@ -216,7 +217,7 @@ let package = Package(
         .executableTarget(
             name: "interlock",
             dependencies: [
-                "Controllers", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAgentTools",
+                "AWS", "Controllers", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAgentTools",
                 "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockDemo",
                 "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
                 "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Text", arguments, lifecycle, log, metrics,
@@ -257,12 +258,13 @@ let package = Package(
             "SSHSignatureTests", ["Cryptography", "Programs", "Seeds", "SSHSignature"], exclude: ["Fixtures"]),
         Layer.base.tests("TextTests", ["Text"]),
         Layer.base.tests("YAMLTests", ["JSON", "Seeds", "YAML"]),
+        Layer.network.tests("AWSTests", ["AWS", "HTTP", "HTTPServer"]),
         Layer.network.tests("HTTPServerTests", ["HTTPServer", "TLS", nioCore, nioPosix]),
         Layer.network.tests("HTTPTests", ["HTTP", "HTTPServer", nioCore, nioPosix]),
         Layer.network.tests("MCPTests", ["JSON", "MCP"]),
-        Layer.network.tests("ObjectStorageTests", ["HTTP", "ObjectStorage"]),
+        Layer.network.tests("ObjectStorageTests", ["AWS", "HTTP", "HTTPServer", "ObjectStorage"]),
         Layer.network.tests("OpenTelemetryTests", ["JSON", "OpenTelemetry", "Seeds"], exclude: ["Fixtures"]),
-        Layer.network.tests("PrometheusTests", ["HTTP", "HTTPServer", "Prometheus"]),
+        Layer.network.tests("PrometheusTests", ["AWS", "HTTP", "HTTPServer", "Prometheus"]),
         Layer.kubernetes.tests(
             "DevClusterTests",
             [

@@ -25,3 +25,19 @@ extension PoolProvider {
     @available(*, deprecated, renamed: "has(_:)")
     public func names(_ name: ProviderName) -> Bool { ProviderKind(rawValue: name.rawValue).map(has) ?? false }
 }
+
+/// It cannot get the cases of `MessageFormat`: a released `switch` over it has no default.
+@available(*, deprecated, message: "use MessageFormat, which has all formats")
+public enum WebhookFormat: String, SchemaEnum {
+    case interlock = "Interlock"
+    case slack = "Slack"
+}
+
+extension EscalationWebhook {
+    /// `slack` for all chats.
+    @available(*, deprecated, renamed: "messageFormat")
+    public var format: WebhookFormat {
+        get { messageFormat == .interlock ? .interlock : .slack }
+        set { messageFormat = newValue == .slack ? .slack : .interlock }
+    }
+}

@@ -1,3 +1,4 @@
+import AWS
 import Text
 
 /// A bucket, and where its objects are: `s3://audit/interlock`.
@@ -6,7 +7,7 @@ public struct BucketAddress: Sendable, Hashable {
     /// In front of all names; empty, or without a slash at the end.
     public var prefix: String
     public var region: String
-    /// The server: `https://s3.example.com`. Nil for AWS.
+    /// The server: `https://s3.example.com`, or with a path. Nil for AWS.
     public var endpoint: String?
 
     /// - Parameter text: `s3://BUCKET` or `s3://BUCKET/PREFIX`.
@@ -22,24 +23,28 @@ public struct BucketAddress: Sendable, Hashable {
         else {
             throw BucketError("\(TerminalText.line(text)) has no valid bucket; write it as s3://BUCKET/PREFIX")
         }
-        if let endpoint, !endpoint.hasPrefix("https://"), !endpoint.hasPrefix("http://") {
-            throw BucketError("\(TerminalText.line(endpoint)) is not an endpoint; write it as https://s3.example.com")
-        }
         self.bucket = String(bucket)
         prefix = parts.dropFirst().joined(separator: "/")
         self.region = region
         self.endpoint = endpoint
+        _ = try server()
     }
 
-    /// With the bucket in the path, which every server understands.
-    var server: String {
-        let server = endpoint ?? "https://s3.\(region).amazonaws.com"
-        return server.hasSuffix("/") ? String(server.dropLast()) : server
+    package func server() throws(BucketError) -> AWSEndpoint {
+        guard AWSRegion.isValid(region) || region.isEmpty && endpoint != nil else {
+            throw BucketError("\"\(TerminalText.line(region, limit: 60))\" is not a region; write it as eu-west-1")
+        }
+        guard let endpoint else { return AWSEndpoint(service: "s3", region: region) }
+        // The text is not repeated, because it may contain a password.
+        guard let server = AWSEndpoint(endpoint) else {
+            throw BucketError(
+                "the bucket's endpoint is not valid; write it as https://s3.example.com, without user, password and query"
+            )
+        }
+        return server
     }
 
-    /// As the `Host` header has it.
-    var host: String { String(server.drop { $0 != "/" }.dropFirst(2)) }
-
+    /// Below the server's own path. With the bucket in it, which every server understands.
     func path(of name: String) -> String {
         let key = prefix.isEmpty ? name : "\(prefix)/\(name)"
         return "/\(bucket)/" + PercentEncoding.encode(key, except: "-._~/")

@@ -1,3 +1,5 @@
+import AWS
+
 /// The keys of an S3 account.
 public struct BucketCredentials: Sendable, Hashable {
     public var accessKey: String
@@ -13,10 +15,7 @@ public struct BucketCredentials: Sendable, Hashable {
 
     /// From the variables that all tools for S3 read; nil if one is missing.
     public init?(environment: [String: String]) {
-        guard let key = environment["AWS_ACCESS_KEY_ID"], let secret = environment["AWS_SECRET_ACCESS_KEY"],
-            !key.isEmpty, !secret.isEmpty
-        else { return nil }
-        let token = environment["AWS_SESSION_TOKEN"]
-        self.init(accessKey: key, secretKey: secret, sessionToken: token?.isEmpty == false ? token : nil)
+        guard let keys = AWSCredentials(environment: environment) else { return nil }
+        self.init(accessKey: keys.accessKey, secretKey: keys.secretKey, sessionToken: keys.sessionToken)
     }
 }

@@ -29,7 +29,7 @@ public struct PrometheusAddress: Sendable, Hashable {
         }
         let authority = rest.prefix { $0 != "/" }
         guard !authority.contains("@") else {
-            throw invalid("contains a user name or password; put a token into a file and write only the address")
+            throw invalid("contains a user name or password; put the password into a file and write only the address")
         }
         guard !authority.isEmpty, authority.first != ":", authority.utf8.allSatisfy(HTTPHost.isCharacter) else {
             throw invalid("has no host, or a host with invalid characters; write a name or an address")

@@ -5,18 +5,20 @@ import Text
 struct PrometheusAnswer: Sendable, Hashable {
     let samples: [PrometheusSample]
 
-    /// - Parameter seconds: the requested instant.
-    init(status: Int, body: [UInt8], at seconds: Int64) throws(PrometheusError) {
+    /// - Parameters:
+    ///   - seconds: the requested instant.
+    ///   - advice: what to do if the credentials are refused.
+    init(status: Int, body: [UInt8], at seconds: Int64, advice: String = "check them") throws(PrometheusError) {
         let document: JSONValue
         do throws(JSONError) {
             document = try JSONValue(parsing: body, limits: JSONLimits(maximumDepth: 32))
         } catch {
             // Probably the error page of a proxy.
-            guard status == 200 else { throw Self.refusal(status, nil) }
+            guard status == 200 else { throw Self.refusal(status, nil, advice: advice) }
             throw PrometheusError(
                 .malformed, "Prometheus' answer is not JSON (\(error)); check what listens at its address")
         }
-        guard status == 200 else { throw Self.refusal(status, document) }
+        guard status == 200 else { throw Self.refusal(status, document, advice: advice) }
         guard document["status"] == "success" else {
             throw PrometheusError(.failed, "Prometheus could not answer\(Self.words(document))")
         }
@@ -24,7 +26,7 @@ struct PrometheusAnswer: Sendable, Hashable {
         samples = try Self.samples(of: document["data"], at: seconds)
     }
 
-    private static func refusal(_ status: Int, _ document: JSONValue?) -> PrometheusError {
+    private static func refusal(_ status: Int, _ document: JSONValue?, advice: String) -> PrometheusError {
         let words = document.map(words) ?? ""
         switch status {
         case 400, 422:
@@ -33,7 +35,7 @@ struct PrometheusAnswer: Sendable, Hashable {
                 .failed, "Prometheus cannot evaluate the query (\(status))\(words)", isInvalidQuery: status == 400)
         case 401, 403:
             return PrometheusError(
-                .refused, "Prometheus refused the credentials (\(status)); check the file of its token\(words)")
+                .refused, "Prometheus refused the credentials (\(status))\(words); \(advice)")
         case 300...399:
             return PrometheusError(
                 .refused,
@@ -56,7 +58,7 @@ struct PrometheusAnswer: Sendable, Hashable {
             switch document[field] {
             case nil, .null?: continue
             case .array(let all)?:
-                let lines = field == "warnings" ? all : all.filter(isOfMissingSamples)
+                let lines = all.filter { field == "warnings" && !isInfo($0) || isOfMissingSamples($0) }
                 guard let first = lines.first else { continue }
                 let text = first.stringValue ?? "a value that is not a text"
                 throw PrometheusError(
@@ -73,9 +75,14 @@ struct PrometheusAnswer: Sendable, Hashable {
         }
     }
 
+    /// Thanos has no field for infos, and sends them among the warnings.
+    private static func isInfo(_ warning: JSONValue) -> Bool { warning.stringValue?.hasPrefix("PromQL info:") == true }
+
     /// Infos are hints about the query, and no errors. But some report that samples were left out.
     private static func isOfMissingSamples(_ info: JSONValue) -> Bool {
         guard let text = info.stringValue?.lowercased() else { return true }
+        // This one quotes the name of a metric, which can contain any word.
+        if text.hasPrefix("promql info: metric might not be a counter") { return false }
         return text.contains("ignored") || text.contains("incompatible")
     }
 

@@ -1,3 +1,4 @@
+import AWS
 import HTTP
 import Text
 
@@ -14,21 +15,17 @@ public final class PrometheusClient: Sendable {
         /// From a query to the last byte of its answer.
         public var timeout: Duration
         public var maximumAnswerBytes: Int
-        /// Returns the bearer token. Called for each query, so that a replaced token takes effect at once; nil sends
-        /// none. Its errors are reported unchanged.
-        public var token: (@Sendable () throws -> String?)?
+        package var signIn: PrometheusSignIn = PrometheusSignIn()
 
         public init(
             address: PrometheusAddress, tls: HTTPClientTLS = HTTPClientTLS(), proxy: HTTPProxy? = nil,
-            timeout: Duration = .seconds(10), maximumAnswerBytes: Int = 4 << 20,
-            token: (@Sendable () throws -> String?)? = nil
+            timeout: Duration = .seconds(10), maximumAnswerBytes: Int = 4 << 20
         ) {
             self.address = address
             self.tls = tls
             self.proxy = proxy
             self.timeout = timeout
             self.maximumAnswerBytes = maximumAnswerBytes
-            self.token = token
         }
     }
 
@@ -53,14 +50,22 @@ public final class PrometheusClient: Sendable {
     /// - Parameter seconds: the instant, in seconds since 1970. It is sent, so that the answer does not depend on
     ///   Prometheus' clock, and a cached answer for another instant is detected.
     public func query(_ text: String, at seconds: Int64) async throws(PrometheusError) -> [PrometheusSample] {
-        let request = try request(for: text, at: seconds)
+        var request = try request(for: text, at: seconds)
+        let signIn = configuration.signIn
+        let secrets = try await signIn.sign(&request, for: configuration.address)
         let response: HTTPResponse
         do throws(HTTPError) {
             response = try await http.send(request)
         } catch {
             throw PrometheusError(error)
         }
-        return try PrometheusAnswer(status: response.status, body: response.body, at: seconds).samples
+        var body = response.body
+        if response.status != 200 {
+            if response.status == 403 { await signIn.doubt() }
+            // The server's words go into statuses, and a gateway may repeat what it refuses.
+            body = Array(SecretText.hide(secrets, in: String(decoding: body, as: UTF8.self)).utf8)
+        }
+        return try PrometheusAnswer(status: response.status, body: body, at: seconds, advice: signIn.advice).samples
     }
 
     public func shutdown() async { await http.shutdown() }
@@ -70,11 +75,10 @@ public final class PrometheusClient: Sendable {
             throw PrometheusError(
                 .configuration, "the query is longer than \(Self.maximumQueryBytes) bytes; select less at once")
         }
-        var headers: HTTPHeaders = [
+        let headers: HTTPHeaders = [
             "Content-Type": "application/x-www-form-urlencoded", "Accept": "application/json",
             "User-Agent": "interlock",
         ]
-        if let token = try token() { headers.add("Authorization", "Bearer \(token)") }
         // Prometheus gives up before this client does, and returns its reason.
         let limit = max(1, configuration.timeout.components.seconds - 1)
         let form = [("query", text), ("time", String(seconds)), ("timeout", "\(limit)s")]
@@ -84,23 +88,5 @@ public final class PrometheusClient: Sendable {
         // A query changes nothing.
         request.isIdempotent = true
         return request
-    }
-
-    private func token() throws(PrometheusError) -> String? {
-        let text: String?
-        do {
-            text = try configuration.token?()
-        } catch {
-            throw PrometheusError(.configuration, "the token for Prometheus cannot be used: \(error)")
-        }
-        guard let text else { return nil }
-        guard configuration.address.scheme == "https" || configuration.address.isLocal else {
-            throw PrometheusError(
-                .configuration, "a token is not sent to Prometheus without TLS; write its address with https")
-        }
-        guard !text.isEmpty, text.utf8.count <= 16 << 10, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f }) else {
-            throw PrometheusError(.configuration, "the token for Prometheus must be one line without spaces")
-        }
-        return text
     }
 }

@@ -36,10 +36,24 @@ struct PrometheusAnswerTests {
         "a hint on how a query is written takes nothing from its answer",
         arguments: [
             "PromQL info: metric might not be a counter, name does not end in _total/_sum/_count/_bucket: \\\"gpu_use\\\" (1:10)",
+            "PromQL info: metric might not be a counter, name does not end in _total: \\\"orders_ignored\\\"",
             "PromQL info: input to histogram_quantile needed to be fixed for monotonicity",
         ])
     func hints(info: String) throws {
         #expect(try Self.answer(Self.vector(Self.series("0"), also: #","infos":["\#(info)"]"#)).first?.value == 0)
+        // As Thanos sends it.
+        #expect(try Self.answer(Self.vector(Self.series("0"), also: #","warnings":["\#(info)"]"#)).first?.value == 0)
+    }
+
+    @Test(
+        "a hint does not hide a warning, and is none if samples were left out",
+        arguments: [
+            "PromQL warning: mix of histograms and floats", "PromQL info: ignored histograms", "store 3 is gone",
+        ])
+    func hintAndWarning(warning: String) {
+        let both = #","warnings":["PromQL info: metric might not be a counter","\#(warning)"]"#
+        let error = #expect(throws: PrometheusError.self) { try Self.answer(Self.vector(Self.series("0"), also: both)) }
+        #expect(error?.description.hasSuffix(warning) == true)
     }
 
     @Test(

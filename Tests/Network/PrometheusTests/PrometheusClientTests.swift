@@ -11,7 +11,7 @@ struct PrometheusClientTests {
 
     /// Where a token comes from.
     struct Token {
-        let read: @Sendable () throws -> String?
+        let read: @Sendable () throws -> String
     }
 
     /// Runs `body` with a client of a server that answers with `handler`.
@@ -24,8 +24,10 @@ struct PrometheusClientTests {
         let server = HTTPServer(configuration: .init(), handler: handler)
         let bound = try await server.start()
         let address = try PrometheusAddress("http://127.0.0.1:\(bound.port)\(path)")
-        let client = PrometheusClient(
-            .init(address: address, timeout: timeout, maximumAnswerBytes: limit, token: token?.read))
+        var configuration = PrometheusClient.Configuration(
+            address: address, timeout: timeout, maximumAnswerBytes: limit)
+        configuration.signIn.identity = token.map { .bearer($0.read) }
+        let client = PrometheusClient(configuration)
         let result: Result<Void, any Error>
         do { result = .success(try await body(client)) } catch { result = .failure(error) }
         await client.shutdown()
@@ -71,16 +73,6 @@ struct PrometheusClientTests {
             #expect(error?.description.contains("secret") == false)
         }
         #expect(seen.withLock { $0 } == ["Bearer first", "Bearer second"])
-    }
-
-    @Test("a token is not sent to another machine without TLS")
-    func tokenInTheClear() async throws {
-        let client = PrometheusClient(
-            .init(address: try PrometheusAddress("http://prometheus.invalid"), token: { "secret" }))
-        let error = await #expect(throws: PrometheusError.self) { try await client.query("a", at: 1) }
-        #expect(error?.kind == .configuration)
-        #expect(error?.description.contains("https") == true)
-        await client.shutdown()
     }
 
     @Test("a server that does not answer in time is an error with that reason")

@@ -1,15 +1,25 @@
 import KubeCore
 
-/// Where Interlock sends a message when a change waits too long, is denied, or used break-glass.
+/// Where Interlock sends a message when a change waits, is denied, or used break-glass.
 public struct Escalation: SchemaObject {
     public var webhook = EscalationWebhook()
-    public var after = DurationString.minutes(15)
+    /// The field `after`.
+    public var statedDelay: DurationString?
 
     public init() {}
 
+    /// How long a change waits before a message is sent. A chat is where people answer, but a program may wake them.
+    public var after: DurationString {
+        get { statedDelay ?? .minutes(webhook.messageFormat == .interlock ? 15 : 0) }
+        set { statedDelay = newValue }
+    }
+
     public static let fields: [Field<Self>] = [
         .required("webhook", \.webhook, "Server that receives the messages."),
-        .defaulted("after", \.after, to: .minutes(15), "How long a change may wait before Interlock sends a message."),
+        .optional(
+            "after", \.statedDelay,
+            "How long a change may wait before Interlock sends a message. Default: 0s for Slack and Teams, otherwise 15m."
+        ),
     ]
 }
 
@@ -17,7 +27,8 @@ public struct Escalation: SchemaObject {
 public struct EscalationWebhook: SchemaObject {
     public var url: String?
     public var urlFrom: FileReference?
-    public var format = WebhookFormat.interlock
+    /// The field `format`.
+    public var messageFormat: MessageFormat = .interlock
 
     public init() {}
 
@@ -28,8 +39,11 @@ public struct EscalationWebhook: SchemaObject {
             .minimumLength(1), .maximumLength(2048), .pattern("^https?://[^\\s/]+(/[^\\s]*)?$")),
         .optional("urlFrom", \.urlFrom, "File that contains the URL. Set either url or urlFrom."),
         .defaulted(
-            "format", \.format, to: .interlock,
-            "Format of the messages. Interlock is a signed JSON document. Slack is text for Slack's incoming webhooks."),
+            "format", \.messageFormat, to: .interlock,
+            """
+            Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is \
+            a card for a workflow of Microsoft Teams.
+            """),
     ]
 
     public static let rules: [SchemaRule] = [
@@ -55,9 +69,11 @@ public struct FileReference: SchemaObject {
 }
 
 /// The format of a webhook's messages.
-public enum WebhookFormat: String, SchemaEnum {
+public enum MessageFormat: String, SchemaEnum {
     /// A signed JSON document.
     case interlock = "Interlock"
-    /// Text for Slack's incoming webhooks.
+    /// Blocks for Slack's incoming webhooks.
     case slack = "Slack"
+    /// An Adaptive Card for a workflow of Microsoft Teams.
+    case teams = "Teams"
 }

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import KubeCore
 import Text
 
 extension PolicySummary {
@@ -71,8 +72,9 @@ extension PolicySummary {
         guard let escalation = spec.escalateTo else { return [] }
         let webhook = escalation.webhook
         let place = webhook.url ?? webhook.urlFrom.map { "the address in file \($0.file)" } ?? "no address"
+        let delay = escalation.after.milliseconds == 0 ? "" : " for \(escalation.after)"
         return [
-            "\(place) (\(webhook.format.rawValue)) of denials, of break-glasses, and of changes that wait for \(escalation.after)"
+            "\(place) (\(webhook.messageFormat.rawValue)) of denials, of break-glasses, and of changes that wait\(delay)"
         ]
     }
 

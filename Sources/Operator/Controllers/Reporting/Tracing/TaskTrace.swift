@@ -2,6 +2,7 @@ import Evidence
 import InterlockAPI
 import JSON
 import KubeCore
+import OpenTelemetry
 
 /// One step in the life of a task, for a tracing system.
 struct TaskSpan: Sendable, Hashable {
@@ -77,32 +78,16 @@ struct TaskTrace: Sendable, Hashable {
 }
 
 extension TaskTrace {
-    /// A request of OTLP in JSON.
-    static func request(_ traces: [TaskTrace]) -> JSONValue {
-        func attributes(_ values: [String: String]) -> JSONValue {
-            .array(
-                values.sorted { $0.key < $1.key }.map { ["key": .string($0), "value": ["stringValue": .string($1)]] })
-        }
+    static func request(_ traces: [TaskTrace], resource: [String: String]) -> ExportRequest {
+        func nanoseconds(_ time: Timestamp) -> UInt64 { min(UInt64(clamping: time.microseconds), .max / 1_000) * 1_000 }
         let spans = traces.flatMap { trace in
             trace.spans.map { span in
-                var members: JSONObject = [
-                    "traceId": .string(trace.trace), "spanId": .string(span.id), "name": .string(span.name), "kind": 1,
-                    "startTimeUnixNano": .string("\(span.start.microseconds)000"),
-                    "endTimeUnixNano": .string("\(span.end.microseconds)000"),
-                    "attributes": attributes(span.attributes),
-                ]
-                if let parent = span.parent { members["parentSpanId"] = .string(parent) }
-                if let failure = span.failure { members["status"] = ["code": 2, "message": .string(failure)] }
-                return JSONValue.object(members)
+                ExportedSpan(
+                    trace: trace.trace, id: span.id, parent: span.parent, name: span.name,
+                    start: nanoseconds(span.start),
+                    end: nanoseconds(span.end), failure: span.failure, attributes: span.attributes)
             }
         }
-        return [
-            "resourceSpans": [
-                [
-                    "resource": ["attributes": attributes(["service.name": "interlock"])],
-                    "scopeSpans": [["scope": ["name": "interlock"], "spans": .array(spans)]],
-                ]
-            ]
-        ]
+        return ExportRequest(resource: resource, scope: "interlock", spans: spans)
     }
 }

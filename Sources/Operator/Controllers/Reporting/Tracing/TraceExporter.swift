@@ -1,11 +1,13 @@
+import AWS
 import HTTP
 import InterlockAPI
-import JSON
 import KubeCore
 import KubeRuntime
 import Logging
+import OpenTelemetry
 import ServiceLifecycle
 import Synchronization
+import Text
 
 /// Sends a trace of each task that ends to an OpenTelemetry collector.
 ///
@@ -36,7 +38,8 @@ final class TraceExporter: Service {
         self.logger = logger
         http = HTTPClient(
             configuration: .init(
-                proxy: settings.proxy, limits: HTTPTimeLimits(connect: .seconds(5), total: .seconds(10))))
+                tls: settings.tls, proxy: settings.proxy,
+                limits: HTTPTimeLimits(connect: .seconds(5), total: settings.timeout), maximumBodyBytes: 4 << 20))
         (arrivals, signals) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         tasks.onChange { [self] change in follow(change, now()) }
     }
@@ -49,6 +52,9 @@ final class TraceExporter: Service {
     }
 
     func run() async {
+        for remark in settings.remarks {
+            logger.warning("a setting for traces is not followed", metadata: ["reason": "\(remark)"])
+        }
         await cancelWhenGracefulShutdown { [self] in
             for await _ in arrivals {
                 while await sendSome() {}
@@ -63,18 +69,20 @@ final class TraceExporter: Service {
         let traces = state.withLock { $0.take(Self.maximumSent) }
         guard !traces.isEmpty else { return false }
         var headers = settings.headers
-        headers.add("Content-Type", "application/json")
-        var request = HTTPRequest(
-            method: "POST", url: settings.url, headers: headers, body: TaskTrace.request(traces).bytes())
+        headers["Content-Type"] = settings.encoding.contentType
+        let body = TaskTrace.request(traces, resource: settings.resource).bytes(as: settings.encoding)
+        var request = HTTPRequest(method: "POST", url: settings.url, headers: headers, body: body)
         request.isIdempotent = true
         var delay = Duration.seconds(1)
+        var level = Logger.Level.warning
         while !Task.isCancelled {
             guard let problem = await problem(with: request) else { return true }
             guard problem.canBeRepeated else {
                 logger.warning("the collector refused traces", metadata: ["error": "\(problem.message)"])
                 return true
             }
-            logger.debug("traces wait for the collector", metadata: ["error": "\(problem.message)"])
+            logger.log(level: level, "traces wait for the collector", metadata: ["error": "\(problem.message)"])
+            level = .debug
             do { try await clock.sleep(for: problem.wait ?? delay) } catch { return false }
             delay = min(delay * 2, .seconds(60))
         }
@@ -91,7 +99,10 @@ final class TraceExporter: Service {
     private func problem(with request: HTTPRequest) async -> Problem? {
         do throws(HTTPError) {
             let response = try await http.send(request)
-            if (200..<300).contains(response.status) { return nil }
+            if (200..<300).contains(response.status) {
+                if let partial = PartialSuccess(answer: response.body) { report(partial) }
+                return nil
+            }
             let wait = response.headers["Retry-After"].flatMap(Int64.init).map {
                 Duration.seconds(min(max($0, 0), 600))
             }
@@ -99,7 +110,19 @@ final class TraceExporter: Service {
                 message: "status \(response.status)", canBeRepeated: [429, 502, 503, 504].contains(response.status),
                 wait: wait)
         } catch {
-            return Problem(message: error.label, canBeRepeated: true)
+            switch error.kind {
+            case .invalidRequest, .bodyTooLarge: return Problem(message: "\(error)", canBeRepeated: false)
+            default: return Problem(message: "\(error)", canBeRepeated: true)
+            }
         }
+    }
+
+    /// The specification forbids sending such a request again.
+    private func report(_ partial: PartialSuccess) {
+        let secrets = settings.headers.flatMap { $0.value.split(separator: " ").map(String.init) }
+        let reason = TerminalText.line(SecretText.hide(secrets, in: partial.message), limit: 300)
+        logger.warning(
+            partial.rejectedSpans > 0 ? "the collector rejected spans" : "the collector accepted traces with a warning",
+            metadata: ["rejected": "\(partial.rejectedSpans)", "reason": "\(reason)"])
     }
 }

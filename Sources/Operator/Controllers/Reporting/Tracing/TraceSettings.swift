@@ -1,4 +1,5 @@
 import HTTP
+import OpenTelemetry
 
 /// The OpenTelemetry collector that gets traces.
 public struct TraceSettings: Sendable {
@@ -6,6 +7,14 @@ public struct TraceSettings: Sendable {
     public var url: String
     public var headers: HTTPHeaders
     public var proxy: HTTPProxy?
+    public var tls: HTTPClientTLS = HTTPClientTLS()
+    /// For one request; nil sets no limit.
+    public var timeout: Duration? = .seconds(10)
+    /// The attributes of the program that sends the traces.
+    public var resource: [String: String] = ["service.name": "interlock"]
+    var encoding: ExportRequest.Encoding = .json
+    /// For the log: what the environment asked for in vain.
+    var remarks: [String] = []
 
     public init(url: String, headers: HTTPHeaders = [:], proxy: HTTPProxy? = nil) {
         self.url = url

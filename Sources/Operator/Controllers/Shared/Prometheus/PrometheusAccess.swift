@@ -1,5 +1,4 @@
 import HTTP
-import KubeClient
 import Prometheus
 
 /// The Prometheus server with the GPU utilisation. Only the controller's command line sets it: with a setting in the
@@ -12,8 +11,22 @@ public struct PrometheusAccess: Sendable, Hashable {
     public var tokenFile: String?
     /// A file with the trusted certificate authorities in PEM; nil for those of the system.
     public var authorities: String?
-    /// The environment with `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. Empty for no proxy.
+    /// The environment with `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, and the variables of AWS' tools.
     public var environment: [String: String]
+    /// Sent with each query, such as `X-Scope-OrgID`. Not for secrets.
+    public var headers: HTTPHeaders = [:]
+    /// The files with the values of secret headers, by the headers' names; read for each query.
+    public var headerFiles: [String: String] = [:]
+    /// For basic authentication, with the password in `passwordFile`.
+    public var user: String?
+    /// Read for each query.
+    public var passwordFile: String?
+    /// Whether queries are signed for Amazon Managed Service for Prometheus, with keys that `environment` leads to.
+    public var signsForAWS: Bool = false
+    /// Of the signature; nil for the one in the address, or else in the environment.
+    public var region: String?
+    /// Whether secrets may go to another machine without TLS.
+    public var allowsHTTP: Bool = false
 
     public init(
         url: String, tokenFile: String? = nil, authorities: String? = nil, environment: [String: String] = [:]
@@ -27,10 +40,7 @@ public struct PrometheusAccess: Sendable, Hashable {
     /// Why the settings are invalid; nil if they are valid.
     public var problem: String? {
         do throws(PrometheusError) {
-            let address = try PrometheusAddress(url)
-            guard tokenFile == nil || address.scheme == "https" || address.isLocal else {
-                return "the controller sends a token to Prometheus only over TLS; use an address with https"
-            }
+            _ = try signIn(at: try PrometheusAddress(url))
             return nil
         } catch {
             return error.description
@@ -42,15 +52,8 @@ public struct PrometheusAccess: Sendable, Hashable {
         let proxy = address.isLocal ? nil : HTTPProxy(environment: environment, scheme: address.scheme)
         var configuration = PrometheusClient.Configuration(
             address: address, tls: HTTPClientTLS(authorities: authorities.map { .file($0) }), proxy: proxy)
-        if let tokenFile { configuration.token = { try Self.token(in: tokenFile) } }
+        configuration.signIn = try signIn(at: address)
         return PrometheusClient(configuration)
-    }
-
-    /// The client rejects an empty token, so a file with several lines is an error.
-    private static func token(in file: String) throws -> String {
-        let text = String(decoding: try LocalFile.read(file, limit: maximumTokenBytes), as: UTF8.self)
-        let lines = text.split(whereSeparator: \.isNewline)
-        return lines.count == 1 ? String(lines[0]) : ""
     }
 }
 

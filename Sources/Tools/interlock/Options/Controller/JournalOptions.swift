@@ -1,8 +1,8 @@
+import AWS
 import ArgumentParser
 import Controllers
 import Evidence
 import FoundationEssentials
-import HTTP
 import InterlockClient
 import KubeCore
 import KubeRuntime
@@ -28,15 +28,21 @@ struct JournalOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Bucket that gets a copy of the journal each minute, as s3://BUCKET/PREFIX.",
-            discussion: "Keys come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.", valueName: "bucket"))
+            discussion: """
+                Keys come from the variables of AWS' tools: AWS_ACCESS_KEY_ID, web identity (IRSA), a credentials file, \
+                or the container's credentials (EKS Pod Identity). Temporary keys are renewed.
+                """, valueName: "bucket"))
     var journalBucket: String?
-
-    @Option(help: ArgumentHelp("Region of the bucket.", valueName: "region"))
-    var journalRegion = "us-east-1"
 
     @Option(
         help: ArgumentHelp(
-            "Address of an S3-compatible server. Default: that of AWS in the region.", valueName: "url"))
+            "Region of the bucket. Default: $AWS_REGION, $AWS_DEFAULT_REGION or us-east-1.", valueName: "region"))
+    var journalRegion: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Address of an S3-compatible server. Default: $AWS_ENDPOINT_URL_S3, $AWS_ENDPOINT_URL, or AWS in the region.",
+            valueName: "url"))
     var journalEndpoint: String?
 
     @Option(
@@ -95,17 +101,18 @@ struct JournalOptions: ParsableArguments {
 
     private func bucket(_ text: String) throws -> Bucket {
         let environment = ConnectionOptions.environment
-        guard let credentials = BucketCredentials(environment: environment) else {
-            throw CommandExit.error("--journal-bucket needs the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
-        }
-        do throws(BucketError) {
-            let address = try BucketAddress(text, region: journalRegion, endpoint: journalEndpoint)
-            let scheme = journalEndpoint?.hasPrefix("http://") == true ? "http" : "https"
+        let region = journalRegion ?? AWSRegion.configured(in: environment) ?? "us-east-1"
+        do {
+            let endpoint = journalEndpoint ?? AWSEndpoint.configured(for: "S3", in: environment)
+            let address = try BucketAddress(text, region: region, endpoint: endpoint)
             return Bucket(
-                address, proxy: HTTPProxy(environment: environment, scheme: scheme),
-                now: { Timestamp.systemNow().microseconds / 1_000_000 }, credentials: { credentials })
+                address, source: try CredentialSource.configured(by: environment, region: region),
+                tls: AWSEndpoint.tls(in: environment),
+                proxy: try address.server().proxy(in: environment),
+                allowsChecksums: environment["AWS_REQUEST_CHECKSUM_CALCULATION"]?.lowercased() != "when_required",
+                now: { Timestamp.systemNow().microseconds / 1_000_000 })
         } catch {
-            throw CommandExit.error("\(error)")
+            throw CommandExit.error("--journal-bucket: \(error)")
         }
     }
 }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import Controllers
+import HTTP
+import Text
 
 /// Options of the Prometheus server that measures GPU use (`retireAfterIdle`).
 struct PrometheusOptions: ParsableArguments {
@@ -24,18 +26,84 @@ struct PrometheusOptions: ParsableArguments {
             "PEM file with its CAs. Default: the CAs of the system.", valueName: "file"))
     var prometheusCaFile: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Header for each query, such as X-Scope-OrgID=platform. Can be repeated. Not for secrets.",
+            valueName: "name=value"))
+    var prometheusHeader: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Header whose secret value is in a file, read for each query. Can be repeated.", valueName: "name=file"))
+    var prometheusHeaderFile: [String] = []
+
+    @Option(help: ArgumentHelp("User for basic authentication.", valueName: "name"))
+    var prometheusUser: String?
+
+    @Option(help: ArgumentHelp("File with the user's password, read for each query.", valueName: "file"))
+    var prometheusPasswordFile: String?
+
+    @Flag(
+        name: .customLong("prometheus-sigv4"),
+        help: ArgumentHelp(
+            "Sign queries for Amazon Managed Service for Prometheus.",
+            discussion: "Keys come from the same variables as those of --journal-bucket."))
+    var prometheusSigns = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Region of the signature. Default: the one in the URL, or $AWS_REGION.", valueName: "region"))
+    var prometheusRegion: String?
+
+    @Flag(help: "Send credentials to another machine without TLS. Others on the network can then read them.")
+    var prometheusAllowHTTP = false
+
     /// Nil without --prometheus-url.
     func access() throws -> PrometheusAccess? {
-        guard let prometheusURL else {
-            guard prometheusTokenFile == nil, prometheusCaFile == nil else {
-                throw CommandExit.error("--prometheus-token-file and --prometheus-ca-file need --prometheus-url")
-            }
-            return nil
+        var access = PrometheusAccess(url: "", tokenFile: prometheusTokenFile, authorities: prometheusCaFile)
+        for (name, value) in try Self.pairs(prometheusHeader, of: "--prometheus-header", form: "NAME=VALUE") {
+            access.headers.add(name, value)
         }
-        let access = PrometheusAccess(
-            url: prometheusURL, tokenFile: prometheusTokenFile, authorities: prometheusCaFile,
-            environment: ConnectionOptions.environment)
+        for (name, file) in try Self.pairs(prometheusHeaderFile, of: "--prometheus-header-file", form: "NAME=FILE") {
+            guard access.headerFiles.updateValue(file, forKey: name) == nil else {
+                throw CommandExit.error("--prometheus-header-file names a header twice; leave one out")
+            }
+        }
+        (access.user, access.passwordFile) = (prometheusUser, prometheusPasswordFile)
+        (access.signsForAWS, access.region, access.allowsHTTP) = (
+            prometheusSigns, prometheusRegion, prometheusAllowHTTP
+        )
+        guard let prometheusURL else {
+            if access == PrometheusAccess(url: "") { return nil }
+            throw CommandExit.error("the other options for Prometheus need --prometheus-url")
+        }
+        guard prometheusRegion == nil || prometheusSigns else {
+            throw CommandExit.error("--prometheus-region needs --prometheus-sigv4")
+        }
+        (access.url, access.environment) = (prometheusURL, ConnectionOptions.environment)
         if let problem = access.problem { throw CommandExit.error("--prometheus-url: \(problem)") }
+        if let header = access.headers.first(where: { Self.isSecret($0.name) }) {
+            throw CommandExit.error(
+                """
+                the header \(header.name) looks like a secret, and every reader of the pod can see arguments; put its \
+                value into a file, and give --prometheus-header-file \(header.name)=FILE
+                """)
+        }
         return access
+    }
+
+    private static func isSecret(_ header: String) -> Bool {
+        ["auth", "cookie", "key", "password", "secret", "token"].contains {
+            header.lowercased().firstRange(of: $0) != nil
+        }
+    }
+
+    /// An error does not repeat the argument, which may be a secret.
+    private static func pairs(_ arguments: [String], of option: String, form: String) throws -> [(String, String)] {
+        try arguments.map { argument in
+            let parts = argument.split(separator: "=", maxSplits: 1).map(\.withoutOuterSpace)
+            guard parts.count == 2 else { throw CommandExit.error("\(option) must have the form \(form)") }
+            return (parts[0], parts[1])
+        }
     }
 }

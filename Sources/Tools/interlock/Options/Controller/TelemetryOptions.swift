@@ -38,7 +38,10 @@ struct TelemetryOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "OpenTelemetry collector that gets a trace of each task, as http://collector:4318.",
-            discussion: "Default: $OTEL_EXPORTER_OTLP_ENDPOINT, with the headers in $OTEL_EXPORTER_OTLP_HEADERS.",
+            discussion: """
+                Default: $OTEL_EXPORTER_OTLP_TRACES_ENDPOINT or $OTEL_EXPORTER_OTLP_ENDPOINT. Headers, certificates and \
+                the protocol come from OpenTelemetry's other variables.
+                """,
             valueName: "url"))
     var otlpEndpoint: String?
 

@@ -189,7 +189,7 @@ struct EscalationScenarioTests {
         try await run { stage in
             try await stage.cluster.withController(configuration: stage.configuration()) {
                 try await stage.scenario.setUp()
-                try await stage.policy { $0.escalateTo?.webhook.format = .slack }
+                try await stage.policy { $0.escalateTo?.webhook.messageFormat = .slack }
                 let elsewhere = GuardPolicy.make("elsewhere") { spec in
                     spec.match.namespaces = ["other-*"]
                     var target = InterlockAPI.Escalation()

@@ -4,6 +4,7 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import OpenTelemetry
 import Synchronization
 import Testing
 
@@ -41,7 +42,7 @@ struct TaskTraceTests {
         #expect(
             Set(trace.spans.map(\.id)).count == 6
                 && trace.spans.dropFirst().allSatisfy { $0.parent == trace.spans[0].id })
-        let span = TaskTrace.request([trace])["resourceSpans"]?[0]?["scopeSpans"]?[0]?["spans"]?[0]
+        let span = TaskTrace.request([trace], resource: [:]).json["resourceSpans"]?[0]?["scopeSpans"]?[0]?["spans"]?[0]
         #expect(span?["startTimeUnixNano"] == "10000000000" && span?["status"]?["code"] == 2)
     }
 

@@ -1,15 +1,15 @@
 import HTTP
 import Testing
 
-@testable import ObjectStorage
+@testable import AWS
 
 /// The examples of "Authenticating Requests: Using the Authorization Header" in the manual of Amazon S3.
 @Suite("Signing requests to S3")
 struct RequestSignerTests {
     private static let signer = RequestSigner(
-        credentials: BucketCredentials(
+        credentials: AWSCredentials(
             accessKey: "AKIAIOSFODNN7EXAMPLE", secretKey: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"),
-        region: "us-east-1")
+        region: "us-east-1", service: "s3")
 
     struct Example: Sendable, CustomTestStringConvertible {
         var method = "GET"
@@ -43,16 +43,5 @@ struct RequestSignerTests {
             example.method, host: "examplebucket.s3.amazonaws.com", path: example.path, query: example.query,
             headers: example.headers, body: Array(example.body.utf8), at: 1_369_353_600)
         #expect(headers["authorization"]?.hasSuffix("Signature=\(example.signature)") == true)
-    }
-
-    @Test("a bucket's address is read, and a wrong one is explained")
-    func addresses() throws {
-        let address = try BucketAddress("s3://audit/interlock/", region: "eu-west-1")
-        #expect(address.path(of: "a b/1") == "/audit/interlock/a%20b/1")
-        #expect(address.host == "s3.eu-west-1.amazonaws.com")
-        #expect(try BucketAddress("s3://audit", endpoint: "http://127.0.0.1:5000/").host == "127.0.0.1:5000")
-        for text in ["audit", "s3://", "s3://A", "s3://a b c"] {
-            #expect(throws: BucketError.self) { try BucketAddress(text) }
-        }
     }
 }

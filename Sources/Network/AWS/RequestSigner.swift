@@ -2,13 +2,19 @@ import Cryptography
 import HTTP
 import Text
 
-/// Signs requests with AWS Signature Version 4, which all S3-compatible servers accept.
+/// Signs requests with AWS Signature Version 4, which all S3-compatible servers accept, too.
 ///
 /// libcurl can do it, too, but before version 8.5 it signs some requests wrongly.
-struct RequestSigner: Sendable {
-    let credentials: BucketCredentials
-    let region: String
-    var service = "s3"
+package struct RequestSigner: Sendable {
+    private let credentials: AWSCredentials
+    private let region: String
+    private let service: String
+
+    package init(credentials: AWSCredentials, region: String, service: String) {
+        self.credentials = credentials
+        self.region = region
+        self.service = service
+    }
 
     /// Adds the headers that prove who sends the request.
     ///
@@ -16,7 +22,7 @@ struct RequestSigner: Sendable {
     ///   - path: percent-encoded.
     ///   - query: names and values, not encoded.
     ///   - seconds: the time since 1970.
-    func sign(
+    package func sign(
         _ method: String, host: String, path: String, query: [(String, String)] = [], headers: [(String, String)] = [],
         body: [UInt8], at seconds: Int64
     ) -> HTTPHeaders {
@@ -24,10 +30,14 @@ struct RequestSigner: Sendable {
         let digest = Hexadecimal.text(Digest.sha256(body))
         var signed = headers + [("host", host), ("x-amz-content-sha256", digest), ("x-amz-date", time)]
         if let token = credentials.sessionToken { signed.append(("x-amz-security-token", token)) }
-        signed = signed.map { ($0.lowercased(), $1) }.sorted { $0.0 < $1.0 }
+        signed = signed.map { ($0.lowercased(), $1.split(separator: " ").joined(separator: " ")) }.sorted {
+            $0.0 < $1.0
+        }
         let names = signed.map(\.0).joined(separator: ";")
+        // All services but S3 sign a path that is encoded twice.
+        let signedPath = service == "s3" ? path : PercentEncoding.encode(path, except: "-._~/")
         let canonical = [
-            method, path, Self.text(of: query), signed.map { "\($0):\($1)\n" }.joined(), names, digest,
+            method, signedPath, Self.text(of: query), signed.map { "\($0):\($1)\n" }.joined(), names, digest,
         ].joined(separator: "\n")
         let scope = "\(time.prefix(8))/\(region)/\(service)/aws4_request"
         let text = "AWS4-HMAC-SHA256\n\(time)\n\(scope)\n\(Hexadecimal.text(Digest.sha256(canonical.utf8)))"
