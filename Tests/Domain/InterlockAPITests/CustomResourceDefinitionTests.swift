@@ -105,7 +105,12 @@ struct CustomResourceDefinitionTests {
             let path = try #require(column["jsonPath"]?.stringValue)
             #expect(path.hasPrefix("."))
             let field = path.dropFirst().replacing(#"[?(@.type=="Ready")]"#, with: "[]")
-            #expect(fields.contains(String(field)) || field == "metadata.creationTimestamp", "\(resource.name) \(path)")
+            // `spec['a','b']` shows the first of several fields.
+            let parts = field.split(separator: "['")
+            let alternatives = parts.dropFirst().flatMap { $0.dropLast(2).split(separator: "','") }
+            for field in alternatives.isEmpty ? [String(field)] : alternatives.map({ "\(parts[0]).\($0)" }) {
+                #expect(fields.contains(field) || field == "metadata.creationTimestamp", "\(resource.name) \(path)")
+            }
             #expect(column["description"]?.stringValue?.hasSuffix(".") == true)
         }
     }

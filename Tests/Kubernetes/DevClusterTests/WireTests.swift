@@ -26,7 +26,7 @@ struct WireTests {
             (".spec.a", #"["x"]"#), ("{.spec.a}", #"["x"]"#), (".spec['b.c']", "[1]"), (".spec.list[0].n", #"["p"]"#),
             (".spec.list[-1].n", #"["q"]"#), (".spec.list[*].n", #"["p","q"]"#),
             (#".spec.list[?(@.n=="q")].v"#, "[2]"), (#".spec.list[?(@.n!='q')].v"#, "[1]"), (".spec.none.x", "[]"),
-            (".spec.b\\.c", "[1]"),
+            (".spec.b\\.c", "[1]"), (".spec['none','a']", #"["x"]"#), (".spec['a','b.c']", #"["x"]"#),
         ])
     func jsonPaths(_ path: String, _ expected: String) throws {
         let object: JSONValue = [

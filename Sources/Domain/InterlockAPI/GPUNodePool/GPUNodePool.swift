@@ -20,9 +20,9 @@ public struct GPUNodePool: CustomResource {
             from it, the difference is a change that waits for policies and approvals.
             """,
         columns: [
-            .init("Class", ".spec.gpuClass", "GPU class of the nodes. Empty if the pool lists several."),
+            .init("Class", ".spec['gpuClass','gpuClasses']", "GPU class of the nodes, or their classes."),
             .init(
-                "Want", ".spec.replicas", type: "integer",
+                "Want", ".spec['replicas','initialReplicas']", type: "integer",
                 "Nodes or GPUs that the spec requests. Empty if only tasks set the number."),
             .init("Admitted", ".status.replicas", type: "integer", "Nodes or GPUs that Interlock admitted."),
             .init("Ready", ".status.readyReplicas", type: "integer", "Nodes or GPUs that are ready."),

@@ -1,9 +1,11 @@
 import JSON
 
-/// The part of Kubernetes' JSONPath that printer columns use: `.a.b`, `['a.b']`, `[0]`, `[*]`, `[?(@.x=="y")]`.
+/// The part of Kubernetes' JSONPath that printer columns use: `.a.b`, `['a.b']`, `['a','b']`, `[0]`, `[*]`, `[?(@.x=="y")]`.
 struct JSONPath: Sendable {
     private enum Step: Sendable {
         case member(String)
+        /// Of several members, the first that exists: a column shows only one.
+        case firstMember([String])
         case index(Int)
         case all
         case filter([String], isEqual: Bool, String)
@@ -55,7 +57,8 @@ struct JSONPath: Sendable {
         if inner == "*" { return .all }
         if let index = Int(inner) { return .index(index) }
         if let quote = inner.first, quote == "'" || quote == "\"", inner.last == quote, inner.count >= 2 {
-            return .member(String(inner.dropFirst().dropLast()))
+            let names = inner.dropFirst().dropLast().split(separator: "\(quote),\(quote)").map(String.init)
+            return .firstMember(names)
         }
         guard inner.hasPrefix("?("), inner.hasSuffix(")") else { return nil }
         return filter(inner.dropFirst(2).dropLast())
@@ -103,6 +106,8 @@ struct JSONPath: Sendable {
         switch step {
         case .member(let key):
             return value[key].map { [$0] } ?? []
+        case .firstMember(let keys):
+            return Array(keys.compactMap { value[$0] }.prefix(1))
         case .index(let index):
             guard let elements = value.arrayValue else { return [] }
             let position = index < 0 ? elements.count &+ index : index
