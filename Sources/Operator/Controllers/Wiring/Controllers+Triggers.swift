@@ -166,9 +166,13 @@ extension Controllers {
         cluster.namespaces.onChange { change in if change.changesLabels { requeueAll() } }
     }
 
-    /// A task that ends may let the next one of its schedule begin.
+    /// A task that ends may let the next one of its schedule begin. Agents and policies decide whether tasks can pass.
     func connect(to cache: Informer<ScheduledTask>, _ cluster: ClusterCache) {
         schedules.watch(cache)
+        schedules.watch(cluster.agents) { change in
+            Self.changesEligibility(change) ? cache.store.objects(in: change.key.namespace).map(\.key) : []
+        }
+        schedules.watch(cluster.policies) { change in change.changesSpec ? cache.store.objects.map(\.key) : [] }
         schedules.watch(cluster.tasks) { change in
             change.object.owners(of: ScheduledTask.kind).map {
                 ObjectKey(namespace: change.key.namespace, name: $0.name)

@@ -87,7 +87,7 @@ struct Controllers: Sendable {
         }
         schedules = register("scheduledtask", objects: { services.schedules?.store.keys ?? [] }) { services in
             ScheduledTaskReconciler(
-                context: services.context, approvals: services.approvals,
+                context: services.context, approvals: services.approvals, admission: services.admission,
                 gate: WriteGate(context: services.context, admission: services.admission), schedules: services.schedules
             )
         }

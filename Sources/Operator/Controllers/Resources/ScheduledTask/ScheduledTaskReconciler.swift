@@ -9,6 +9,7 @@ import Providers
 struct ScheduledTaskReconciler: Reconciler {
     let context: ControllerContext
     let approvals: ApprovalVerifier
+    let admission: AdmissionService
     let gate: WriteGate
     let schedules: Informer<ScheduledTask>?
 
@@ -97,7 +98,33 @@ struct ScheduledTaskReconciler: Reconciler {
         }
         let outdated = Set(ScheduleMachine.outdated(runs, object.spec))
         for run in runs where outdated.contains(run.name) { _ = try await delete(run, of: object, at: now) }
-        return try await report(message, reason: ConditionReason.scheduled, on: object, earlier: status, now: now)
+        let state = obstacle(of: object, askedBy: provenance, at: now) ?? (ConditionReason.scheduled, message)
+        return try await report(state.message, reason: state.reason, on: object, earlier: status, now: now)
+    }
+
+    /// Why no task of the schedule can pass as things are. Nobody should learn that only in the morning.
+    private func obstacle(of object: ScheduledTask, askedBy provenance: Provenance, at now: Timestamp) -> (
+        reason: String, message: String
+    )? {
+        guard !object.spec.suspend else { return nil }
+        if let reason = Self.unprovenReason(provenance) { return (ConditionReason.unknownRequester, reason) }
+        guard context.cluster.notReadyReason() == nil else { return nil }
+        var task = task(named: object.metadata.name, of: object)
+        task.metadata.labels = object.spec.taskTemplate.metadata.labels
+        let namespace = object.metadata.namespace
+        let prospect = ScheduleProspect(
+            task: task, provenance: provenance,
+            agent: admission.agent(of: task).requested(by: provenance, agentGroups: approvals.agentGroups),
+            namespaceLabels: context.cluster.labels(ofNamespace: namespace),
+            pools: task.spec.changes.compactMap {
+                context.cluster.pools.store[ObjectKey(namespace: namespace, name: $0.target.name)]?.value
+            })
+        // These rules have no budgets, so what was spent does not matter.
+        let denials = prospect.denials(
+            in: admission.lock.assumed.gateContext(for: object.metadata.uid, spend: .nothingSpent, at: now))
+        guard !denials.isEmpty else { return nil }
+        let message = "its tasks will be denied: \(denials.joined(separator: "; "))"
+        return (ConditionReason.denied, ReadyState.clipped(message))
     }
 
     /// Who is responsible for the tasks has to be as certain as for tasks that people create.
@@ -122,7 +149,7 @@ struct ScheduledTaskReconciler: Reconciler {
             context.record(object, reason: reason, action: "Schedule", note: message, isWarning: true)
         }
         let next = status.nextScheduleTime.map { max($0 - now, .seconds(1)) }
-        return .after(isGood ? min(next ?? .seconds(3_600), .seconds(3_600)) : .seconds(60))
+        return .after(min(next ?? .seconds(3_600), .seconds(isGood ? 3_600 : 60)))
     }
 }
 
@@ -197,7 +224,7 @@ extension ScheduledTaskReconciler {
             at: now)
     }
 
-    /// A task of the schedule, as far as halts need to know it.
+    /// A task of the schedule, with its name and spec.
     private func task(named name: String, of schedule: ScheduledTask) -> AgentTask {
         var metadata = ObjectMeta(name: name)
         metadata.namespace = schedule.metadata.namespace

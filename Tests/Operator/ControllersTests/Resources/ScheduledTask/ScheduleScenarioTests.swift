@@ -60,6 +60,55 @@ struct ScheduleScenarioTests {
         }
     }
 
+    @Test("a schedule whose agent does not exist says so at once, until the agent is there")
+    func missingAgent() async throws {
+        try await ObjectScenario.run { objects in
+            let key = objects.scenario.key("hourly")
+            try await objects.cluster.apply(schedule { $0.taskTemplate.spec.agent = "night" })
+            let object = try await objects.cluster.expectReason("Denied", of: ScheduledTask.self, key)
+            #expect(object.status.message?.hasPrefix("its tasks will be denied: AgentConfig night does not") == true)
+            try await objects.cluster.apply(agent(users: ["alice"]))
+            try await objects.cluster.expectReason("Scheduled", of: ScheduledTask.self, key)
+        }
+    }
+
+    private func agent(users: [String]) -> AgentConfig {
+        var config = AgentConfig.make("night", in: Scenario.namespace)
+        config.spec.users = users
+        return config
+    }
+
+    @Test("a schedule says at once that its agent refuses its requester")
+    func refusedRequester() async throws {
+        try await ObjectScenario.run { objects in
+            try await objects.cluster.apply(agent(users: ["agent-bot"]))
+            try await objects.cluster.expectReason("Delivered", of: AgentConfig.self, objects.scenario.key("night"))
+            try await objects.cluster.apply(schedule { $0.taskTemplate.spec.agent = "night" })
+            let object = try await objects.cluster.expectReason(
+                "Denied", of: ScheduledTask.self, objects.scenario.key("hourly"))
+            #expect(object.status.message?.hasSuffix("spec.users of its AgentConfig allows only agent-bot") == true)
+            #expect(object.status.nextScheduleTime != nil)
+        }
+    }
+
+    @Test("a size that a policy never allows is reported, and a step that is too large today is not")
+    func bounds() async throws {
+        try await ObjectScenario.run { objects in
+            let key = objects.scenario.key("hourly")
+            try await objects.scenario.policy {
+                $0.bounds = PolicyBounds()
+                $0.bounds?.maxNodesPerPool = 8
+                $0.bounds?.maxScaleStep = 1
+            }
+            try await objects.cluster.apply(schedule { $0.taskTemplate.spec.changes = [.scale("h100", to: 9)] })
+            let object = try await objects.cluster.expectReason("Denied", of: ScheduledTask.self, key)
+            #expect(object.status.message?.contains("more than the 8 of maxNodesPerPool") == true)
+            #expect(object.status.message?.contains("maxScaleStep") == false)
+            try await objects.cluster.apply(schedule { $0.taskTemplate.spec.changes = [.scale("h100", to: 8)] })
+            try await objects.cluster.expectReason("Scheduled", of: ScheduledTask.self, key)
+        }
+    }
+
     /// A schedule that is due once within the test, and the time at which it is.
     private func once(
         _ objects: ObjectScenario, _ edit: (inout ScheduledTaskSpec) -> Void = { _ in }
