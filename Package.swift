@@ -331,7 +331,8 @@ let package = Package(
         Layer.tools.tests(
             "InterlockConsoleTests",
             [
-                "Gate", "HTML", "HTTPServer", "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockTestKit",
+                "Differences", "HTML", "HTTPServer", "InterlockAPI", "InterlockClient", "InterlockConsole",
+                "InterlockTestKit",
                 "KubeClient", "KubeCore",
             ]),
         Layer.tools.tests(

@@ -33,6 +33,9 @@ struct ConsoleErrorTests {
     @Test("a form without a reason is the visitor's mistake, and an unknown action is not found")
     func ofVisitor() async throws {
         #expect(try await status(of: "/answer", form: "reason=+", ifServerSays: 503) == 400)
+        // Without its digest, a form would approve whatever plan there is.
+        let unbound = "reason=ok&verb=approve&kind=AgentTask&namespace=shop&name=a&digest="
+        #expect(try await status(of: "/answer", form: unbound, ifServerSays: 503) == 400)
         #expect(try await status(of: "/other", form: "reason=test", ifServerSays: 503) == 404)
     }
 }

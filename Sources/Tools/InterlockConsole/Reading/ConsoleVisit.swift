@@ -27,28 +27,35 @@ struct ConsoleVisit: Sendable {
     func shows(namespace: String) -> Bool { namespaces == .all || namespaces.names.contains(namespace) }
 
     /// The objects of a kind in the namespaces that are shown. A refusal is an error, and never an empty list.
-    func all(_ kind: ResourceKind) async throws -> [JSONValue] {
+    func all<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {
+        try await list(Resource.kind) { page in try page.map { json in try Resource(json: json) } }
+    }
+
+    /// The same for tasks, pools or agents.
+    func objects(_ kind: ResourceKind) async throws -> [GuardedObject] {
+        try await list(kind) { GuardedObject.decodable(among: $0, kind: kind) }
+    }
+
+    /// Each page is decoded before the next is read: the documents of 10,000 tasks are more than the console's pod may hold.
+    func list<Item>(_ kind: ResourceKind, decode: ([JSONValue]) throws -> [Item]) async throws -> [Item] {
         guard !kind.isNamespaced || !namespaces.names.isEmpty else {
             throw ClientError(
                 .forbidden,
-                "You may not list the whole cluster, and no namespace was found that you may list. Name one in the menu of namespaces."
-            )
+                """
+                You may not list the whole cluster, and no namespace was found that you may list. Name one in the menu of \
+                namespaces.
+                """)
         }
-        var all: [JSONValue] = []
+        var items: [Item] = []
         for namespace in kind.isNamespaced ? namespaces.names : [""] {
-            let options = ListOptions(limit: 500, dropsManagedFields: true)
-            all += try await session.client.listAll(kind, namespace: namespace, options: options).objects
+            var options = ListOptions(limit: 500, dropsManagedFields: true)
+            repeat {
+                let page = try await session.client.list(kind, namespace: namespace, options: options)
+                items += try decode(page.objects)
+                options.continueToken = page.continueToken
+            } while options.continueToken?.isEmpty == false
         }
-        return all
-    }
-
-    func all<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {
-        try await all(Resource.kind).map { json in try Resource(json: json) }
-    }
-
-    /// Tasks, pools or agents.
-    func objects(_ kind: ResourceKind) async throws -> [GuardedObject] {
-        GuardedObject.decodable(among: try await all(kind), kind: kind)
+        return items
     }
 
     /// For a part of a page that the visitor's roles may not cover. The page shows the refusal in its place.

@@ -32,6 +32,12 @@ extension ConnectionOptions {
             && environment["KUBERNETES_SERVICE_HOST"] != nil
     }
 
+    /// Nil in a pod, and if the kubeconfig names none.
+    func contextName() throws -> String? {
+        guard !isInPod else { return nil }
+        return try context ?? Kubeconfig.load(path: kubeconfig, environment: Self.environment).currentContext()
+    }
+
     /// The connection of the controller.
     func clientConfiguration() throws -> APIClient.Configuration {
         let environment = Self.environment

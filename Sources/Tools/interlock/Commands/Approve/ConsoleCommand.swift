@@ -36,9 +36,14 @@ struct ConsoleCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Folder with the controller's journal, for the calls of agents. Not with --listen.", valueName: "folder"),
+            "Folder with the controller's journal, for the history on all pages. Not with --listen.",
+            valueName: "folder"),
         completion: .directory)
     var journal: String?
+
+    @Option(
+        help: ArgumentHelp("The name of the cluster on each page. Default: that of the context.", valueName: "name"))
+    var clusterName: String?
 
     @OptionGroup var connection: ConnectionOptions
 
@@ -54,7 +59,8 @@ struct ConsoleCommand: AsyncParsableCommand {
         if let listen, let url {
             let (host, port) = try ListenAddress.read(listen, of: "--listen")
             let console = try await RunningConsole(
-                behind: url, host: host, port: port, connection: try connection.clientConfiguration())
+                behind: url, host: host, port: port, connection: try connection.clientConfiguration(),
+                cluster: try clusterName ?? connection.contextName())
             Terminal.writeError("interlock: listens at \(console.address) for \(console.origin)")
             await InterruptSignal.wait()
             return await console.stop()
@@ -63,7 +69,9 @@ struct ConsoleCommand: AsyncParsableCommand {
     }
 
     private func serveHere(_ session: ClusterSession) async throws {
-        let console = try await RunningConsole(for: session, port: port, journal: journal.map { JournalFolder($0) })
+        let console = try await RunningConsole(
+            for: session, port: port, journal: journal.map { JournalFolder($0) },
+            cluster: try clusterName ?? connection.contextName())
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         await console.announce(on: terminal, opensBrowser: open)
         await InterruptSignal.wait()

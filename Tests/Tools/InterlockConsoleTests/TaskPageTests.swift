@@ -1,0 +1,89 @@
+import Differences
+import HTML
+import InterlockAPI
+import KubeCore
+import Testing
+
+@testable import InterlockClient
+@testable import InterlockConsole
+
+@Suite("The page of a task")
+struct TaskPageTests {
+    private func text(
+        _ task: AgentTask, approval: ApproverEligibility = .counts([]), isVerified: Bool = true, link: String? = nil
+    ) -> String {
+        let object = GuardedObject(task)
+        var difference = ChangeDifference(change: task.spec.changes[0].name, lines: [])
+        difference.isVerified = isVerified
+        let plan = PlanView(
+            object: object, summary: object.summary, differences: [difference],
+            reader: ReportReader(user: "alice", approval: approval, denial: .counts([])), user: "alice",
+            linkedDigest: link,
+            now: WaitingPlan.now)
+        return WaitingPlan.text(of: TaskPage(task: task, plan: plan, timeline: "").page)
+    }
+
+    private static let approve = #"value="approve""#
+
+    @Test("the page and its form name the digest that is shown")
+    func bound() {
+        let (text, digest) = (text(WaitingPlan.task("one", pool: "h100")), WaitingPlan.digest("a"))
+        #expect(text.contains(#"data-binding="\#(digest)""#) && text.contains(#"name="digest" value="\#(digest)""#))
+        #expect(text.contains(Self.approve) && !text.contains(#"name="confirm""#))
+    }
+
+    @Test("a deletion asks for its name")
+    func deletion() {
+        let text = text(WaitingPlan.task("one", pool: "ranker", impact: .destructive))
+        #expect(text.contains("To approve, type <code>ranker</code>") && text.contains(#"name="confirm""#))
+    }
+
+    @Test(
+        "there is no Approve for a plan that cannot be shown whole, is planned again, or is not the reader's to approve"
+    )
+    func withoutButton() {
+        var task = WaitingPlan.task("one", pool: "h100")
+        #expect(!text(task, isVerified: false).contains(Self.approve))
+        let refused = text(task, approval: .no("you asked for it"))
+        #expect(
+            !refused.contains(Self.approve) && refused.contains("you asked for it")
+                && refused.contains(#"value="deny""#))
+        task.metadata.generation += 1
+        #expect(!text(task).contains(Self.approve) && text(task).contains("being planned again"))
+    }
+
+    @Test("after the reader's approval, the page says so")
+    func approved() {
+        var task = WaitingPlan.task("one", pool: "h100")
+        var given = GivenApproval()
+        (given.by, given.digest, given.counts) = ("alice", WaitingPlan.digest("a"), true)
+        task.status.approvals?.given = [given]
+        task.status.approvals?.needed[0].have = 1
+        let text = text(task, approval: .no("you already approved it"))
+        #expect(text.contains("Approved. 1 of 2.") && !text.contains(Self.approve) && !text.contains("cannot approve"))
+    }
+
+    @Test("a link to an earlier plan says that it changed, and why")
+    func linked() {
+        var task = WaitingPlan.task("one", pool: "h100")
+        task.status.plan?.previous = [
+            PreviousPlan(digest: WaitingPlan.digest("b"), reason: "the prices changed", at: nil)
+        ]
+        #expect(text(task, link: WaitingPlan.digest("b")).contains("you saw before</strong>: the prices changed"))
+        #expect(!text(task, link: WaitingPlan.digest("a")).contains("you saw before"))
+    }
+
+    @Test("only an https address of the context is a link, and changes in a circle are drawn")
+    func ofAgent() {
+        var task = WaitingPlan.task("one", pool: "h100")
+        task.spec.context = ["https://wiki.example/a", "javascript:alert(1)", "/halt"].map { address in
+            var source = ContextReference()
+            (source.name, source.uri) = ("source", address)
+            return source
+        }
+        task.spec.changes[0].dependsOn = [task.spec.changes[0].name]
+        let text = text(task)
+        #expect(text.contains(#"href="https://wiki.example/a""#) && text.contains(#"class="graph""#))
+        #expect(text.contains("<code>javascript:alert(1)</code>") && text.contains("<code>/halt</code>"))
+    }
+}
