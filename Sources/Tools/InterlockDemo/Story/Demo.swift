@@ -17,17 +17,15 @@ package enum Demo {
         do {
             try await story.open()
             try await story.run()
+            story.report.summary(after: ContinuousClock.now - started)
+            if !story.report.failed.isEmpty { terminal.line("The controller's log: \(stage.controllerLog.path)") }
+            if staysUp { try story.printNextSteps() }
         } catch {
             await stage.stop()
             throw ClientError(error)
         }
-        story.report.summary(after: ContinuousClock.now - started)
+        if staysUp { await end() }
         let isGood = story.report.failed.isEmpty
-        if !isGood { terminal.line("The controller's log: \(stage.controllerLog.path)") }
-        if staysUp {
-            story.printNextSteps()
-            await end()
-        }
         await stage.stop()
         if isGood { try? FileManager.default.removeItem(at: folder) }
         return isGood

@@ -103,14 +103,20 @@ extension ClusterSession {
 
     /// Writes every object of an example file that is compiled into this program.
     func write(example path: String, by method: WriteMethod) async throws {
-        guard let file = EmbeddedFiles.all.first(where: { $0.path == path }) else {
-            throw ClientError(.failed, "this program does not contain the example \(path)")
-        }
-        for document in try YAMLParser.documents(in: file.text, source: path) {
+        for document in try YAMLParser.documents(in: try EmbeddedFiles.text(of: path), source: path) {
             switch method {
             case .apply: try await apply(document.value)
             case .create: try await create(document.value)
             }
         }
+    }
+}
+
+extension EmbeddedFiles {
+    static func text(of path: String) throws -> String {
+        guard let file = all.first(where: { $0.path == path }) else {
+            throw ClientError(.failed, "this program does not contain the example \(path)")
+        }
+        return file.text
     }
 }

@@ -20,8 +20,11 @@ extension DemoStory {
     }
 
     /// Commands to try with the user's own kubectl.
-    func printNextSteps() {
+    func printNextSteps() throws {
         let terminal = report.terminal
+        // An installed program has no examples beside it.
+        let task = stage.folder.appending(path: "retire-h100.yaml").path
+        try UserFile.write(Array(try EmbeddedFiles.text(of: "examples/story/11-task-delete-pool.yaml").utf8), to: task)
         terminal.line()
         terminal.line("The API server stays up. In another terminal:")
         terminal.line("  export KUBECONFIG=\(stage.folder.path)/kubeconfig")
@@ -29,7 +32,7 @@ extension DemoStory {
             "kubectl get agenttasks,gpunodepools,agentconfigs,guardpolicies -A",
             "kubectl -n checkout-prod describe agenttask triple-h100",
             "kubectl explain guardpolicy.spec.bounds",
-            "KUBECONFIG=$KUBECONFIG-agent-bot kubectl create -f examples/story/11-task-delete-pool.yaml   # needs two approvals",
+            "KUBECONFIG=$KUBECONFIG-agent-bot kubectl create -f \(task)   # needs two approvals",
             "interlock why agenttask/retire-h100 -n checkout-prod",
             "KUBECONFIG=$KUBECONFIG-alice interlock approve agenttask/retire-h100 -n checkout-prod -m \"CHG-902\"",
             #"kubectl -n checkout-prod patch gpool h100-inference --type merge -p '{"spec":{"replicas":7}}'   # waits, too"#,
