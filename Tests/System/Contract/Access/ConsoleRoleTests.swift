@@ -42,6 +42,9 @@ extension ContractSuite {
                     ("/", key.name), ("/tasks", key.name), ("/pools", "h100"), ("/agents", users.place.agent),
                     ("/money", "Money in"), ("/policies", users.place.policyName), ("/halt", "Nothing is halted"),
                     ("/agenttask/\(key.namespace)/\(key.name)", "Serve the peak"),
+                    ("/gpunodepool/\(key.namespace)/h100", key.name), ("/search?q=h100", "h100"),
+                    ("/agentconfig/\(key.namespace)/\(users.place.agent)", users.place.agent),
+                    ("/activity", "Activity"),
                 ] {
                     let page = try await browser.send(path)
                     #expect(page.status == 200 && page.text.contains(text), "\(path): \(page)")
