@@ -184,7 +184,8 @@ let package = Package(
         Layer.tools.library(
             "InterlockConsole",
             [
-                "CConsoleFiles", "Summaries", "YAML", "Cryptography", "Differences", "Evidence", "Gate", "HTML",
+                "CConsoleFiles", "Controllers", "Summaries", "YAML", "Cryptography", "Differences", "Evidence", "Gate",
+                "HTML",
                 "HTTPServer", "InterlockAPI",
                 "InterlockClient",
                 "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Text",

@@ -68,7 +68,7 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, approve]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks, spendledgers]
+  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]
 ---
 # For emergencies: `interlock approve --break-glass` needs the verb breakglass instead of approve, and a policy whose breakGlass
@@ -85,5 +85,5 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, breakglass]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks, spendledgers]
+  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]

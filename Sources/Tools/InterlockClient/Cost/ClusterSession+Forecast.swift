@@ -16,7 +16,7 @@ extension ClusterSession {
     }
 
     /// Nil if the caller may not read the namespaces.
-    private func namespaceLabels() async throws -> [String: [String: String]]? {
+    package func namespaceLabels() async throws -> [String: [String: String]]? {
         do {
             let list = try await client.listAll(.namespace, options: ListOptions(limit: 500, dropsManagedFields: true))
             let metadata = try list.objects.map { try ObjectMeta(json: $0["metadata"] ?? .null) }

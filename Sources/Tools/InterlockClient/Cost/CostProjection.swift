@@ -10,6 +10,12 @@ package struct ForecastInput {
     var namespaces: [String: [String: String]]?
     var workloads: [CountedWorkload] = []
 
+    package init(pools: [GPUNodePool], prices: [PriceBook], namespaces: [String: [String: String]]? = nil) {
+        self.pools = pools
+        self.prices = prices
+        self.namespaces = namespaces
+    }
+
     /// The same with only the pools that a budget counts from now on.
     func counted(under policy: GuardPolicy, by ledger: SpendLedger) -> ForecastInput {
         guard let namespaces else { return counted(by: ledger) }

@@ -49,7 +49,7 @@ package struct CostStatement: Hashable {
         input?.workloads = ledgers.flatMap(\.status.workloads).filter { namespace == nil || $0.namespace == namespace }
         if let namespace { input?.pools.removeAll { $0.metadata.namespace != namespace } }
         let ledgers = ledgers.filter { CostMonth(of: $0.spec) == month }.sorted { $0.metadata.name < $1.metadata.name }
-            .map { $0.only(in: namespace) }
+            .map { $0.only(in: namespace.map { [$0] }) }
         let budgets = Dictionary(policies.map { ($0.metadata.name, $0.spec.budget) }) { first, _ in first }
         let whole = ledgers.filter { $0.spec.policy == nil }
         let projections = grouping == .policy ? [] : whole.map { CostProjection(after: $0, input) }
@@ -183,17 +183,5 @@ package struct CostStatement: Hashable {
             }
         }
         return limits
-    }
-}
-
-extension SpendLedger {
-    /// Only the costs of one namespace. The ledger's own forecast is for all namespaces, so it is removed.
-    fileprivate func only(in namespace: String?) -> SpendLedger {
-        guard let namespace, spec.policy == nil else { return self }
-        var ledger = self
-        ledger.status.accounts.removeAll { $0.namespace != namespace }
-        ledger.status.spent = SpendMeter.spent(ledger.status).money
-        ledger.status.forecast = nil
-        return ledger
     }
 }

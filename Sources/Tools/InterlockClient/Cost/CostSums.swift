@@ -12,14 +12,14 @@ struct CostSums {
 
     init(_ grouping: CostStatement.Grouping, of ledger: SpendLedger, _ projection: CostProjection?) {
         for account in ledger.status.accounts {
-            let name = Self.name(grouping, account.namespace, account.pool, account.agent)
+            let name = grouping.name(namespace: account.namespace, pool: account.pool, agent: account.agent)
             spent[name, default: .zero] += ExactAmount(account.month)
             if account.agent == nil || account.agent == SpendScope.several { shared.insert(name) }
         }
         if grouping != .agent { shared = [] }
         guard let projection else { return }
         committed = projection.shares.reduce(into: [:]) { sums, share in
-            let name = Self.name(grouping, share.pool.namespace, share.pool.name, share.agent)
+            let name = grouping.name(namespace: share.pool.namespace, pool: share.pool.name, agent: share.agent)
             sums[name, default: .zero] += share.amount
         }
     }
@@ -36,11 +36,12 @@ struct CostSums {
             return row
         }
     }
+}
 
-    private static func name(
-        _ grouping: CostStatement.Grouping, _ namespace: String, _ pool: String, _ agent: String?
-    ) -> String {
-        switch grouping {
+extension CostStatement.Grouping {
+    /// The row that these costs belong to.
+    package func name(namespace: String, pool: String, agent: String?) -> String {
+        switch self {
         case .namespace, .policy: namespace
         // A ledger merges old accounts, which then name no pool.
         case .pool: "\(namespace)/\(pool.isEmpty ? "(others)" : pool)"

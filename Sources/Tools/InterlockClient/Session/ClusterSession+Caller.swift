@@ -48,6 +48,12 @@ extension ClusterSession {
         }
     }
 
+    /// False only if RBAC is known to refuse. Otherwise the request itself will tell.
+    package func mayTry(_ verb: String, _ kind: ResourceKind, _ key: ObjectKey) async throws -> Bool {
+        try await permission(to: verb, kind, namespace: key.namespace, name: key.name.isEmpty ? nil : key.name)
+            != .denied
+    }
+
     private static let accessReview = ResourceKind(
         group: "authorization.k8s.io", version: "v1", kind: "SelfSubjectAccessReview",
         plural: "selfsubjectaccessreviews", isNamespaced: false)

@@ -31,7 +31,17 @@ extension ConsoleParts {
         case .awaitingApproval?: .wait
         case .applying?, .verifying?: .info
         case .planning?, .suspended?: .plain
-        case nil: state == ConditionReason.ready || state == ConditionReason.delivered ? .good : .wait
+        case nil: tone(ofReason: state)
+        }
+    }
+
+    private static func tone(ofReason reason: String) -> Tone {
+        typealias Reason = ConditionReason
+        return switch reason {
+        case Reason.ready, Reason.delivered, Reason.valid, Reason.scheduled: .good
+        case Reason.provisioning, Reason.replacing, Reason.draining, Reason.evaluating, Reason.rollingOut: .info
+        case Reason.invalid, Reason.refused, Reason.halted, Reason.launchFailed, Reason.providerRefused: .danger
+        default: .wait
         }
     }
 

@@ -10,8 +10,11 @@ enum ObjectTimeline {
     private static let most: Int = 100
 
     /// From the journal if the console has it, and else from the status.
-    static func card(of object: GuardedObject, _ visit: ConsoleVisit) throws -> HTML {
-        guard let journal = visit.journal else { return card(moments(of: object), of: object, now: visit.now) }
+    ///
+    /// - Parameter more: what only the status of this kind has a time for.
+    static func card(of object: GuardedObject, with more: [ObjectAct] = [], _ visit: ConsoleVisit) throws -> HTML {
+        let fromStatus = moments(of: object) + more.map(moment)
+        guard let journal = visit.journal else { return card(fromStatus, of: object, now: visit.now) }
         var filter = JournalFilter()
         (filter.kind, filter.namespace, filter.name) = (
             object.kind.kind, object.metadata.namespace, object.metadata.name
@@ -21,7 +24,7 @@ enum ObjectTimeline {
         while let act = try acts.next() { if act.entry.object.uid == object.metadata.uid { entries.append(act.entry) } }
         let calls = try journal.calls(of: object)
         let known = Set(entries.map(\.id))
-        let own = entries.isEmpty ? moments(of: object) : entries.map(moment)
+        let own = entries.isEmpty ? fromStatus : entries.map(moment)
         return card(
             own + calls.calls.filter { !known.contains($0.id) }.map(moment), of: object,
             warning: acts.damage.warning ?? calls.damage.warning, now: visit.now)
@@ -48,7 +51,7 @@ enum ObjectTimeline {
     static func tone(ofAct act: String) -> Tone {
         switch act {
         case ActName.approved, ActName.admitted, ActName.checkPassed, TaskPhase.succeeded.rawValue: .good
-        case ActName.taskDenied, ActName.changeFailed, ActName.checkFailed: .danger
+        case ActName.taskDenied, ActName.changeFailed, ActName.checkFailed, ConditionReason.halted: .danger
         case ActName.changeStarted, ActName.changeApplied: .info
         default: TaskPhase(rawValue: act) == nil ? .plain : ConsoleParts.tone(ofState: act)
         }
@@ -68,11 +71,17 @@ enum ObjectTimeline {
             at: at, content: ConsoleParts.lines(title, HTML(message ?? "")), tone: tone(ofAct: act))
     }
 
-    /// The acts that the status has a time for, named as the journal names them.
-    static func moments(of object: GuardedObject) -> [ConsoleParts.Moment] {
-        var moments: [ConsoleParts.Moment] = []
-        func add(_ act: String, at: Timestamp?, by: String? = nil, _ message: String? = nil) {
-            if let at { moments.append(moment(act, at: at, by: by, message)) }
+    private static func moment(_ act: ObjectAct) -> ConsoleParts.Moment {
+        moment(act.name, at: act.at, by: act.by, act.message)
+    }
+
+    static func moments(of object: GuardedObject) -> [ConsoleParts.Moment] { acts(of: object).map(moment) }
+
+    /// The acts that the status has a time for.
+    static func acts(of object: GuardedObject) -> [ObjectAct] {
+        var acts: [ObjectAct] = []
+        func add(_ name: String, at: Timestamp?, by: String? = nil, _ message: String? = nil) {
+            if let act = ObjectAct(name, at: at, by: by, message) { acts.append(act) }
         }
         let created = object.metadata.creationTimestamp.flatMap { Timestamp(parsing: $0) }
         if object.task == nil {
@@ -95,6 +104,6 @@ enum ObjectTimeline {
         if let phase = TaskPhase(rawValue: object.state), object.task != nil, phase.isEnd || phase == .stalled {
             add(object.state, at: object.since, object.message)
         }
-        return moments
+        return acts
     }
 }

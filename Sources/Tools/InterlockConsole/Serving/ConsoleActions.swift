@@ -15,10 +15,9 @@ struct ConsoleActions: Sendable {
         switch path {
         case "/answer": try await answer(form)
         case "/rollback": try await rollBack(form)
-        case "/halt", "/resume":
-            let policy = form["policy"].flatMap { $0.isEmpty ? nil : $0 }
-            let situation = try await session.haltSituation(policy)
-            _ = try await session.setHalt(path == "/halt", situation, name: policy, reason: form["reason"])
+        case "/rollout": try await steerRollout(form)
+        case "/halt": try await halt(form)
+        case "/resume": try await resume(form)
         default: throw ClientError(.notFound, "there is no such action")
         }
     }

@@ -11,6 +11,7 @@ enum ConsoleRoutes {
         case "/waiting":
             return ConsoleFrame.response(
                 200, document: try await Queue.read(visit).count.groupedText, type: "text/plain")
+        case MoneyPage.csvPath: return try await MoneyPage.csv(visit)
         default: return nil
         }
     }
@@ -20,7 +21,13 @@ enum ConsoleRoutes {
         case .approvals?: try await ApprovalsPage.read(visit)
         case .tasks?: try await TasksPage.read(visit)
         case .search?: try await SearchPage.read(visit)
-        case .pools?, .money?, .agents?, .policies?, .schedules?, .activity?, .halt?: missing
+        case .pools?: try await PoolsPage.read(visit)
+        case .money?: try await MoneyPage.read(visit)
+        case .agents?: try await AgentsPage.read(visit)
+        case .policies?: try await PoliciesPage.read(visit)
+        case .schedules?: try await SchedulesPage.read(visit)
+        case .activity?: try await ActivityPage.read(visit)
+        case .halt?: try await HaltPage.read(visit)
         case nil: try await object(visit)
         }
     }
@@ -38,6 +45,8 @@ enum ConsoleRoutes {
         }
         switch kind {
         case AgentTask.kind: return try await TaskPage.read(AgentTask(json: json), visit)
+        case GPUNodePool.kind: return try await PoolPage.read(GPUNodePool(json: json), visit)
+        case AgentConfig.kind: return try await AgentPage.read(AgentConfig(json: json), visit)
         default: return missing
         }
     }

@@ -18,22 +18,29 @@ package struct PolicySummary {
         ignoredEntries = policy.ignoredEntries
     }
 
-    package var lines: [String] {
-        var lines = ["GuardPolicy \(name): \(enforcement)"]
-        func section(_ title: String, _ items: [String]) {
+    /// A heading, and what the policy has under it.
+    package struct Section: Sendable, Hashable {
+        package let title: String
+        /// For a policy that only warns or records.
+        package let unenforcedTitle: String
+        package let items: [String]
+    }
+
+    /// Only those with items.
+    package var sections: [Section] {
+        var sections: [Section] = []
+        func section(_ title: String, unenforced: String? = nil, _ items: [String]) {
             guard !items.isEmpty else { return }
-            lines.append("  \(title)")
-            lines += items.map { "  - \(printable($0))" }
+            sections.append(Section(title: title, unenforcedTitle: unenforced ?? title, items: items))
         }
-        lines.append("  matches \(match)")
         section("only where", spec.matchConditions.map { "\($0.name): \($0.expression)" })
-        section("denies", denials + freezes)
-        section("has rules in CEL", rules)
-        section("requires approval", approvals)
+        section("denies", unenforced: "would deny", denials + freezes)
+        section("has rules in CEL", unenforced: "would apply rules in CEL", rules)
+        section("requires approval", unenforced: "would require approval", approvals)
         section("leaves to the baseline approval", baseline)
         section("needs no approval for", waivers)
         section("grants existing NodePools, whatever it matches and enforces", grants)
-        section("makes agents wait", waits)
+        section("makes agents wait", unenforced: "would make agents wait", waits)
         section("checks after each task", checks)
         section("evaluates agents before their first session", evaluations)
         section("counts as one person", people)
@@ -46,7 +53,13 @@ package struct PolicySummary {
         section("expects that agents report", telemetry)
         section("notifies", alerts + escalations)
         section("HAS ENTRIES THAT DO NOTHING", ignoredEntries.map(\.description))
-        section("HAS ERRORS and blocks what it matches", problems.map(\.description))
+        section("HAS ERRORS and blocks what it matches", unenforced: "HAS ERRORS", problems.map(\.description))
+        return sections
+    }
+
+    package var lines: [String] {
+        var lines = ["GuardPolicy \(name): \(enforcement)", "  matches \(match)"]
+        for section in sections { lines += ["  \(section.title)"] + section.items.map { "  - \(printable($0))" } }
         if denials.isEmpty, freezes.isEmpty, rules.isEmpty, approvals.isEmpty, waits.isEmpty, problems.isEmpty {
             lines.append("  denies nothing")
         }
@@ -61,7 +74,7 @@ package struct PolicySummary {
         }
     }
 
-    private var match: String {
+    package var match: String {
         let match = spec.match
         let kinds = match.kinds.map(\.rawValue)
         let operations = match.operations.map { $0 == .delete ? "deletions" : "changes" }

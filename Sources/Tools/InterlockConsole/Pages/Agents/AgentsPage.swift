@@ -1,0 +1,75 @@
+import Controllers
+import Gate
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// All agents; those that need a person first.
+struct AgentsPage {
+    let agents: [AgentConfig]
+    let figures: AgentFigures
+    let address: PageAddress
+    let scope: String
+
+    static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        let agents = try await visit.all(AgentConfig.self)
+        let figures = AgentFigures(
+            tasks: try await visit.unlessForbidden { try await visit.all(AgentTask.self) },
+            ledgers: try await visit.unlessForbidden { try await visit.all(SpendLedger.self) }, now: visit.now)
+        return AgentsPage(agents: agents, figures: figures, address: visit.address, scope: visit.scope).page
+    }
+
+    var page: ConsolePage {
+        let sorted = agents.map { (rank: GuardedObject($0).attention == nil ? 1 : 0, agent: $0) }
+            .sorted { ($0.rank, $0.agent.key) < ($1.rank, $1.agent.key) }.map(\.agent)
+        let paging = Paging(total: sorted.count, at: address)
+        let table = ConsoleTable(
+            caption: "Agents",
+            columns: [
+                .title("Agent"), .prose("New sessions get"), .short("Risk class"), .number("Tasks"), .number("Denied"),
+                .number("GPUs this month"), .short("Breaker"), .short("State"),
+            ], rows: sorted[paging.range].map(row))
+        let empty = ConsoleParts.empty(
+            "No agents yet", "An AgentConfig names an agent, its owner and how far it may act.")
+        return ConsolePage(
+            title: "Agents", section: .agents, below: "Who may ask for changes \(scope), and with which model.",
+            content: agents.isEmpty
+                ? [empty] : [table.html, paging.html, ConsoleParts.quiet("Deleted tasks are not counted.")])
+    }
+
+    private func row(_ agent: AgentConfig) -> [HTML] {
+        let (object, spec) = (GuardedObject(agent), agent.status.admitted ?? agent.spec)
+        let tasks = figures.tasks(of: agent.key)
+        func count(_ number: Int?, phase: TaskPhase?) -> HTML {
+            let query = ["agent": agent.metadata.name, "phase": phase?.rawValue ?? ""]
+            let address = PageAddress(ConsoleSection.tasks.path, query: query).text
+            return number.map { $0 == 0 ? "0" : ConsoleParts.link($0.groupedText, to: address) } ?? ConsoleParts.unknown
+        }
+        let spend = figures.spend(of: agent.key).map { $0.text.map { HTML($0) } ?? ConsoleParts.none }
+        return [
+            ConsoleParts.lines(
+                ConsoleParts.link(agent.metadata.name, to: object.path),
+                "\(agent.metadata.namespace) · team \(spec.owner.team)"),
+            Self.model(of: agent), HTML(ConsoleParts.words(ofState: spec.riskClass.rawValue)),
+            count(tasks?.all, phase: nil), count(tasks?.denied, phase: .denied), spend ?? ConsoleParts.unknown,
+            agent.status.breakers.contains(where: \.isOpen)
+                ? ConsoleParts.badge("Open", .danger) : HTML("span", ["class": "quiet"], "closed"),
+            ConsoleParts.inline([
+                ConsoleParts.state(object.state), spec.enabled ? "" : ConsoleParts.badge("Disabled", .danger),
+            ]),
+        ]
+    }
+
+    private static func model(of agent: AgentConfig) -> HTML {
+        guard let share = agent.status.rollout?.servedShare else {
+            return HTML("span", ["class": "quiet"], "nothing yet")
+        }
+        let names = RevisionNames(agent)
+        guard share.weight > 0 else {
+            return HTML(names.outline.spec(ofRevision: share.stable)?.model ?? names.text(of: share))
+        }
+        return HTML(
+            "div", ["class": "size"], HTML(names.text(of: share)), RolloutView.bar(of: share, names: names).html)
+    }
+}

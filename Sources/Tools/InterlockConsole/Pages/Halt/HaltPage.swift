@@ -1,0 +1,174 @@
+import Gate
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Text
+
+/// The switch that stops changes: what is halted now, and what a halt would stop.
+struct HaltPage {
+    let policies: [GuardPolicy]
+    /// Nil if the visitor may not read them.
+    let tasks: [GuardedObject]?
+    /// Of each namespace; nil if the visitor may not read them.
+    var labels: [String: [String: String]]?
+    /// The policies that the visitor's roles let them halt and resume.
+    let allowed: Set<String>
+    /// Whether the API server itself refuses agents during a halt; nil if the visitor may not read that.
+    var isEnforcedByServer: Bool?
+    /// Nil without a journal.
+    var history: HaltHistory?
+    let scope: String
+    let now: Timestamp
+
+    static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        let (session, policies) = (visit.session, try await visit.all(GuardPolicy.self))
+        let names = Set(policies.map(\.metadata.name))
+        var allowed = names
+        if try await !session.mayTry("patch", GuardPolicy.kind, ObjectKey(name: "")) {
+            for name in names where try await !session.mayTry("patch", GuardPolicy.kind, ObjectKey(name: name)) {
+                allowed.remove(name)
+            }
+        }
+        // The first halt creates its policy.
+        if !names.contains(HaltState.defaultPolicy),
+            try await session.mayTry("create", GuardPolicy.kind, ObjectKey(name: ""))
+        {
+            allowed.insert(HaltState.defaultPolicy)
+        }
+        return HaltPage(
+            policies: policies, tasks: try await visit.unlessForbidden { try await visit.objects(AgentTask.kind) },
+            labels: try await session.namespaceLabels(), allowed: allowed,
+            isEnforcedByServer: try await session.isHaltEnforcedByServer(),
+            history: try visit.journal.map { try HaltHistory($0) }, scope: visit.scope, now: visit.now
+        ).page
+    }
+
+    var page: ConsolePage {
+        let halts = policies.map { HaltState($0) }.filter(\.isHalted).sorted { $0.policy < $1.policy }
+        let effective = halts.filter { $0.enforcement == .enforce }
+        let isAll = policies.contains { $0.spec.halt && $0.spec.haltsEverything }
+        let state =
+            effective.isEmpty
+            ? ConsoleParts.notice(.good, "Agents can ask, and changes are admitted as the policies allow.") : ""
+        return ConsolePage(
+            title: isAll
+                ? "All changes are halted" : effective.isEmpty ? "Nothing is halted" : "Some changes are halted",
+            section: .halt,
+            content: [state] + halts.map(card) + [ConsoleParts.columns((isAll ? [] : [start]) + [past])],
+            binding: halts.map { "\($0.policy) \($0.at?.description ?? "")" }.joined(separator: " "))
+    }
+
+    private func card(_ halt: HaltState) -> HTML {
+        let facts = ConsoleParts.facts([
+            (halt.enforcement == .enforce ? "Stops" : "Would stop", HTML(halt.scope)),
+            (
+                "Because",
+                HTML("span", ["data-fact": "Reason of \(halt.policy)"], HTML(halt.reason ?? "no reason was given"))
+            ),
+            ("Since", halt.at.map { ConsoleParts.time($0, now: now) } ?? ConsoleParts.unknown),
+            ("Signed as", halt.by.map { HTML($0) } ?? ConsoleParts.unknown),
+        ])
+        let form = ConsoleForm.form(
+            "/resume", next: ConsoleSection.halt.path,
+            values: ["policy": halt.policy, "since": halt.at?.description ?? ""], isBound: true,
+            [
+                ConsoleParts.quiet(
+                    "Waiting and admitted changes continue. An approval that has expired must be given again."),
+                HTML("div", [:], HTML("button", ["class": "primary"], "End this halt")),
+            ])
+        return ConsoleParts.card(
+            halt.enforcement == .enforce ? "\(halt.policy) is halted" : "The halt of \(halt.policy) stops nothing",
+            id: "halt-\(halt.policy)",
+            aside: halt.enforcement == .enforce
+                ? ConsoleParts.badge("Halted", .danger) : PolicyFacts.badge(halt.enforcement),
+            [
+                facts,
+                allowed.contains(halt.policy)
+                    ? form : ConsoleParts.quiet("You may not end it: that takes the right to patch this policy."),
+            ])
+    }
+
+    private var start: HTML {
+        let own = policies.first { $0.metadata.name == HaltState.defaultPolicy }
+        let everything = allowed.contains(HaltState.defaultPolicy) && own?.spec.haltsEverything != false
+        let others = policies.filter {
+            !$0.spec.halt && $0.spec.enforcement == .enforce && allowed.contains($0.metadata.name)
+                && !(everything && $0.metadata.name == HaltState.defaultPolicy)
+        }.sorted { $0.metadata.name < $1.metadata.name }
+        var choices = everything ? [(value: "", title: "All changes", detail: "Every namespace and every agent.")] : []
+        choices += others.map {
+            (
+                $0.metadata.name, "What \($0.metadata.name) matches",
+                "\(HaltState($0).scope); \(stopped(by: $0) ?? "tasks unknown")"
+            )
+        }
+        let radios = choices.enumerated().map { index, choice in
+            HTML(
+                "label", ["class": "choice"],
+                HTML(
+                    "input",
+                    ["type": "radio", "name": "policy", "value": choice.value, "checked": index == 0 ? "" : nil]),
+                ConsoleParts.lines(HTML(choice.title), HTML(choice.detail)))
+        }
+        let form = ConsoleForm.form(
+            "/halt", next: ConsoleSection.halt.path,
+            [
+                HTML("fieldset", ["class": "choices"], [HTML("legend", [:], "What to halt")] + radios),
+                ConsoleForm.reason("Reason, which people whose changes are held can read"),
+                HTML("div", [:], HTML("button", ["class": "harmful"], "Halt now")),
+            ])
+        let refusal = ConsoleParts.notice(
+            .plain,
+            "You may not halt: that takes the right to patch GuardPolicies, and to create one for the first halt.")
+        let count = stopped(by: nil).map { "If you halt all changes, \($0) stop \(scope)." }
+        let effects = [
+            "Agents could ask for nothing, no change would be admitted, and no further step would start.",
+            "Nothing would be undone: running nodes stay, and leases still end.",
+            isEnforcedByServer == false
+                ? "The admission policies are missing, so only the controller would refuse requests of agents." : nil,
+        ]
+        return ConsoleParts.card(
+            "If you halt", id: "start",
+            [
+                HTML(
+                    "p", ["class": "sentence"],
+                    HTML(count ?? "You may not read the tasks, so it is unknown how many would stop.")),
+                HTML("ul", ["class": "links"], effects.compactMap { $0.map { HTML("li", [:], HTML($0)) } }),
+                choices.isEmpty ? refusal : form,
+            ])
+    }
+
+    /// `11 waiting and 2 running tasks`. For a policy these are the tasks of its namespaces, which it may not all match.
+    private func stopped(by policy: GuardPolicy?) -> String? {
+        guard var tasks else { return nil }
+        if let compiled = policy.map({ PolicySet.compile($0) }) {
+            tasks = tasks.filter {
+                compiled.covers(namespace: $0.metadata.namespace, labels: labels?[$0.metadata.namespace])
+            }
+        }
+        let phases = tasks.compactMap { TaskPhase(rawValue: $0.state) }
+        let waiting = phases.count { $0 == .awaitingApproval || $0 == .planning }
+        return (policy == nil ? "" : "up to ") + "\(waiting.groupedText) waiting and "
+            + NumberText.count(phases.count(where: \.isInProgress), "running task")
+    }
+
+    private var past: HTML {
+        let moments = Array((history?.moments ?? []).reversed())
+        let other =
+            history == nil
+            ? "This console has no journal, and a policy keeps only its present halt. Earlier ones are in interlock journal show."
+            : "The journal has no halt."
+        return ConsoleParts.card(
+            "History", id: "history",
+            [
+                history?.warning.map { ConsoleParts.notice(.wait, "Warning: \($0).") } ?? "",
+                moments.isEmpty ? ConsoleParts.quiet(other) : ConsoleParts.timeline(moments, now: now),
+            ])
+    }
+}
+
+extension GuardPolicySpec {
+    /// Whether a halt of this policy stops every change.
+    var haltsEverything: Bool { enforcement == .enforce && match == PolicyMatch() && matchConditions.isEmpty }
+}

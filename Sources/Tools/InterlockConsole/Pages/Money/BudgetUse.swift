@@ -1,0 +1,115 @@
+import Gate
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// How much of one limit of a budget is used.
+struct BudgetUse: Sendable {
+    let policy: String
+    let enforcement: Enforcement
+    let window: BudgetWindow.Kind
+    let currency: String
+    let limit: Money
+    /// Percentages.
+    let alerts: [Int]
+    let per: BudgetScope
+    /// For a budget that each namespace, agent or task has for itself: the one that has spent most.
+    var highest: String?
+    /// Nil if nobody has counted it.
+    var spent: Money?
+    /// Until the end of the month; nil without a forecast.
+    var committed: Money?
+    /// The ledger that counts it.
+    var ledger: SpendLedger?
+
+    /// The limits of a policy in a month. Days and hours have a use only in the present month.
+    static func all(of policy: GuardPolicy, in month: CostMonth, ledgers: [SpendLedger], now: Timestamp) -> [BudgetUse]
+    {
+        guard let budget = policy.spec.budget else { return [] }
+        let ledger = ledgers.first {
+            $0.spec.policy == policy.metadata.name && $0.spec.currency == budget.currency
+                && ($0.spec.timeZone ?? "UTC") == (budget.timeZone ?? "UTC") && CostMonth(of: $0.spec) == month
+        }
+        let isPresent = ledger?.spec.end.map { now < $0 } ?? (month == CostMonth(at: now))
+        func use(_ window: BudgetWindow.Kind, _ limit: Money?) -> BudgetUse? {
+            limit.map {
+                BudgetUse(
+                    policy: policy.metadata.name, enforcement: policy.spec.enforcement, window: window,
+                    currency: budget.currency, limit: $0, alerts: budget.alertAt, per: budget.per, ledger: ledger)
+            }
+        }
+        // The policy may have had another limit in an earlier month.
+        var monthly = use(.month, isPresent ? budget.maxMonthly : ledger?.status.budget)
+        monthly?.count { $0.month.amount }
+        if budget.per == .policy, let spent = ledger?.status.spent {
+            monthly?.spent = spent
+            monthly?.committed = ledger?.status.forecast.map { max(.zero, $0 - spent) }
+        }
+        guard isPresent else { return [monthly].compactMap(\.self) }
+        var daily = use(.day, budget.maxDaily)
+        if daily != nil, let zone = SystemTimeZones().zone(named: budget.timeZone ?? "UTC") {
+            let today = BudgetWindow.containing(now, kind: .day, zone: zone).start
+            daily?.count { account in account.day.flatMap { $0.since == today ? $0.amount : nil } ?? .zero }
+        }
+        var hourly = use(.hour, budget.maxHourly)
+        if budget.per == .policy { hourly?.spent = policy.status.hourlyCommitted }
+        return [monthly, daily, hourly].compactMap(\.self)
+    }
+
+    private mutating func count(_ amount: (SpendAccount) -> Money) {
+        guard let status = ledger?.status, status.through != nil else { return }
+        var sums: [SpendScope: Money] = [:]
+        for account in status.accounts {
+            // Nodes that no agent or task brought count for none of them.
+            if (per == .agent && account.agent == nil) || (per == .task && account.task == nil) { continue }
+            let scope = SpendScope(per, namespace: account.namespace, agent: account.agent, task: account.task)
+            sums[scope] = sums[scope, default: .zero] + amount(account)
+        }
+        let top = sums.max { ($0.value, $1.key) < ($1.value, $0.key) }
+        (highest, spent) = (top?.key.title, top?.value ?? .zero)
+    }
+
+    /// Spent and committed.
+    var used: Money? { spent.map { $0 + (committed ?? .zero) } }
+
+    /// Rounded down; nil where the use is unknown.
+    var percent: Int? { used.map { Int(min(9_999, max(0, $0.share * 100 / max(limit.share, 1e-6)))) } }
+
+    var tone: Tone {
+        guard let used, let percent else { return .plain }
+        return used > limit ? .danger : alerts.contains { percent >= $0 } ? .wait : .info
+    }
+
+    /// `20,000.00 USD a month for each namespace`.
+    var limitText: String {
+        "\(limit.text) \(currency) \(window == .hour ? "an" : "a") \(window.rawValue.lowercased())"
+            + (per == .policy ? "" : " for each \(per.rawValue.lowercased())")
+    }
+
+    /// `1,200.00 spent, 300.00 committed, 500.00 left`.
+    var useText: String {
+        guard let spent, let used else {
+            return window == .hour && per != .policy ? "Checked for each change." : "Not counted yet."
+        }
+        let rest = used > limit ? "\((used - limit).text) over" : "\((limit - used).roundedDown.text) left"
+        let parts = [
+            "\(spent.text) \(window == .hour ? "admitted" : window == .day ? "spent today" : "spent")"
+                + (highest.map { " by \($0), the highest" } ?? ""),
+            committed.flatMap { $0 > .zero ? "\($0.text) committed" : nil }, rest,
+        ]
+        return parts.compactMap(\.self).joined(separator: " · ")
+    }
+
+    /// Empty where the use is unknown.
+    var bar: HTML {
+        guard let spent else { return "" }
+        let marks = alerts.map { limit.share * Double($0) / 100 } + (tone == .danger ? [limit.share] : [])
+        return Bar(
+            label: "\(limitText): \(useText)",
+            parts: [
+                .init(amount: spent.share, tone: tone), .init(amount: committed?.share ?? 0, tone: tone, isFaint: true),
+            ], total: limit.share, marks: marks
+        ).html
+    }
+}

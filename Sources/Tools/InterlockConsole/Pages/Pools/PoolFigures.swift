@@ -1,0 +1,102 @@
+import Gate
+import HTML
+import InterlockAPI
+import KubeCore
+import Text
+
+/// What the list of pools and a pool's page both tell. Sizes are the admitted ones, and never those that the spec asks for.
+struct PoolFigures {
+    let pool: GPUNodePool
+
+    var spec: GPUNodePoolSpec { pool.status.admitted ?? pool.spec }
+
+    /// Nil if the pool was never admitted.
+    var size: Int? { pool.status.admitted?.desiredReplicas }
+
+    /// The part of the size that ends with leases.
+    var leased: Int {
+        guard let size, !pool.status.activeLeases.isEmpty else { return 0 }
+        return max(0, size - (pool.status.withoutLeases?.desiredReplicas ?? size))
+    }
+
+    var gpus: Int { Int(Int32(clamping: size ?? 0)) * Int(Int32(clamping: spec.gpusPerUnit)) }
+
+    /// `8 × nvidia-h100-80gb`, or `nvidia-l4, nvidia-a10g`.
+    var machines: String {
+        spec.isMixed ? Self.list(spec.allGPUClasses) : "\(spec.gpusPerNode) × \(spec.gpuClass)"
+    }
+
+    static func list(_ names: [String]) -> String {
+        names.prefix(4).joined(separator: ", ") + (names.count > 4 ? " and \(names.count - 4) more" : "")
+    }
+
+    /// `floor 2 · 4 leased · ceiling 12`.
+    var bounds: String {
+        let parts = [
+            "floor \(spec.floor)", leased > 0 ? "\(leased) leased" : nil, spec.ceiling.map { "ceiling \($0)" },
+        ]
+        return parts.compactMap(\.self).joined(separator: " · ")
+    }
+
+    /// The whole width is the ceiling. Nil if the pool was never admitted.
+    var bar: Bar? {
+        guard let size else { return nil }
+        let floor = min(spec.floor, size - leased)
+        return Bar(
+            label: "\(spec.sizeText(size)): \(bounds)",
+            parts: [
+                .init(amount: Double(floor)), .init(amount: Double(size - leased - floor), isFaint: true),
+                .init(amount: Double(leased), tone: .good),
+            ], total: Double(spec.ceiling ?? size))
+    }
+
+    static var legend: HTML {
+        Chart.legend([
+            ("Floor", Tone.info.style), ("Base", "faint \(Tone.info.style)"), ("Leased", Tone.good.style),
+            ("Room to the ceiling", "room"),
+        ])
+    }
+
+    /// `3 ready`; nil where nobody has counted.
+    var ready: String? { pool.status.readyReplicas.map { "\($0) ready" } }
+
+    /// Interlock measures only whether the GPUs are idle, and only for pools that retire then.
+    func use(now: Timestamp) -> HTML {
+        guard let idle = pool.status.idle else { return HTML("span", ["class": "quiet"], "not measured") }
+        if let since = idle.since { return ConsoleParts.badge("Idle for \(ConsoleParts.length(now - since))", .wait) }
+        return idle.message.map(ConsoleParts.excerpt) ?? ConsoleParts.unknown
+    }
+
+    var cost: HTML {
+        guard let hourly = pool.status.hourlyCost, let currency = pool.status.currency else {
+            return size == nil ? ConsoleParts.none : ConsoleParts.unknown
+        }
+        return ConsoleParts.lines("\(hourly.text) \(currency)/h", "\((hourly * Money.hoursPerMonth).text) a month")
+    }
+
+    /// What the existing nodes cost. It names the pools that it leaves out.
+    static func costTile(_ label: String, of pools: [GPUNodePool]) -> Tile {
+        let admitted = pools.filter { $0.status.admitted != nil }
+        var (hourly, monthly, unpriced) = (CurrencySums(), CurrencySums(), 0)
+        for pool in admitted {
+            guard let cost = pool.status.hourlyCost, let currency = pool.status.currency else {
+                unpriced += 1
+                continue
+            }
+            hourly.add(cost, in: currency)
+            monthly.add(cost * Money.hoursPerMonth, in: currency)
+        }
+        let note =
+            unpriced > 0
+            ? "no price for \(NumberText.count(unpriced, "pool"))" : monthly.text.map { "\($0) a month at this rate" }
+        return hourly.tile(label, per: "/h", note: note, otherwise: admitted.isEmpty ? "nothing" : "unknown")
+    }
+}
+
+extension AgentTask {
+    /// The pools or agents that it changes.
+    func targets(of kind: TargetKind) -> Set<ObjectKey> {
+        let targets = spec.changes.map(\.target).filter { $0.kind == kind }
+        return Set(targets.map { ObjectKey(namespace: metadata.namespace, name: $0.name) })
+    }
+}

@@ -1,0 +1,144 @@
+import Evidence
+import Gate
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// One pool: its size now and over time, what it costs, and what bounds it.
+struct PoolPage {
+    let pool: GPUNodePool
+    let plan: PlanView
+    /// Those that change the pool.
+    let tasks: Result<[AgentTask], ClientError>
+    /// Those that match the pool; nil if the visitor may not read them.
+    let policies: [GuardPolicy]?
+    /// The pool's acts `Admitted`; nil without a journal.
+    var admissions: [JournalEntry]?
+    var timeline: HTML = ""
+    let address: PageAddress
+
+    private var now: Timestamp { plan.now }
+
+    static func read(_ pool: GPUNodePool, _ visit: ConsoleVisit) async throws -> ConsolePage {
+        let (object, metadata) = (GuardedObject(pool), pool.metadata)
+        let labels = try await visit.session.namespaceLabels()?[metadata.namespace]
+        let policies = try await visit.unlessForbidden { try await visit.all(GuardPolicy.self) }?.filter {
+            PolicySet.compile($0)
+                .covers(.gpuNodePool, labels: metadata.labels, namespace: metadata.namespace, namespaceLabels: labels)
+        }
+        return PoolPage(
+            pool: pool, plan: try await PlanView.read(object, visit),
+            tasks: try await visit.tasks(in: metadata.namespace).map { tasks in
+                tasks.filter { $0.targets(of: .gpuNodePool).contains(pool.key) }
+            }, policies: policies, admissions: try visit.journal.map { try admissions(of: pool, in: $0) },
+            timeline: try ObjectTimeline.card(of: object, with: pool.ownActs, visit), address: visit.address
+        ).page
+    }
+
+    /// The timeline of the same page warns if the journal is damaged.
+    private static func admissions(of pool: GPUNodePool, in journal: JournalFolder) throws -> [JournalEntry] {
+        var filter = JournalFilter()
+        (filter.kind, filter.act) = (GPUNodePool.kind.kind, ActName.admitted)
+        (filter.namespace, filter.name) = (pool.metadata.namespace, pool.metadata.name)
+        var acts = try journal.acts(filter)
+        var entries: [JournalEntry] = []
+        while let act = try acts.next() { if act.entry.object.uid == pool.metadata.uid { entries.append(act.entry) } }
+        return entries
+    }
+
+    var page: ConsolePage {
+        let figures = PoolFigures(pool: pool)
+        let known: [AgentTask] = if case .success(let tasks) = tasks { tasks } else { [] }
+        let sizes = SizeChart(
+            pool: pool, history: SizeHistory(pool, tasks: known, admissions: admissions ?? []),
+            hasJournal: admissions != nil, address: address, now: now)
+        let parts = ObjectParts(plan: plan)
+        let main = [sizes.card, terms, parts.tasks(tasks, title: "Tasks for this pool"), timeline]
+        return ConsolePage(
+            title: pool.metadata.name, section: .pools, above: parts.above("Pool"),
+            below: HTML([figures.machines, figures.spec.region].filter { !$0.isEmpty }.joined(separator: " in ")),
+            content: parts.notices(pool.status.conditions) + [
+                parts.edit, Tile.row(tiles(figures)), parts.layout(main: main, side: [facts(figures), rules]),
+            ], binding: plan.binding)
+    }
+
+    private func tiles(_ figures: PoolFigures) -> [Tile] {
+        guard let size = figures.size else {
+            return [Tile(label: "Size", value: "not admitted", note: "it has no nodes")]
+        }
+        let full = pool.status.admittedHourlyCost.map { cost in
+            Tile(
+                label: "Cost when full", value: cost.text, unit: "\(pool.status.currency ?? "")/h",
+                note: "with all that is admitted")
+        }
+        return [
+            Tile(label: "Size", value: size.groupedText, unit: figures.spec.sizeUnit, note: figures.ready),
+            Tile(label: "GPUs", value: figures.gpus.groupedText, note: PoolFigures.list(figures.spec.allGPUClasses)),
+            PoolFigures.costTile("Cost now", of: [pool]), full ?? Tile(label: "Cost when full", value: "unknown"),
+        ]
+    }
+
+    private func facts(_ figures: PoolFigures) -> HTML {
+        let (spec, status) = (figures.spec, pool.status)
+        func text(_ names: [String]) -> HTML? { names.isEmpty ? nil : HTML(PoolFigures.list(names)) }
+        let existing = status.machines.map { "\($0.nodes) × \($0.instanceType ?? $0.gpuClass)" }
+        let facts = ConsoleParts.facts([
+            ("Bounds", HTML(figures.bounds)), ("Use", figures.use(now: now)), ("Types", text(spec.allInstanceTypes)),
+            ("Bought as", text(spec.allCapacityTypes.map(\.rawValue))), ("Zones", text(spec.zones)),
+            ("Running", text(existing)), ("Provider", status.provider.map { "\($0.kind) \($0.name)" }),
+            ("Retires", spec.retireAfterIdle.map { "after \($0) idle" }),
+        ])
+        return ConsoleParts.card(
+            status.admitted == nil ? "As requested" : "As admitted", id: "admitted",
+            (figures.bar.map { [$0.html, PoolFigures.legend] } ?? []) + [facts])
+    }
+
+    /// What changes the size without a new admission.
+    private var terms: HTML {
+        let (spec, status) = (PoolFigures(pool: pool).spec, pool.status)
+        func time(_ word: String, _ time: Timestamp?) -> HTML {
+            time.map { HTML(["\(word) ", ConsoleParts.time($0, now: now)]) } ?? ""
+        }
+        var rows = status.activeLeases.map { lease -> [HTML] in
+            let task = ConsoleSection.path(
+                of: AgentTask.kind, ObjectKey(namespace: pool.metadata.namespace, name: lease.task))
+            return [
+                "Lease of \(spec.sizeText(lease.replicas))",
+                HTML(["for task ", ConsoleParts.link(lease.task, to: task)]),
+                time("ends", lease.until),
+            ]
+        }
+        if let own = status.ownLease { rows.append(["The pool's own lease", "", time("ends", own.until)]) }
+        rows += status.scaleDowns.map { scaleDown in
+            let change = (scaleDown.task ?? scaleDown.agent).map { "by the nodes of \($0)" }
+            return [
+                "Scaled down \(change ?? "to \(spec.sizeText(scaleDown.replicas))")", HTML(scaleDown.message),
+                scaleDown.until == nil ? time("began", scaleDown.at) : time("ends", scaleDown.until),
+            ]
+        }
+        rows += status.leaving.map { node in
+            [
+                "Node \(node.name) leaves", HTML(node.heldBy ?? node.reason.rawValue),
+                node.drainAt == nil ? time("began", node.since) : time("drained", node.drainAt),
+            ]
+        }
+        guard !rows.isEmpty else { return "" }
+        let table = ConsoleTable(
+            caption: "Leases and scale-downs", columns: [.title("What"), .prose("Why"), .short("When")], rows: rows)
+        return ConsoleParts.card("Leases and scale-downs", id: "terms", [table.html])
+    }
+
+    private var rules: HTML {
+        let items = policies?.sorted { $0.metadata.name < $1.metadata.name }.map { policy in
+            HTML(
+                "li", ["class": "spread"],
+                ConsoleParts.link(policy.metadata.name, to: PolicyFacts.address(of: policy.metadata.name)),
+                PolicyFacts.badge(policy.spec.enforcement))
+        }
+        let other = items == nil ? "You may not read the policies." : "No policy matches this pool."
+        return ConsoleParts.card(
+            "Policies", id: "policies",
+            [items?.isEmpty == false ? HTML("ul", ["class": "rows"], items ?? []) : ConsoleParts.quiet(other)])
+    }
+}

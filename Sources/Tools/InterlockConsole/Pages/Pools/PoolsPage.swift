@@ -1,0 +1,104 @@
+import HTML
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Text
+
+/// All pools, the dearest first.
+struct PoolsPage {
+    let pools: [GPUNodePool]
+    /// Nil if the visitor may not read them.
+    let tasks: [AgentTask]?
+    let address: PageAddress
+    let scope: String
+    let now: Timestamp
+
+    static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
+        PoolsPage(
+            pools: try await visit.all(GPUNodePool.self),
+            tasks: try await visit.unlessForbidden { try await visit.all(AgentTask.self) }, address: visit.address,
+            scope: visit.scope, now: visit.now
+        ).page
+    }
+
+    var page: ConsolePage {
+        let below: HTML = "The GPU nodes that Interlock has admitted \(scope)."
+        guard !pools.isEmpty else {
+            let advice = "A GPUNodePool describes GPU nodes. interlock init writes one for the nodes that you have."
+            return ConsolePage(
+                title: "Pools", section: .pools, below: below, content: [ConsoleParts.empty("No pools yet", advice)])
+        }
+        let waiting = waiting
+        let sorted = pools.sorted {
+            ($1.status.hourlyCost ?? .zero, $0.key) < ($0.status.hourlyCost ?? .zero, $1.key)
+        }
+        let paging = Paging(total: sorted.count, at: address)
+        let table = ConsoleTable(
+            caption: "Pools",
+            columns: [
+                .title("Pool"), .prose("Size"), .text("Use"), .number("Cost"), .short("Waiting"), .short("State"),
+            ],
+            rows: sorted[paging.range].map { row($0, waiting: waiting.map { [key = $0.key] in $0[key] ?? 0 }) })
+        return ConsolePage(
+            title: "Pools", section: .pools, below: below,
+            content: [Tile.row(tiles), table.html, PoolFigures.legend, paging.html])
+    }
+
+    private var waitingTasks: [AgentTask]? {
+        tasks?.filter { $0.status.phase == .awaitingApproval && !$0.targets(of: .gpuNodePool).isEmpty }
+    }
+
+    private var waiting: [ObjectKey: Int]? {
+        waitingTasks.map { tasks in
+            Dictionary(tasks.flatMap { $0.targets(of: .gpuNodePool) }.map { ($0, 1) }, uniquingKeysWith: +)
+        }
+    }
+
+    private var tiles: [Tile] {
+        let figures = pools.map(PoolFigures.init)
+        let classes = Set(figures.filter { $0.gpus > 0 }.flatMap(\.spec.allGPUClasses))
+        let leases = pools.flatMap(\.status.activeLeases)
+        let end = leases.compactMap(\.until).min()
+        let edits = pools.count { GuardedObject($0).isWaiting }
+        let waiting = waitingTasks.map { $0.count + edits }
+        return [
+            Tile(
+                label: "GPUs admitted", value: figures.reduce(0) { $0 &+ $1.gpus }.groupedText,
+                note:
+                    "in \(NumberText.count(pools.count, "pool")), of \(NumberText.count(classes.count, "class", plural: "classes"))"
+            ),
+            PoolFigures.costTile("Cost now", of: pools),
+            Tile(
+                label: "Leases", value: leases.count.groupedText,
+                note: end.map { "the first ends in \(ConsoleParts.length($0 - now))" }),
+            Tile(
+                label: "Waiting for approval", value: waiting?.groupedText ?? "unknown",
+                note: waiting == nil ? "you may not read the tasks" : "changes of pools",
+                tone: (waiting ?? 0) > 0 ? .wait : .plain),
+        ]
+    }
+
+    private func row(_ pool: GPUNodePool, waiting: Int?) -> [HTML] {
+        let (figures, object) = (PoolFigures(pool: pool), GuardedObject(pool))
+        let size = figures.size.map { size in
+            let about = [figures.ready, figures.bounds].compactMap(\.self).joined(separator: " · ")
+            return HTML(
+                "div", ["class": "size"],
+                HTML(
+                    "div", ["class": "spread"], HTML("strong", [:], HTML(figures.spec.sizeText(size))),
+                    ConsoleParts.quiet(about)), figures.bar?.html ?? "")
+        }
+        let tasks = waiting.map {
+            $0 == 0 ? ConsoleParts.none : ConsoleParts.link(NumberText.count($0, "task"), to: object.path + "#tasks")
+        }
+        return [
+            ConsoleParts.lines(
+                ConsoleParts.link(pool.metadata.name, to: object.path),
+                "\(pool.metadata.namespace) · \(figures.machines)"),
+            size ?? HTML("span", ["class": "quiet"], "not admitted"), figures.use(now: now), figures.cost,
+            object.isWaiting && waiting == 0
+                ? ConsoleParts.link("an edit", to: object.path) : tasks ?? ConsoleParts.unknown,
+            ConsoleParts.state(object.state),
+        ]
+    }
+}

@@ -1,0 +1,53 @@
+import Gate
+import InterlockAPI
+import KubeCore
+
+/// An act that a status has a time for, named as the journal names it.
+struct ObjectAct: Sendable, Hashable {
+    var name: String
+    var at: Timestamp
+    var by: String?
+    var message: String?
+
+    /// Nil without a time.
+    init?(_ name: String, at: Timestamp?, by: String? = nil, _ message: String? = nil) {
+        guard let at else { return nil }
+        (self.name, self.at, self.by, self.message) = (name, at, by, message)
+    }
+}
+
+extension GPUNodePool {
+    /// The acts that only pools have.
+    var ownActs: [ObjectAct] {
+        status.scaling.compactMap { ObjectAct("Scaled", at: $0.at, "\($0.from) → \(spec.sizeText($0.to))") }
+            + status.scaleDowns.compactMap { ObjectAct("ScaledDown", at: $0.at, $0.message) }
+    }
+}
+
+extension AgentConfig {
+    /// The acts that only agents have.
+    func ownActs(until now: Timestamp) -> [ObjectAct] {
+        var acts = status.flags.map {
+            ObjectAct("FlagChanged", at: $0.changedAt, by: $0.changedBy, "\($0.name): \($0.setting)")
+        }
+        for breaker in status.breakers {
+            acts.append(ObjectAct("BreakerOpened", at: breaker.openedAt, "of policy \(breaker.policy)"))
+            acts.append(ObjectAct("BreakerClosed", at: breaker.closedAt, "of policy \(breaker.policy)"))
+        }
+        if let rollout = status.rollout {
+            let names = RevisionNames(self)
+            acts += rollout.shares.map {
+                ObjectAct("SessionsMoved", at: $0.from, "new sessions get \(names.text(of: $0))")
+            }
+            // A pause begins with its share, and not with the rollout.
+            let step = [rollout.stepAt, rollout.shares.last?.from].compactMap(\.self).max()
+            if rollout.phase == .paused {
+                acts.append(ObjectAct(ConditionReason.rolloutPaused, at: step, rollout.message))
+            }
+            if rollout.phase == .rolledBack {
+                acts.append(ObjectAct("RolloutRolledBack", at: rollout.since, rollout.message))
+            }
+        }
+        return acts.compactMap(\.self).filter { $0.at <= now }
+    }
+}
