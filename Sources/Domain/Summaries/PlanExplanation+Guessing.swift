@@ -46,7 +46,6 @@ extension ExplainedChange {
             loss = "what \(target) does is not undone"
         case .apply where change.kind == .sandboxClaim:
             action = "Open a sandbox of warm pool \(change.target)"
-            loss = "what the agent does in the sandbox is not undone"
         case .apply where change.impact == .none:
             (action, detail) = ("Leave \(target)", " as it is")
         case .apply:

@@ -54,7 +54,12 @@ extension DecodedChange {
         if after.desiredReplicas < before.desiredReplicas || before.countsGPUs != after.countsGPUs {
             return "\(pool) can grow again, but what runs on removed nodes is stopped"
         }
-        return replacement.map { _ in "the fields can be restored, but what runs on replaced nodes is stopped" }
+        if replacement != nil { return "the fields can be restored, but what runs on replaced nodes is stopped" }
+        // The nodes of a referenced object stay whatever the pool says about them.
+        let reasons =
+            before.isReference || before.desiredReplicas == 0 ? [] : ImpactTable.ratings(of: self).map(\.reason)
+        return reasons.contains(.hardware) || reasons.contains(.eviction)
+            ? "the fields can be restored, but what runs on the nodes may be stopped" : nil
     }
 }
 

@@ -17,7 +17,6 @@ extension ExplainedChange {
         self.init()
         name = Gate.sandboxChange
         action = "Open a sandbox of warm pool \(warmPool)"
-        loss = "what the agent does in the sandbox is not undone"
     }
 }
 

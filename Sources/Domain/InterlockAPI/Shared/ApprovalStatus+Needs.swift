@@ -1,11 +1,12 @@
 extension ApprovalStatus {
     /// The missing approvals, short enough for a column: `2 of platform-approvers`. Nil if none is missing.
     ///
-    /// The object's message contains the full text.
+    /// It ends with `(blocked)` while an approval cannot count. The object's message contains the full text.
     public var shortNeeds: String? {
         let open = needed.filter { $0.have < max(1, $0.quorum) }
         if open.isEmpty { return nil }
-        return open.map(\.short).joined(separator: ", ")
+        let isBlocked = open.contains { $0.obstacle != nil }
+        return open.map(\.short).joined(separator: ", ") + (isBlocked ? " (blocked)" : "")
     }
 }
 

@@ -92,12 +92,15 @@ struct GateResult: Sendable {
             + (unknownRequesterReason.map { "; \($0)" } ?? "")
     }
 
-    /// When an approval expires or begins to count, a step leaves a sum, or an access review is repeated.
+    /// When an approval expires or begins to count, a step leaves a sum, an access review is repeated, or the budgets
+    /// that approvers read may have moved.
     func nextCheck(at now: Timestamp) -> Duration? {
         let times =
             [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
             + [assessment.sumChangesAt]
-        return (times.map { time in time.map { max($0 - now, .zero) } } + [retryAfter]).compactMap(\.self).min()
+        let budgets: Duration? = assessment.plan.explanation?.budgets.isEmpty == false ? .seconds(600) : nil
+        return (times.map { time in time.map { max($0 - now, .zero) } } + [retryAfter, budgets]).compactMap(\.self)
+            .min()
     }
 }
 
