@@ -286,6 +286,7 @@ let package = Package(
             ["Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "Seeds", "SSHSignature", "Text", "TimeZones"]),
         Layer.domain.tests(
             "InterlockAPITests", ["InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "YAML"]),
+        Layer.domain.tests("SummariesTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries", "YAML"]),
         Layer.domain.tests("MachinesTests", ["InterlockAPI", "JSON", "Machines", "RepositoryRoot", "Seeds"]),
         Layer.domain.tests("ProvidersTests", ["InterlockAPI", "JSON", "KubeCore", "Providers", "RepositoryRoot"]),
         Layer.domain.tests(

@@ -12,6 +12,7 @@ spec:
   approvals:
   - name: destructive
     when: plan.impact == 'Destructive'
+    message: A committee approves what cannot be undone.
     committee:
     - name: owners
       quorum: 2
@@ -24,6 +25,7 @@ spec:
     validFor: 2h
   - name: high
     when: plan.impact == 'High'
+    message: A change of High impact needs approval.
     from:
       signers:
       - principal: alice@example.com

@@ -20,6 +20,7 @@ spec:
   approvals:
   - name: risky-or-dear
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50.0
+    message: In production, people approve what is risky or adds more than 50 USD an hour.
     quorum: 2
     from:
       groups: [platform-approvers]

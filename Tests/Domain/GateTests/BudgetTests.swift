@@ -64,7 +64,7 @@ struct BudgetTests {
         #expect(
             Gate.assess(Fixture.request(), in: context).messages(of: "guard/budget.maxHourly") == [
                 """
-                the change raises the cost of all matching pools from 320 to 400 USD per hour, 150 more than the 250 of \
+                the change raises the cost of all matching pools from 320.00 to 400.00 USD per hour, 150.00 more than the 250.00 of \
                 budget.maxHourly of policy guard
                 """
             ])
@@ -99,7 +99,7 @@ struct BudgetTests {
         let assessment = Gate.assess(Fixture.request(), in: Fixture.context([Self.policy(perTask: limit)]))
         #expect(assessment.ruleNames == (isAllowed ? [] : ["guard/budget.maxPerTask"]))
         let message = """
-            the change adds 80 USD per hour, 1 more than the 79 of budget.maxPerTask of policy guard
+            the change adds 80.00 USD per hour, 1.00 more than the 79.00 of budget.maxPerTask of policy guard
             """
         #expect(assessment.messages(of: "guard/budget.maxPerTask") == (isAllowed ? [] : [message]))
     }

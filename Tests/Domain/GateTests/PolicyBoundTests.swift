@@ -72,7 +72,10 @@ struct PolicyBoundTests {
         "an hourly amount for each namespace is exceeded by one namespace, not by all together",
         arguments: [
             (400, []),
-            (399, ["400 USD per hour are committed for namespace lab, more than the 399 of spec.budget.maxHourly"]),
+            (
+                399,
+                ["400.00 USD per hour are committed for namespace lab, more than the 399.00 of spec.budget.maxHourly"]
+            ),
         ]
             as [(Int64, [String])])
     func overruns(limit: Int64, messages: [String]) {

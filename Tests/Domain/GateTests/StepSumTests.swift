@@ -47,7 +47,7 @@ struct StepSumTests {
         #expect(assess(pool(after: 11), to: 12).verdict.decision == .allow)
         let dear = assess(pool(after: 11, 12), to: 13)
         #expect(dear.ruleNames == ["guard/dear"] && dear.plan.impact == .medium)
-        #expect(dear.plan.changes.first?.sum == "10 → 13 nodes within 1h without approval, +240 USD per hour")
+        #expect(dear.plan.changes.first?.sum == "10 → 13 nodes within 1h without approval, +240.00 USD per hour")
         #expect(dear.plan.cost?.hourlyDelta == Money(80))
         #expect(assess(pool(after: 11, 12, 13), to: 14).plan.impact == .high)
     }

@@ -18,6 +18,7 @@ spec:
   approvals:
   - name: deletions
     when: plan.impact == 'Destructive'
+    message: A person approves what cannot be undone.
     from:
       groups: [platform-approvers]
   # No approval for anything else. Without this rule, a new pool would need one (the baseline approval).

@@ -127,7 +127,7 @@ struct RunningBudgetTests {
     func whileClosed() {
         var world = Self.closed()
         let sentence = """
-            too little is left of the 20000 USD of budget.maxMonthly of policy guard, and autoscaled pools are closed until \
+            too little is left of the 20,000.00 USD of budget.maxMonthly of policy guard, and autoscaled pools are closed until \
             2026-12-01T00:00:00Z; ask again then, or have the amount raised
             """
         #expect(world.denials("h100", to: World.spec(2)).map(\.message) == [sentence])

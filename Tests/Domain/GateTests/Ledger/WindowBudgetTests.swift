@@ -95,12 +95,12 @@ struct WindowBudgetTests {
         #expect(
             messages == [
                 """
-                the change costs 37440 USD until 2026-12-01T00:00:00Z, and 4800 of the 120000 of budget.maxMonthly of policy \
-                guard are left: 40320 are spent and 74880 committed
+                the change costs 37,440.00 USD until 2026-12-01T00:00:00Z, and 4,800.00 of the 120,000.00 of budget.maxMonthly of policy \
+                guard are left: 40,320.00 are spent and 74,880.00 committed
                 """,
                 """
-                a whole month with the change costs 178560 USD, more than the 120000 of budget.maxMonthly of policy guard; \
-                without the change it costs 119040
+                a whole month with the change costs 178,560.00 USD, more than the 120,000.00 of budget.maxMonthly of policy guard; \
+                without the change it costs 119,040.00
                 """,
             ])
     }
@@ -116,8 +116,8 @@ struct WindowBudgetTests {
             .messages(of: "guard/budget.maxDaily")
         #expect(
             messages.first == """
-                the change costs 959.98 USD until 2026-11-12T00:00:00Z, and 959 of the 4799 of budget.maxDaily of policy \
-                guard are left: 1920.05 are spent and 1919.96 committed
+                the change costs 959.98 USD until 2026-11-12T00:00:00Z, and 959.00 of the 4,799.00 of budget.maxDaily of policy \
+                guard are left: 1,920.05 are spent and 1,919.96 committed
                 """)
     }
 

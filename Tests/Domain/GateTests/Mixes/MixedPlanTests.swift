@@ -31,7 +31,7 @@ struct MixedPlanTests {
         let plan = Gate.assess(Fixture.request([change]), in: Fixture.context([Mixed.grant()], books: [Mixed.book]))
             .plan
         #expect(plan.impact == .high)
-        #expect(plan.changes.first?.sum == "16 → 20 GPUs within 1h without approval, +4 USD per hour")
+        #expect(plan.changes.first?.sum == "16 → 20 GPUs within 1h without approval, +4.00 USD per hour")
     }
 
     @Test("other lists are other hardware and replace no node; another order is nothing")

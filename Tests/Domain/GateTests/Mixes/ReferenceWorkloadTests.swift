@@ -62,9 +62,9 @@ struct ReferenceWorkloadTests {
         func effect(_ selector: JSONValue) -> String? {
             Self.world().assess(Self.job(on: spec, selecting: selector)).plan.changes.first?.effect
         }
-        #expect(effect([:]) == "runs with 1 GPU for at most 2h, at most 20 USD")
+        #expect(effect([:]) == "runs with 1 GPU for at most 2h, at most 20.00 USD")
         #expect(
-            effect(["node.kubernetes.io/instance-type": "l4.1"]) == "runs with 1 GPU for at most 2h, at most 2 USD")
+            effect(["node.kubernetes.io/instance-type": "l4.1"]) == "runs with 1 GPU for at most 2h, at most 2.00 USD")
     }
 
     @Test(

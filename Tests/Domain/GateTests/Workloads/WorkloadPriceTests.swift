@@ -100,7 +100,7 @@ struct WorkloadPriceTests {
         request.bounds = TaskBounds()
         request.bounds?.maxTotal = Money(7)
         let assessment = Gate.assess(request, in: World().context)
-        #expect(assessment.plan.changes.first?.effect == "runs with 4 GPUs for at most 2h, at most 8 USD")
+        #expect(assessment.plan.changes.first?.effect == "runs with 4 GPUs for at most 2h, at most 8.00 USD")
         #expect(assessment.plan.cost?.worstCase == Money(8))
         #expect(assessment.ruleNames == ["task/maxTotal"])
     }

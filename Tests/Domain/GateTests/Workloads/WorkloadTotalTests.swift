@@ -67,7 +67,7 @@ struct WorkloadTotalTests {
         let third = World.scale(from: 12, to: 13)
         let waiting = world.assess(third)
         #expect(waiting.verdict.decision == .requireApproval)
-        #expect(waiting.plan.changes.first?.sum == "20 → 26 GPUs within 1h without approval, +6 USD per hour")
+        #expect(waiting.plan.changes.first?.sum == "20 → 26 GPUs within 1h without approval, +6.00 USD per hour")
         #expect(waiting.plan.cost?.hourlyDelta == Money(2))
         var later = world
         later.now = world.now + .seconds(3_600)

@@ -53,7 +53,7 @@ extension ContractSuite {
             #expect(
                 task.status.message?.hasSuffix(
                     """
-                    0.93 is above 0.8; every change is rolled back; to keep them would cost 393.28 USD per hour, 287094.40 in a \
+                    0.93 is above 0.8; every change is rolled back; to keep them would cost 393.28 USD per hour, 287,094.40 in a \
                     month
                     """) == true, "\(task.status.message ?? "")")
             let back = try await cluster.expectApplied(2, to: pool)

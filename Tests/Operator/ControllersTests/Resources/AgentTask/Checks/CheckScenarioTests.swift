@@ -34,8 +34,8 @@ struct CheckScenarioTests {
             let task = try await checks.cluster.expectPhase(.rolledBack, of: key)
             #expect(
                 task.status.message == """
-                    check p95 failed: 0.9 is above 0.8; every change is rolled back; to keep them would cost 80 USD per hour, \
-                    58400 in a month
+                    check p95 failed: 0.9 is above 0.8; every change is rolled back; to keep them would cost 80.00 USD per hour, \
+                    58,400.00 in a month
                     """)
             let pool = try await checks.cluster.expectApplied(2, to: checks.scenario.pool)
             #expect(pool.spec.replicas == nil && pool.spec.floor == 2)

@@ -93,7 +93,7 @@ struct JobScenarioTests {
             // 4 GPUs of 10 USD for half an hour.
             #expect(result?.cost?.description == "20")
             #expect(result?.currency == "USD")
-            #expect(task.status.plan?.changes.first?.effect == "runs with 4 GPUs for at most 1h, at most 40 USD")
+            #expect(task.status.plan?.changes.first?.effect == "runs with 4 GPUs for at most 1h, at most 40.00 USD")
         }
     }
 

@@ -25,7 +25,7 @@ struct UnmanagedCapacityTests {
                 #expect(story.contains("no GPUNodePool manages it"))
                 #expect(story.contains("names it in spec.provider.nodePool, which restarts no node"))
                 karpenter.set(.plenty)
-                #expect(try await scenario.story(of: "shadow", "(1 runs)").contains("their 80 USD per hour"))
+                #expect(try await scenario.story(of: "shadow", "(1 runs)").contains("their 80.00 USD per hour"))
                 #expect(await scenario.namesWithEvents(of: .nodePool) == ["shadow"])
             }
         }

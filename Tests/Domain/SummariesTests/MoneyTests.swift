@@ -1,0 +1,73 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Summaries
+import Testing
+
+@Suite("Money in the summary of a plan")
+struct MoneyTests {
+    @Test("a permanent change has a month, and its worst case a period")
+    func permanent() throws {
+        let cost = try #require(try Planned([Planned.pool(to: "{replicas: 6}")]).summary.cost)
+        #expect(cost.text == "+320.00 USD an hour, +233,600.00 a month")
+        #expect(cost.notes == ["at worst 1,280.00 USD in the 4h that a person may need to react"])
+        #expect(cost.total == nil)
+    }
+
+    @Test("a lease has a total and no month, and undoes itself")
+    func lease() throws {
+        let summary = try Planned([Planned.pool(to: "{replicas: 3}")], task: "{lease: 6h}").summary
+        #expect(summary.cost?.text == "+80.00 USD an hour, at most 480.00 in all")
+        #expect(summary.cost?.monthlyDelta == nil)
+        #expect(summary.term == .lease(.hours(6)) && summary.undo.kind == .automatic)
+    }
+
+    @Test("a lease or a rollback that the spec got after the plan is not shown")
+    func newerSpec() throws {
+        var planned = try Planned([Planned.pool(to: "{replicas: 3}")], task: "{}")
+        planned.source.task = AgentTaskSpec()
+        planned.source.task?.lease = .hours(1)
+        planned.source.task?.onFailure = .rollback
+        #expect(planned.summary.term == .permanent)
+        #expect(planned.summary.undo.text == "another change can take it back; nothing does so by itself")
+    }
+
+    @Test("the month leaves out what ends with a Job")
+    func jobs() throws {
+        let cost = try Planned([Planned.pool(to: "{replicas: 3}"), Planned.job(gpus: 4)]).summary.cost
+        #expect(cost?.hourlyDelta == Money(120) && cost?.monthlyDelta == Money(58_400))
+    }
+
+    @Test("a change without a price has no cost, and its budget is unknown")
+    func unknown() throws {
+        let summary = try Planned(
+            [Planned.pool(to: "{gpuClass: b200}")], policy: "{budget: {currency: USD, maxHourly: '1000'}}"
+        ).summary
+        #expect(summary.cost == nil && summary.json["cost"] == nil)
+        #expect(summary.budgets.map(\.after) == [nil])
+        #expect(summary.budgets.first?.text.hasPrefix("guard, per hour: the use of 1,000.00 USD is not known") == true)
+    }
+
+    @Test("each limit of a budget is shown before and after, with its time")
+    func budgets() throws {
+        let policy = "{budget: {currency: USD, maxHourly: '1000', maxPerTask: '300'}}"
+        let summary = try Planned([Planned.pool(to: "{replicas: 6}")], policy: policy).summary
+        #expect(
+            summary.budgets.map(\.text) == [
+                "guard, per hour for one change: 0.00 → 320.00 of 300.00 USD, 20.00 too much",
+                "guard, per hour: 160.00 → 480.00 of 1,000.00 USD, 520.00 left",
+            ])
+        #expect(summary.budgets.allSatisfy { $0.at == Planned.now })
+        #expect(try Planned([Planned.agent(to: "{model: acme-2}")], policy: policy).summary.budgets.isEmpty)
+    }
+
+    @Test("JSON has exact amounts")
+    func json() throws {
+        var planned = try Planned([Planned.pool(to: "{replicas: 3}")])
+        planned.source.plan.cost?.hourlyDelta = Money(millionths: 804_800)
+        let cost = planned.summary.json["cost"]
+        #expect(cost?["hourlyDelta"] == "0.8048" && cost?["monthlyDelta"] == "587.504")
+        #expect(cost?["text"] == "+0.81 USD an hour, +587.51 a month")
+    }
+}
