@@ -127,7 +127,7 @@ let package = Package(
                 "TimeZones", hashTree,
             ]),
         Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
-        Layer.domain.library("Differences", [], settings: quickly),
+        Layer.domain.library("Differences", ["Gate", "InterlockAPI", "JSON", "Text", "YAML"], settings: quickly),
         Layer.domain.library("Machines", ["InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
         Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"], settings: quickly),
         Layer.domain.library(
@@ -137,7 +137,8 @@ let package = Package(
         Layer.operator.library(
             "Controllers",
             [
-                "AWS", "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON", "KubeClient",
+                "AWS", "Cryptography", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON",
+                "KubeClient",
                 "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Prometheus", "Providers", "SSHSignature",
                 "Summaries", "Text", lifecycle, log, metrics,
             ], settings: quickly),

@@ -129,7 +129,9 @@ public enum PlanDifference {
                 ("it can cost", " at worst", before.worstCase ?? .zero, after.worstCase ?? .zero),
             ]
             guard let moved = amounts.first(where: { $0.2 != $0.3 }) else { return [] }
-            return ["\(moved.0) \(moved.3) \(after.currency)\(moved.1) instead of \(moved.2)"]
+            // Less than a cent changes the digest, too.
+            let (old, new) = moved.2.text == moved.3.text ? ("\(moved.2)", "\(moved.3)") : (moved.2.text, moved.3.text)
+            return ["\(moved.0) \(new) \(after.currency)\(moved.1) instead of \(old)"]
         }
     }
 

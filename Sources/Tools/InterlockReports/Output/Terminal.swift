@@ -6,6 +6,7 @@ package struct Terminal: Sendable {
     package enum Style: String, Sendable {
         case bold = "1"
         case dim = "2"
+        case reversed = "7"
         case red = "31"
         case green = "32"
         case yellow = "33"

@@ -72,7 +72,7 @@ struct ApprovalFlowTests {
                 $0.changes.append(Fixture.change("more", target: "big", to: Fixture.pool(replicas: 3)))
             }
         },
-        Swap(testDescription: "another price", reason: "it costs 88 USD per hour more instead of 80") {
+        Swap(testDescription: "another price", reason: "it costs 88.00 USD per hour more instead of 80.00") {
             Gate.assess(
                 Fixture.request(),
                 in: Fixture.context(

@@ -1,3 +1,4 @@
+import Differences
 import Gate
 import InterlockAPI
 import JSON
@@ -34,6 +35,11 @@ public struct PlanPreview: Sendable {
     public var plannedAt = Timestamp(seconds: 0)
     /// A new object gets another digest when it is created, because the digest includes its UID.
     public var isDigestFinal = false
+    /// The whole content of the targets, before and after.
+    var changes: [TargetChange] = []
+
+    /// One for each change of the plan, with nothing shortened.
+    package var differences: [ChangeDifference] { plan.map { ChangeDifference.all(of: $0, changes: changes) } ?? [] }
 
     /// Nil if the change cannot be planned.
     package var summary: PlanSummary? {

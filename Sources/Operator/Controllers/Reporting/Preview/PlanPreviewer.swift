@@ -143,6 +143,7 @@ public struct PlanPreviewer: Sendable {
         result.explain(request, in: gateContext)
         var preview = PlanPreview(kind: kind, key: metadata.key, gateResult: result, isDigestFinal: isKnown)
         preview.lease = request.lease
+        preview.changes = request.changes
         preview.plannedAt = now
         preview.budgets = Gate.budgets(of: request, in: gateContext)
         return preview

@@ -37,8 +37,8 @@ extension ControllerAttack {
                 Answer(
                     "alice",
                     """
-                    is for an older plan: /spec/replicas of GPUNodePool h100 was to be 9 and is to be 12; it costs 800 \
-                    USD per hour more instead of 560
+                    is for an older plan: /spec/replicas of GPUNodePool h100 was to be 9 and is to be 12; it costs 800.00 \
+                    USD per hour more instead of 560.00
                     """)
             ], message: twoMissing
         ) { fixture in
@@ -58,7 +58,7 @@ extension ControllerAttack {
         .init(
             "prices rise after the first of two approvals", policy: { $0.ask(2) },
             aside: [
-                Answer("alice", "is for an older plan: it costs 640 USD per hour more instead of 320")
+                Answer("alice", "is for an older plan: it costs 640.00 USD per hour more instead of 320.00")
             ], message: oneMoreMissing
         ) { fixture in
             try await fixture.approve(as: .alice)
