@@ -298,7 +298,7 @@ let package = Package(
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
-                "Prometheus", "Providers", "Seeds", "SSHSignature", "Text", lifecycle, log, metrics,
+                "Prometheus", "Providers", "RepositoryRoot", "Seeds", "SSHSignature", "Text", lifecycle, log, metrics,
             ]),
         Layer.operator.tests("KueueTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(
@@ -314,8 +314,8 @@ let package = Package(
         Layer.tools.tests(
             "InterlockAgentToolsTests",
             [
-                "InterlockAgentTools", "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockTestKit", "JSON",
-                "KubeCore", "MCP",
+                "HTTP", "HTTPServer", "InterlockAgentTools", "InterlockAPI", "InterlockCheck", "InterlockClient",
+                "InterlockTestKit", "JSON", "KubeCore", "MCP",
             ]),
         Layer.tools.tests(
             "InterlockCheckTests",

@@ -23,6 +23,7 @@ struct ReceivedSpanTests {
         #expect(spans[0].parent == "b14a273dfe63dd94" && spans[3].id == "b14a273dfe63dd94" && spans[3].parent == "")
         #expect(spans[0].integer("gen_ai.usage.input_tokens") == 1_200 && spans[0].end >= spans[0].start)
         #expect(spans[0].text("service.name") == "devops-assistant")
+        #expect(spans.allSatisfy { $0.scope == "agent" })
     }
 
     @Test("the same request in JSON gives the same")

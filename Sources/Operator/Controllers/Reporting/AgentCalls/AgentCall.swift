@@ -6,7 +6,7 @@ import KubeCore
 import OpenTelemetry
 import Text
 
-/// A call of a model or a tool, as an agent reports it by the GenAI conventions of OpenTelemetry.
+/// A call of a model or a tool, as one span of an agent reports it.
 ///
 /// It is the agent's own word: nothing proves it, and a missing one proves nothing.
 struct AgentCall: Sendable, Hashable {
@@ -20,8 +20,17 @@ struct AgentCall: Sendable, Hashable {
     var kind: Kind
     var trace: String
     var span: String
-    /// The model or the tool.
+    var parent: String
+    /// The instrumentation that made the span.
+    var library: String
+    /// In nanoseconds since 1970.
+    var time: ClosedRange<UInt64>
+    /// The model that answered, or the tool.
     var name: String
+    /// The model that was asked for.
+    var requested: String?
+    /// What the provider calls its answer.
+    var answerID: String?
     var provider: String?
     var tokens: TokenCount?
     var hasFailed: Bool
@@ -32,40 +41,27 @@ struct AgentCall: Sendable, Hashable {
     /// Names go into the status, and a status that is too large would lose the cost.
     private static let maximumNameBytes = 256
 
-    /// Nil for other spans. Spans of whole agents repeat the tokens of their model calls, so they do not count.
-    ///
-    /// The names of attributes have changed, and programs send old and new ones.
+    /// Nil for other spans.
     init?(_ span: ReceivedSpan) {
-        guard Self.isIdentifier(span.trace, digits: 32), Self.isIdentifier(span.id, digits: 16) else { return nil }
+        guard Self.isIdentifier(span.trace, digits: 32), Self.isIdentifier(span.id, digits: 16),
+            let kind = span.callKind
+        else { return nil }
+        self.kind = kind
         trace = span.trace
         self.span = span.id
+        parent = Self.isIdentifier(span.parent, digits: 16) ? span.parent : ""
+        library = Self.short(span.scope) ?? ""
+        time = span.start...max(span.start, span.end)
         hasFailed = span.hasFailed
-        let operation =
-            Self.short(span.text("gen_ai.operation.name")) ?? String(Self.short(span.name)?.prefix { $0 != " " } ?? "")
-        switch operation {
-        case "chat", "text_completion", "generate_content", "embeddings":
-            kind = .model
-            name = Self.short(span.text("gen_ai.response.model", "gen_ai.request.model")) ?? "unknown"
-            texts = [
-                AgentText("prompt", span.content("gen_ai.input.messages", "gen_ai.prompt")),
-                AgentText("answer", span.content("gen_ai.output.messages", "gen_ai.completion")),
-            ].compactMap(\.self)
-        case "execute_tool":
-            kind = .tool
-            name = Self.short(span.text("gen_ai.tool.name")) ?? "unknown"
-            texts = [
-                AgentText("arguments", span.content("gen_ai.tool.call.arguments")),
-                AgentText("result", span.content("gen_ai.tool.call.result")),
-            ].compactMap(\.self)
-        default: return nil
-        }
-        provider = Self.short(span.text("gen_ai.provider.name", "gen_ai.system"))
-        let input = span.integer("gen_ai.usage.input_tokens", "gen_ai.usage.prompt_tokens")
-        let output = span.integer("gen_ai.usage.output_tokens", "gen_ai.usage.completion_tokens")
-        if kind == .model, input != nil || output != nil {
-            tokens = TokenCount(
-                input: input ?? 0, cachedInput: span.integer("gen_ai.usage.cache_read.input_tokens") ?? 0,
-                output: output ?? 0)
+        answerID = Self.short(span.answerID)
+        provider = Self.short(span.providerName)
+        texts = span.texts(of: kind)
+        switch kind {
+        case .model:
+            requested = Self.short(span.requestedModel)
+            name = Self.short(span.answeringModel) ?? requested ?? "unknown"
+            tokens = span.tokenCount
+        case .tool: name = Self.short(span.toolName) ?? "unknown"
         }
     }
 
@@ -80,18 +76,31 @@ struct AgentCall: Sendable, Hashable {
     }
 
     /// The act on the record of the task that the agent asked for.
+    ///
+    /// - Parameter repetition: for a call that is on record already, what this span adds. The lines then add up.
     func entry(
-        of object: JournalObject, by agent: String, recordsText: Bool, at now: Timestamp
+        of object: JournalObject, by agent: String, recordsText: Bool, repetition: DistinctCalls.Addition? = nil,
+        at now: Timestamp
     ) -> JournalEntry {
         var details: JSONObject = ["trace": .string(trace), "span": .string(span), "isClaim": true]
         details["provider"] = provider.map(JSONValue.string)
-        details["inputTokens"] = tokens.map { .integer($0.input) }
-        details["outputTokens"] = tokens.map { .integer($0.output) }
+        if let repetition {
+            details["isRepeated"] = true
+            details["inputTokens"] = tokens.map { _ in .integer(repetition.input) }
+            details["outputTokens"] = tokens.map { _ in .integer(repetition.output) }
+        } else if let tokens {
+            details["inputTokens"] = .integer(tokens.input)
+            details["cachedInputTokens"] = tokens.cachedInput > 0 ? .integer(tokens.cachedInput) : nil
+            details["cacheWriteTokens"] = tokens.cacheWrite > 0 ? .integer(tokens.cacheWrite) : nil
+            details["outputTokens"] = .integer(tokens.output)
+        }
         for text in texts {
             details[text.name] = .string(text.digest)
             if recordsText { details["\(text.name)Text"] = .string(text.beginning) }
         }
-        let count = tokens.map { ", \($0.input) tokens in, \($0.output) out" } ?? ""
+        let count =
+            repetition == nil
+            ? tokens.map { ", \($0.input) tokens in, \($0.output) out" } ?? "" : ", more about the same call"
         return JournalEntry(
             act: kind.act, at: now, id: "\(object.uid)/\(kind.act)/\(span)", object: object, by: agent,
             message: "\(name)\(count)\(hasFailed ? ", failed" : "")", details: details)

@@ -30,37 +30,38 @@ struct AgentCallCounts {
     }
 
     private var counts: [String: Count] = [:]
+    private var distinct: DistinctCalls = DistinctCalls()
 
     /// - Parameter earlier: what an earlier process with the same name counted.
-    /// - Returns: the number of the task's calls.
+    /// - Returns: the number of the task's calls, and what this span has added.
     mutating func add(
         _ match: AgentCallMatcher.Match, earlier: @autoclosure () -> ReportedCalls?, at prices: PriceTable
-    ) -> Int {
+    ) -> (number: Int, addition: DistinctCalls.Addition) {
         let object = match.task
         var count =
             counts[object.uid]
             ?? Count(
                 key: ObjectKey(namespace: object.namespace, name: object.name), calls: earlier() ?? ReportedCalls())
+        let call = match.call
+        let cost = call.tokens.flatMap { prices.cost(of: $0, model: call.name, requested: call.requested) }
+        let addition = distinct.add(call, cost: cost ?? .zero)
         count.isNew = true
         count.calls.agent = match.agent
-        switch match.call.kind {
-        case .tool: count.calls.tools += 1
-        case .model:
-            count.calls.models += 1
-            guard let tokens = match.call.tokens else { break }
-            count.calls.inputTokens = Self.sum(count.calls.inputTokens, tokens.input)
-            count.calls.outputTokens = Self.sum(count.calls.outputTokens, tokens.output)
-            if let cost = prices.cost(of: tokens, model: match.call.name) {
-                count.cost = count.cost + cost
-                count.calls.currency = prices.currency
-            } else if !count.calls.withoutPrice.contains(match.call.name),
-                count.calls.withoutPrice.count < Self.maximumModels
-            {
-                count.calls.withoutPrice.append(match.call.name)
-            }
+        if !addition.isRepeated {
+            if call.kind == .tool { count.calls.tools += 1 } else { count.calls.models += 1 }
+        }
+        count.calls.inputTokens = Self.sum(count.calls.inputTokens, addition.input)
+        count.calls.outputTokens = Self.sum(count.calls.outputTokens, addition.output)
+        count.cost = count.cost + addition.cost
+        if cost != nil {
+            count.calls.currency = prices.currency
+        } else if call.tokens != nil, !count.calls.withoutPrice.contains(call.name),
+            count.calls.withoutPrice.count < Self.maximumModels
+        {
+            count.calls.withoutPrice.append(call.name)
         }
         counts[object.uid] = count
-        return count.calls.models + count.calls.tools
+        return (count.calls.models + count.calls.tools, addition)
     }
 
     mutating func add(_ earlier: AgentCallMatcher.Earlier) {

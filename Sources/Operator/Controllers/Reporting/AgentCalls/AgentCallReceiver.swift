@@ -80,7 +80,9 @@ final class AgentCallReceiver: Service {
             maximumBodyBytes: SpanAnswer.maximumBodyBytes, maximumConnections: 256, bodyTimeout: .seconds(20),
             shutdownTimeout: .seconds(2))
         limits.maximumTotalBodyBytes = SpanAnswer.maximumTotalBodyBytes
-        let configuration = HTTPServer.Configuration(host: settings.host, port: settings.port, limits: limits)
+        var configuration = HTTPServer.Configuration(host: settings.host, port: settings.port, limits: limits)
+        let log = OtherProtocolLog(logger: context.logger)
+        configuration.onOtherProtocol = { [self] other, client in log.report(other, from: client, at: context.now()) }
         let server = HTTPServer(configuration: configuration) { [self] request in await answer(request) }
         let address = try await server.start()
         context.logger.info("takes spans of agents", metadata: ["host": "\(address.host)", "port": "\(address.port)"])
@@ -166,18 +168,21 @@ final class AgentCallReceiver: Service {
         let now = context.now()
         let prices = cluster.prices(at: now)
         let recorded = state.withLock { state in
-            match(&state).filter { found in
+            // Of two spans for one call, the outer begins first and has the texts. One line is then enough.
+            let matches = match(&state).sorted { $0.call.time.lowerBound < $1.call.time.lowerBound }
+            return matches.compactMap { found -> (AgentCallMatcher.Match, DistinctCalls.Addition)? in
                 let key = ObjectKey(namespace: found.task.namespace, name: found.task.name)
-                let number = state.counts.add(
+                let (number, addition) = state.counts.add(
                     found, earlier: cluster.decodedTask(key)?.status.calls[instance], at: prices)
-                return number <= Self.maximumRecorded
+                return number <= Self.maximumRecorded && addition.isNews ? (found, addition) : nil
             }
         }
         context.journal?.add(
-            recorded.map { found in
+            recorded.map { found, addition in
                 let rules = cluster.telemetryRules(ofAgent: found.agent, in: found.task.namespace)
                 return found.call.entry(
-                    of: found.task, by: found.agent, recordsText: rules.contains(where: \.rule.recordsText), at: now)
+                    of: found.task, by: found.agent, recordsText: rules.contains(where: \.rule.recordsText),
+                    repetition: addition.isRepeated ? addition : nil, at: now)
             })
     }
 
