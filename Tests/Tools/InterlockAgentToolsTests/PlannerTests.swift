@@ -44,7 +44,7 @@ struct PlannerTests {
     {
         var planner = Planner(
             objective: "p95 under 800 ms", agent: "helper", namespace: "n",
-            ask: { messages, _ in model.answer(messages) },
+            ask: { question, _ in model.answer(question.messages) },
             judge: Self.judge)
         edit(&planner)
         return try await planner.run(knowing: "Pools: h100")

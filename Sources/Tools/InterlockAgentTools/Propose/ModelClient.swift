@@ -1,69 +1,93 @@
 import HTTP
 import InterlockClient
 import JSON
+import KubeCore
+import KubeRuntime
+import Synchronization
 
 /// Asks a model behind an OpenAI-compatible server, such as vLLM, llama.cpp or a cloud's.
-package struct ModelClient: Sendable {
+package final class ModelClient: Sendable {
     static let maximumAnswerBytes = 4 << 20
+    /// For one question. Without `Retry-After`, they take 1, 2, 4, 8 and 16 seconds.
+    private static let maximumPauses: Int = 5
 
-    private let url: String
+    private let address: ModelAddress
     private let model: String
-    private let key: String?
-    private let environment: [String: String]
+    private let proxy: HTTPProxy?
+    private let clock: any Clock<Duration>
+    // A mutex: what one question has learned about the server holds for the next.
+    private let dialects: Mutex<ArraySlice<ModelDialect>> = Mutex(ModelDialect.all[...])
 
-    /// - Parameter address: as in `http://localhost:8000/v1`.
-    package init(address: String, model: String, key: String?, environment: [String: String]) throws {
-        guard address.hasPrefix("http://") || address.hasPrefix("https://") else {
-            throw ClientError(
-                .invalid, "\(printable(address)) is not the address of a model; write it as http://localhost:8000/v1")
-        }
-        url = (address.hasSuffix("/") ? String(address.dropLast()) : address) + "/chat/completions"
+    /// - Parameters:
+    ///   - address: as in `http://localhost:8000/v1`.
+    ///   - environment: has the key and the proxy.
+    package init(
+        address: String, model: String, environment: [String: String], clock: any Clock<Duration> = ContinuousClock()
+    ) throws(ClientError) {
+        self.address = try ModelAddress(address, environment: environment)
         self.model = model
-        self.key = key
-        self.environment = environment
+        self.clock = clock
+        proxy = HTTPProxy(environment: environment, scheme: self.address.scheme)
     }
 
-    /// - Parameter schema: servers may ignore it, so each answer is checked anyway.
-    func answer(to messages: [ModelMessage], schema: JSONValue, within limit: Duration) async throws -> ModelReply {
-        let body: JSONValue = [
-            "model": .string(model), "messages": .array(messages.map(\.json)), "temperature": 0,
-            "response_format": ["type": "json_schema", "json_schema": ["name": "proposal", "schema": schema]],
-        ]
-        var headers: HTTPHeaders = ["Content-Type": "application/json"]
-        if let key { headers.add("Authorization", "Bearer \(key)") }
-        let scheme = url.hasPrefix("https") ? "https" : "http"
+    func answer(to question: ModelQuestion, progress: (String) -> Void) async throws -> ModelReply {
+        let watch = Stopwatch(clock)
+        var untried = dialects.withLock { $0 }
+        var pauses = 0
+        while true {
+            let body = untried[untried.startIndex].body(of: question, model: model)
+            let response = try await send(body, within: question.time - watch.elapsed)
+            if response.status == 200, let reply = try Self.reply(response.body) {
+                dialects.withLock { [untried] in $0 = untried }
+                return reply
+            }
+            let refusal = ModelRefusal(response, key: address.key, now: .systemNow())
+            switch refusal.remedy {
+            case .otherDialect where untried.count > 1: untried.removeFirst()
+            case .pause(let wanted) where pauses < Self.maximumPauses:
+                let pause = max(wanted ?? .seconds(1 << pauses), .seconds(1))
+                let seconds = pause.components.seconds
+                guard pause < question.time - watch.elapsed else {
+                    throw failure(refusal, advice: "a pause of \(seconds) s does not fit into --max-time")
+                }
+                pauses += 1
+                progress("waits \(seconds) s, because the model's server answered \(refusal.status)")
+                try await clock.sleep(for: pause)
+            case .pause: throw failure(refusal, advice: "it was asked \(pauses + 1) times, so try again later")
+            case .otherDialect, .none: throw failure(refusal, advice: address.advice(after: refusal.status))
+            }
+        }
+    }
+
+    private func send(_ body: JSONValue, within limit: Duration) async throws(ClientError) -> HTTPResponse {
+        // A server is silent until its model has finished.
+        let limits = HTTPTimeLimits(connect: .seconds(10), idle: nil, total: max(limit, .milliseconds(1)))
         let client = HTTPClient(
-            configuration: .init(
-                proxy: HTTPProxy(environment: environment, scheme: scheme),
-                limits: HTTPTimeLimits(connect: .seconds(10), total: limit), maximumBodyBytes: Self.maximumAnswerBytes))
-        let response: HTTPResponse
-        do {
-            response = try await client.send(
-                HTTPRequest(method: "POST", url: url, headers: headers, body: body.bytes()))
+            configuration: .init(proxy: proxy, limits: limits, maximumBodyBytes: Self.maximumAnswerBytes))
+        let request = HTTPRequest(method: "POST", url: address.url, headers: address.headers, body: body.bytes())
+        do throws(HTTPError) {
+            let response = try await client.send(request)
+            await client.shutdown()
+            return response
         } catch {
             await client.shutdown()
-            throw ClientError(.unreachable, "\(printable("the model does not answer: \(error)"))")
+            let advice = error.kind == .timeout(.total) ? "; allow more with --max-time" : ""
+            throw ClientError(.unreachable, "\(printable("the model does not answer: \(error)"))\(advice)")
         }
-        await client.shutdown()
-        guard response.status == 200 else {
-            let beginning = String(decoding: response.body.prefix(300), as: UTF8.self)
-            throw ClientError(
-                .unreachable, "\(printable("the model's server answered \(response.status): \(beginning)"))")
-        }
-        return try Self.reply(response.body)
     }
 
-    private static func reply(_ body: [UInt8]) throws -> ModelReply {
-        let document: JSONValue
+    /// Nil if the server reports an error in place of an answer, as gateways do with status 200.
+    private static func reply(_ body: [UInt8]) throws(ClientError) -> ModelReply? {
         do throws(JSONError) {
-            document = try JSONValue(parsing: body)
+            return ModelReply(completion: try JSONValue(parsing: body))
         } catch {
-            throw ClientError(.unreachable, "the model's server did not answer with JSON: \(error)")
+            throw ClientError(.unreachable, "the model's server did not answer with JSON: \(error); check --model-url")
         }
-        guard let text = document["choices"]?[0]?[path: "message", "content"]?.stringValue else {
-            throw ClientError(.unreachable, "the answer of the model's server has no choices[0].message.content")
-        }
-        return ModelReply(
-            text: text, tokens: document[path: "usage", "total_tokens"]?.integerValue.map { Int(clamping: $0) })
+    }
+
+    private func failure(_ refusal: ModelRefusal, advice: String?) -> ClientError {
+        let what = refusal.status == 200 ? "without a model's message" : "\(refusal.status)"
+        let words = refusal.message.isEmpty ? "" : ": \(printable(refusal.message))"
+        return ClientError(.unreachable, "the model's server answered \(what)\(words)\(advice.map { "; \($0)" } ?? "")")
     }
 }

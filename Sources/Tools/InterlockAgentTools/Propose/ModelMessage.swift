@@ -2,8 +2,9 @@ import JSON
 
 /// One message of a conversation with a model.
 struct ModelMessage: Sendable, Hashable {
+    /// There is none for the system, because the templates of some models refuse it.
     enum Role: String, Sendable {
-        case system, user, assistant
+        case user, assistant
     }
 
     var role: Role
@@ -12,9 +13,13 @@ struct ModelMessage: Sendable, Hashable {
     var json: JSONValue { ["role": .string(role.rawValue), "content": .string(text)] }
 }
 
-/// What a model answered, and what it used.
-struct ModelReply: Sendable, Hashable {
-    var text: String
-    /// Nil if the server does not say it.
-    var tokens: Int?
+/// A conversation, and the limits of its next answer.
+struct ModelQuestion: Sendable {
+    var messages: [ModelMessage]
+    /// Servers may ignore it, so each answer is checked anyway.
+    var schema: JSONValue
+    /// Of the answer, with its thoughts.
+    var maximumTokens: Int
+    /// For all attempts, and the pauses between them.
+    var time: Duration
 }

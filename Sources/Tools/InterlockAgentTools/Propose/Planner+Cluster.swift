@@ -8,7 +8,7 @@ extension Planner {
         let check = try await ChangeCheck(session)
         self.init(
             objective: goal.objective, agent: goal.agent, namespace: session.namespace,
-            ask: { try await model.answer(to: $0, schema: Proposal.schema, within: $1) },
+            ask: { try await model.answer(to: $0, progress: $1) },
             judge: { check.judgement(of: goal.request($0)) })
     }
 }

@@ -5,6 +5,7 @@ import InterlockAgentTools
 import InterlockCheck
 import InterlockClient
 import InterlockReports
+import KubeCore
 
 struct ProposeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -17,8 +18,9 @@ struct ProposeCommand: AsyncParsableCommand {
               interlock propose "checkout p95 under 800 ms" --agent slo-keeper -n checkout --model-url http://localhost:8000/v1 --model qwen
               interlock propose --task faster-checkout -n checkout    # a task with an objective and no changes
 
-            The key for the model is read from OPENAI_API_KEY. Exit codes: 0 if the task needs no approval, 2 if it does, 3 if \
-            there is none. With --task, 0 also if it needs one, so that a Job is not repeated.
+            The key for the model is read from OPENAI_API_KEY, and for Azure also from AZURE_OPENAI_API_KEY. Exit codes: 0 if \
+            the task needs no approval, 2 if it does, 3 if there is none. With --task, 0 also if it needs one, so that a Job is \
+            not repeated.
             """)
 
     @Argument(help: "What the change should reach.")
@@ -45,8 +47,16 @@ struct ProposeCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("How often the model may be asked.", valueName: "count"))
     var maxCalls = 8
 
-    @Option(help: ArgumentHelp("How many tokens the model may use.", valueName: "count"))
+    @Option(help: ArgumentHelp("How many tokens the model may use in all calls.", valueName: "count"))
     var maxTokens = 100_000
+
+    @Option(help: ArgumentHelp("How many tokens one answer may have, with its thoughts.", valueName: "count"))
+    var maxAnswerTokens: Int = 8_192
+
+    @Option(
+        help: ArgumentHelp("How long all calls may take. Default: 5m.", valueName: "duration"),
+        transform: Self.duration)
+    var maxTime: Duration?
 
     @Flag(help: "Create the task.")
     var create = false
@@ -54,8 +64,17 @@ struct ProposeCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
 
+    private static func duration(_ text: String) throws -> Duration {
+        guard let time = DurationString(parsing: text)?.duration, time >= .seconds(1), time <= .seconds(86_400) else {
+            throw ValidationError("write it as 90s or 10m, from 1s to 24h")
+        }
+        return time
+    }
+
     func validate() throws {
-        guard maxCalls > 0, maxTokens > 0 else { throw ValidationError("--max-calls and --max-tokens must be above 0") }
+        guard maxCalls > 0, maxTokens > 0, maxAnswerTokens > 0 else {
+            throw ValidationError("--max-calls, --max-tokens and --max-answer-tokens must be above 0")
+        }
         if task == nil, objective == nil || agent == nil {
             throw ValidationError("name an objective and --agent, or a --task that has both")
         }
@@ -68,16 +87,19 @@ struct ProposeCommand: AsyncParsableCommand {
         let environment = ConnectionOptions.environment
         guard let address = address ?? environment["OPENAI_BASE_URL"], let model = model ?? environment["OPENAI_MODEL"]
         else { throw CommandExit.error("name the model with --model-url and --model") }
-        let client = try ModelClient(
-            address: address, model: model, key: environment["OPENAI_API_KEY"], environment: environment)
+        let client = try ModelClient(address: address, model: model, environment: environment)
         try await connection.withSession { session in
             if let task, try await hasProposal(task, session) { return }
             let goal = try await goal(session)
             let tools = AgentTools(session: session, agent: goal.agent)
             var planner = try await Planner(for: goal, asking: client, in: session)
             (planner.limits.calls, planner.limits.tokens) = (maxCalls, maxTokens)
+            planner.limits.answerTokens = maxAnswerTokens
+            if let maxTime { planner.limits.time = maxTime }
             let messages = Terminal.standardError(environment: environment)
             planner.progress = { messages.progress($0) }
+            // An error must not begin in the line of the progress.
+            defer { messages.clearProgress() }
             let result = try await planner.run(knowing: try await tools.facts())
             messages.clearProgress()
             try await show(result, of: goal, tools)

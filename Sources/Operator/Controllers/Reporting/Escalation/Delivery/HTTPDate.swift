@@ -1,12 +1,12 @@
 import KubeCore
 
 /// A date in an HTTP header: `Sun, 06 Nov 1994 08:49:37 GMT`. The two obsolete formats are not supported.
-enum HTTPDate {
+package enum HTTPDate {
     private static let months = [
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
     ]
 
-    static func timestamp(_ text: String) -> Timestamp? {
+    package static func timestamp(_ text: String) -> Timestamp? {
         let parts = text.split(separator: " ")
         guard parts.count == 6, parts[5] == "GMT", parts[1].count == 2, parts[3].count == 4,
             let month = months.firstIndex(of: String(parts[2]))
