@@ -334,7 +334,8 @@ let package = Package(
         Layer.tools.tests(
             "InterlockConsoleTests",
             [
-                "Differences", "HTML", "HTTPServer", "InterlockAPI", "InterlockClient", "InterlockConsole",
+                "Controllers", "Evidence", "Gate", "JSON", "Providers", "YAML", "Differences", "HTML", "HTTPServer",
+                "InterlockAPI", "InterlockClient", "InterlockConsole",
                 "InterlockTestKit",
                 "KubeClient", "KubeCore",
             ]),

@@ -1,6 +1,7 @@
 import HTTPServer
 import InterlockAPI
 import InterlockTestKit
+import JSON
 import KubeClient
 import KubeCore
 import Testing
@@ -44,7 +45,8 @@ extension ContractSuite {
                     ("/agenttask/\(key.namespace)/\(key.name)", "Serve the peak"),
                     ("/gpunodepool/\(key.namespace)/h100", key.name), ("/search?q=h100", "h100"),
                     ("/agentconfig/\(key.namespace)/\(users.place.agent)", users.place.agent),
-                    ("/activity", "Activity"),
+                    ("/activity", key.name), ("/schedules", "No schedules yet"),
+                    ("/money.csv", "month,namespace,spent"),
                 ] {
                     let page = try await browser.send(path)
                     #expect(page.status == 200 && page.text.contains(text), "\(path): \(page)")
@@ -56,6 +58,60 @@ extension ContractSuite {
             }
         }
 
+        @Test("an editor promotes the step that was shown, and no later one")
+        func rollout() async throws {
+            try await ControllerSandbox.open { place in
+                let (server, key) = (place.sandbox.server, place.sandbox.key(place.agent))
+                try await place.policy { $0.approvals = [.make(quorum: 1)] }
+                let steps: JSONValue = [["pause": [:]], ["pause": [:]], ["setWeight": 50]]
+                try await place.edit(
+                    AgentConfig.kind, key, ["spec": ["model": "next", "rollout": ["steps": steps]]], by: "carol")
+                func agent() async throws -> AgentConfig {
+                    try #require(try await place.cluster.read(AgentConfig.self, key))
+                }
+                try await place.cluster.expectReason("AwaitingApproval", of: AgentConfig.self, key)
+                let digest = try #require(try await agent().status.plan?.digest)
+                try await place.answer(by: "alice", digest: digest, on: AgentConfig.kind, key)
+                try await place.cluster.expectReason("RolloutPaused", of: AgentConfig.self, key)
+
+                let shown = try #require(try await agent().status.rollout).place
+                let path = "/agentconfig/\(key.namespace)/\(key.name)?namespace=\(key.namespace)"
+                let (editor, approver) = (
+                    try Browser(try server.person("carol")), try Browser(try server.person("alice"))
+                )
+                try await place.sandbox.bind("interlock-viewer", toUser: "carol")
+                #expect(try await editor.send(path).text.contains(#"name="place" value="\#(shown)""#))
+                #expect(
+                    try await approver.send(path).text.contains("interlock-editor") == server.capabilities.evaluatesRBAC
+                )
+                let form = "namespace=\(key.namespace)&name=\(key.name)&place=\(shown.replacing(" ", with: "+"))"
+                #expect(try await editor.send("/rollout", form: form + "&verb=promote").status == 303)
+                #expect(try await editor.send("/rollout", form: form + "&verb=promote").status == 409)
+                try await eventually("the second pause") { try await agent().status.rollout?.step == 1 }
+                #expect(try await editor.send("/rollout", form: form + "&verb=rollback").status == 409)
+                #expect(try await agent().status.rollout?.phase == .paused)
+            }
+        }
+
+        @Test("a halt needs a reason, and a page ends only the halt that it showed")
+        func halt() async throws {
+            try await ControllerSandbox.open { place in
+                let browser = try Browser(place.sandbox.server.admin)
+                let form = "policy=\(place.policyName)"
+                #expect(try await browser.send("/halt", form: form + "&reason=+").status == 400)
+                #expect(try await browser.send("/halt", form: form + "&reason=incident").status == 303)
+                #expect(try await browser.send("/halt").text.contains("Some changes are halted"))
+                let policy = try await place.cluster.read(GuardPolicy.self, ObjectKey(name: place.policyName))
+                let since = try #require(policy?.metadata.annotations[InterlockKey.haltedAt])
+                #expect(try await browser.send("/resume", form: form + "&since=2020-01-01T00:00:00Z").status == 409)
+                // The controller writes the policy's status after the halt, which a resume takes for a change.
+                try await eventually("the halt to end") {
+                    try await browser.send("/resume", form: form + "&since=\(since)").status == 303
+                }
+                #expect(try await browser.send("/halt").text.contains("Nothing is halted"))
+            }
+        }
+
         @Test("a list that the user may not read is not shown as empty")
         func refused() async throws {
             try await Sandbox.open { sandbox in
@@ -63,7 +119,10 @@ extension ContractSuite {
                 let browser = try Browser(client)
                 // Without RBAC, nothing is refused.
                 let isRefused = sandbox.server.capabilities.evaluatesRBAC
-                for path in ["/", "/tasks", "/pools", "/agents", "/?namespace=\(sandbox.namespace)"] {
+                for path in [
+                    "/", "/tasks", "/pools", "/agents", "/money", "/policies", "/schedules", "/activity", "/halt",
+                    "/?namespace=\(sandbox.namespace)",
+                ] {
                     let page = try await browser.send(path)
                     #expect(page.status == (isRefused ? 403 : 200), "\(path)")
                     #expect(page.text.contains("You may not read this") == isRefused, "\(path)")

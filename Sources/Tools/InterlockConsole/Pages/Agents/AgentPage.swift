@@ -80,7 +80,7 @@ struct AgentPage {
             case .rolledBack?: "What was rolled back"
             case .evaluating?, .progressing?, .paused?, nil: "What the new revision changes"
             }
-        let difference = ChangeDifference(change: agent.metadata.name, lines: [])
+        let difference = ChangeDifference(change: agent.metadata.name, before: before.json, after: after.json)
         return ConsoleParts.card(title, id: "revisions", [DifferenceView.html(difference)])
     }
 

@@ -1,0 +1,104 @@
+import Gate
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Testing
+
+@testable import InterlockConsole
+
+@Suite("Money in the console")
+struct MoneyPageTests {
+    /// From 2026-11-01 until noon on the third, pools cost these amounts per hour.
+    private static func ledger(policy: String? = nil, currency: String = "USD", _ rates: [String: Int64]) -> SpendLedger
+    {
+        var spec = SpendLedgerSpec()
+        let start = Timestamp(seconds: 1_793_491_200)
+        (spec.policy, spec.currency, spec.start, spec.end) = (
+            policy, currency, start, Timestamp(seconds: 1_796_083_200)
+        )
+        let usage = rates.map { namespace, rate in
+            PoolUsage(
+                key: ObjectKey(namespace: namespace, name: "h100"),
+                nodes: [NodeCostInterval(name: "nodes", count: 1, hourly: Money(rate), from: start)])
+        }
+        let status = SpendMeter.advanced(
+            SpendLedgerStatus(), of: spec, by: usage, to: PageText.now, zone: FixedOffset.utc)
+        return SpendLedger(metadata: ObjectMeta(name: policy ?? currency), spec: spec, status: status)
+    }
+
+    private func page(
+        _ ledgers: [SpendLedger], budget: String? = nil, pools: [GPUNodePool]? = [], in namespaces: [String]? = nil
+    ) throws -> ConsolePage {
+        let policy: GuardPolicy? = try budget.map {
+            try PageText.object("gpus", "spec: {budget: {currency: USD, \($0)}}")
+        }
+        return MoneyPage(
+            month: CostMonth(at: PageText.now), ledgers: ledgers, policies: [policy].compactMap(\.self), pools: pools,
+            prices: [], namespaces: namespaces, address: PageAddress("/money"), now: PageText.now
+        ).page
+    }
+
+    @Test("each day is stacked by namespace, and the table has the same amounts")
+    func days() throws {
+        let page = try page([Self.ledger(["shop": 100, "search": 10])])
+        #expect(page.title == "Money in November 2026" && page.words.contains("Month so far 6,600.00 USD"))
+        #expect(page.words.contains("Nov 2, shop: 2,400.00 of 2,640.00 USD"))
+        #expect(page.words.contains("Nov 3 1,320.00 1,200.00 120.00") && !page.words.contains("Nov 4 "))
+        #expect(!page.markup.contains("style="))
+    }
+
+    @Test("a chosen namespace has only its own money")
+    func namespace() throws {
+        let words = try page([Self.ledger(["shop": 100, "search": 10])], in: ["search"]).words
+        #expect(words.contains("Month so far 600.00 USD") && !words.contains("shop") && !words.contains("2,640.00"))
+    }
+
+    @Test("the days of an earlier version's ledger are shown for the cluster, and named as missing for a namespace")
+    func earlier() throws {
+        var ledger = Self.ledger(["shop": 100, "search": 10])
+        ledger.status.daily = []
+        #expect(try page([ledger]).words.contains("Nov 2, All: 2,640.00"))
+        #expect(try page([ledger], in: ["search"]).words.contains("600.00 USD of this month are not in the chart"))
+    }
+
+    @Test("currencies are not added")
+    func currencies() throws {
+        let words = try page([Self.ledger(["shop": 100]), Self.ledger(currency: "EUR", ["shop": 1])]).words
+        #expect(words.contains("60.00 EUR + 6,000.00 USD") && !words.contains("6,060"))
+    }
+
+    @Test("a budget shows what is spent, committed and left, and its line stands over its own spend")
+    func budget() throws {
+        let ledgers = [Self.ledger(["shop": 100, "search": 10]), Self.ledger(policy: "gpus", ["search": 10])]
+        let words = try page(ledgers, budget: #"maxMonthly: "8000", maxDaily: "100""#).words
+        #expect(words.contains("600.00 spent · 6,600.00 committed · 800.00 left"))
+        #expect(words.contains("120.00 spent today · 20.00 over"))
+        #expect(words.contains("Budget 8,000.00") && words.contains("Spent 600.00 Forecast 7,200.00"))
+        #expect(try page(ledgers, budget: #"maxMonthly: "7000""#).words.contains("Over budget 200.00 USD"))
+    }
+
+    @Test("a budget for each namespace stands against the highest one, and not against their sum")
+    func each() throws {
+        let ledger = Self.ledger(policy: "gpus", ["shop": 100, "search": 10])
+        let words = try page([ledger], budget: #"maxMonthly: "6500", per: Namespace"#).words
+        #expect(words.contains("6,000.00 spent by namespace shop, the highest · 500.00 left"))
+    }
+
+    @Test("what nobody counted, and what the visitor may not read, is unknown and not zero")
+    func unknown() throws {
+        let empty = try page([], budget: #"maxMonthly: "8000""#).words
+        #expect(
+            empty.contains("Month so far unknown") && empty.contains("Left unknown")
+                && empty.contains("Not counted yet"))
+        let refused = try page([Self.ledger(["shop": 1])], pools: nil).words
+        #expect(refused.contains("Rate now unknown you may not read the pools") && refused.contains("Forecast unknown"))
+    }
+
+    @Test(
+        "an axis has few round ticks and reaches every value", arguments: [0, 0.004, 1, 7, 49, 51, 12_345, 9e12, .nan])
+    func scale(most: Double) {
+        let ticks = ChartScale(reaching: most).ticks
+        #expect((2...6).contains(ticks.count) && ticks[0] == 0 && !(ticks[ticks.count - 1] < most))
+        #expect(Set(ticks.map(ChartScale.text)).count == ticks.count)
+    }
+}

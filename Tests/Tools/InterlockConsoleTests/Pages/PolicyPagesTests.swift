@@ -1,0 +1,92 @@
+import Evidence
+import InterlockAPI
+import InterlockClient
+import JSON
+import KubeCore
+import Testing
+
+@testable import InterlockConsole
+
+@Suite("Policies and halts in the console")
+struct PolicyPagesTests {
+    private static func trial(_ mode: String, denials: Int = 2) throws -> GuardPolicy {
+        let denial = """
+            {at: "2026-11-02T08:00:00Z", kind: AgentTask, namespace: shop, name: grow, rule: maxNodesPerPool, \
+            decision: Deny, enforcement: \(mode), message: too many}
+            """
+        return try PageText.object(
+            "trial",
+            """
+            spec: {enforcement: \(mode), match: {namespaces: [shop]}, bounds: {maxNodesPerPool: 1},
+              freeze: [{name: weekend, schedule: "0 12 * * 5", duration: 48h}]}
+            status: {denials: [\(Array(repeating: denial, count: denials).joined(separator: ", "))]}
+            """)
+    }
+
+    private func page(_ policy: GuardPolicy) -> ConsolePage {
+        PoliciesPage(policies: [policy], ledgers: [], now: PageText.now).page
+    }
+
+    @Test("a policy that only audits says so, and claims to have stopped nothing")
+    func audit() throws {
+        let words = page(try Self.trial("Audit")).words
+        #expect(
+            words.contains("Audit: only records") && words.contains("would have stopped 2")
+                && words.contains("Would deny"))
+        #expect(!words.contains("Denies") && !words.contains("Stopped recently"))
+    }
+
+    @Test("an enforced policy links to what it stopped, and names its next freeze")
+    func enforced() throws {
+        let page = page(try Self.trial("Enforce"))
+        #expect(page.words.contains("Stopped recently: 2") && page.words.contains("in 3 days weekend"))
+        #expect(page.markup.contains(#"href="/agenttask/shop/grow""#) && page.markup.contains(#"id="policy-trial""#))
+        #expect(self.page(try Self.trial("Enforce", denials: 20)).words.contains("stopped at least 20"))
+    }
+
+    private func halt(_ policies: [GuardPolicy], allowed: Set<String> = ["interlock-halt", "trial"]) -> ConsolePage {
+        var running = WaitingPlan.task("two", pool: "h100")
+        running.status.phase = .applying
+        return HaltPage(
+            policies: policies, tasks: [WaitingPlan.task("one", pool: "h100"), running].map { GuardedObject($0) },
+            allowed: allowed, scope: "in shop", now: PageText.now
+        ).page
+    }
+
+    @Test("while nothing is halted, the effects of a halt are told as what would happen")
+    func notHalted() throws {
+        let page = halt([try Self.trial("Enforce")])
+        #expect(page.title == "Nothing is halted" && !page.words.contains("Agents can ask for nothing"))
+        #expect(page.words.contains("If you halt all changes, 1 waiting and 1 running task stop in shop."))
+        #expect(page.words.contains("All changes") && page.words.contains("What trial matches"))
+        #expect(!halt([try Self.trial("Enforce")], allowed: []).markup.contains("<button"))
+    }
+
+    @Test(
+        "the title tells how far a halt reaches",
+        arguments: [
+            ("match: {}", "All changes are halted"), ("match: {namespaces: [shop]}", "Some changes are halted"),
+            ("enforcement: Audit", "Nothing is halted"),
+        ])
+    func reach(spec: String, title: String) throws {
+        let page = halt([try PageText.object("interlock-halt", "spec: {halt: true, \(spec)}")])
+        #expect(page.title == title && page.words.contains("End this halt"))
+    }
+
+    @Test("the history has each halt once, and its end")
+    func history() {
+        var history = HaltHistory()
+        let acts = [
+            ("PolicyChanged", false), ("Halted", true), ("PolicyChanged", true), ("Halted", true),
+            ("PolicyChanged", false),
+        ]
+        for (act, isHalted) in acts {
+            history.follow(
+                JournalEntry(
+                    act: act, at: PageText.now, id: act,
+                    object: JournalObject(kind: "GuardPolicy", namespace: "", name: "gpus", uid: "u"),
+                    details: ["spec": ["halt": .bool(isHalted)]]))
+        }
+        #expect(history.moments.map(\.tone) == [.danger, .good])
+    }
+}
