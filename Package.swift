@@ -172,7 +172,7 @@ let package = Package(
             [
                 "Controllers", "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON",
                 "KubeCore",
-                "Text", "YAML",
+                "Summaries", "Text", "YAML",
             ], settings: quickly),
         Layer.tools.library(
             "InterlockCheck",
@@ -219,10 +219,12 @@ let package = Package(
         .executableTarget(
             name: "interlock",
             dependencies: [
-                "AWS", "Controllers", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAgentTools",
+                "AWS", "Controllers", "DevCluster", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer",
+                "InterlockAgentTools",
                 "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockDemo",
                 "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
-                "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Text", arguments, lifecycle, log, metrics,
+                "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", arguments, lifecycle, log,
+                metrics,
             ], path: "Sources/Tools/interlock", swiftSettings: quickly),
 
         .executableTarget(
@@ -306,7 +308,8 @@ let package = Package(
         Layer.tools.tests(
             "CommandLineTests",
             [
-                "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "interlock", "InterlockAPI",
+                "Controllers", "Cryptography", "DevCluster", "Differences", "Evidence", "Gate", "interlock",
+                "InterlockAPI",
                 "InterlockCheck", "InterlockClient", "InterlockReports", "InterlockTestKit", "JSON", "KubeClient",
                 "KubeCore", "KubeRuntime", "Programs", "Providers", "RepositoryRoot", "Seeds", "SSHSignature", "Text",
                 "ToolFixtures", "YAML", arguments,

@@ -34,6 +34,19 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
+# For `interlock status` and the console: where the controller is, whether it runs, and whether approvals are proven.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterrolebindings]
+  resourceNames: [interlock-controller]
+  verbs: [get]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [interlock-controller]
+  verbs: [get]
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingadmissionpolicybindings]
+  resourceNames: [interlock-approvals]
+  verbs: [get]
 ---
 # Writes tasks, pools and agents, which all need an admission. Only cluster admins write policies and prices.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,5 +1,4 @@
 import ArgumentParser
-import InterlockCheck
 import InterlockClient
 import InterlockReports
 import JSON
@@ -17,19 +16,21 @@ struct Interlock: AsyncParsableCommand {
             New here? `interlock demo` shows it on an embedded API server, without a cluster. `interlock scan` shows the GPUs of \
             your cluster, and installs nothing.
 
-            Every command accepts --no-color. Exit codes: 0 success, 1 error, 2 approval needed, 3 denied.
+            Name an object as NAME, KIND/NAME or KIND/NAMESPACE/NAME, with the kinds task, pool and agent. Every command accepts \
+            --no-color. Exit codes: 0 success, 1 error, 2 approval needed, 3 denied.
             """,
         version: InterlockVersion.text,
         groupedSubcommands: [
             CommandGroup(name: "Start", subcommands: [ScanCommand.self, InitCommand.self]),
             CommandGroup(name: "Try", subcommands: [DemoCommand.self, DevClusterCommand.self]),
+            CommandGroup(name: "Look", subcommands: [StatusCommand.self, ListCommand.self]),
             CommandGroup(
                 name: "Approve",
                 subcommands: [
                     PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self, StatementCommand.self,
-                    RollbackCommand.self, AgentCommand.self, ConsoleCommand.self, MCPCommand.self,
-                    ProposeCommand.self,
+                    RollbackCommand.self, ConsoleCommand.self,
                 ]),
+            CommandGroup(name: "Agent", subcommands: [AgentCommand.self, MCPCommand.self, ProposeCommand.self]),
             CommandGroup(
                 name: "Emergency", subcommands: [HaltCommand.self, ResumeCommand.self, BreakGlassCommand.self]),
             CommandGroup(name: "Check", subcommands: [PlanCommand.self, CheckCommand.self, PolicyCommand.self]),
@@ -39,14 +40,15 @@ struct Interlock: AsyncParsableCommand {
                 name: "Operate",
                 subcommands: [
                     InstallCommand.self, DoctorCommand.self, UninstallCommand.self, ControllerCommand.self,
-                    KueueCommand.self, VersionCommand.self,
+                    KueueCommand.self, CompletionCommand.self, VersionCommand.self,
                 ]),
         ])
 
     static func main() async {
         Invocation.begin(startedAs: CommandLine.arguments.first ?? "")
         if PluginCompletion.isRequested(startedAs: CommandLine.arguments.first ?? "") { return await complete() }
-        let arguments = Terminal.withoutColourFlag(Array(CommandLine.arguments.dropFirst()))
+        let arguments = LeadingOptions.moved(
+            in: Terminal.withoutColourFlag(Array(CommandLine.arguments.dropFirst())), of: self)
         do {
             if let message = unknownCommand(in: arguments[...]) { throw CommandExit.error(message) }
             var command = try parseAsRoot(arguments)

@@ -249,9 +249,9 @@ struct CostStatementTests {
             .policy, ledgers, policies: [policy("gpu", monthly: 40_000), policy("lab", monthly: 1)], pools: nil)
         #expect(
             CostDocument.lines(statement, Terminal(isColoured: false, isInteractive: false) { _ in }).dropFirst() == [
-                "POLICY  SPENT  COMMITTED  FORECAST    BUDGET      LEFT  CURRENCY",
-                "gpu      7.21   41771.80  41779.01  40000.00  -1779.01  USD",
-                "lab      1.00          -         -      1.00         -  USD",
+                "POLICY  SPENT  COMMITTED   FORECAST     BUDGET       LEFT  CURRENCY",
+                "gpu      7.21  41,771.80  41,779.01  40,000.00  -1,779.01  USD",
+                "lab      1.00          -          -       1.00          -  USD",
             ])
         #expect(CostDocument.json(statement)["rows"]?[0]?["left"] == "-1779.008356")
     }

@@ -83,10 +83,10 @@ struct LeaseLinesTests {
         return LeaseLines.lines(of: task)
     }
 
-    @Test("a task shows the length of its lease, and later its end")
+    @Test("a task shows the end of its lease, once it has begun")
     func tasks() {
         #expect(task { _ in }.isEmpty)
-        #expect(task { $0.spec.lease = .hours(6) } == ["lease     for 6h after admission"])
+        #expect(task { $0.spec.lease = .hours(6) }.isEmpty)
         let running = task {
             $0.spec.lease = .hours(6)
             $0.status.admission = TaskAdmission()
@@ -103,13 +103,13 @@ struct LeaseLinesTests {
         #expect(ended == ["lease     ended at \(Self.noon + .seconds(1))"])
     }
 
-    @Test("a renewal that waits shows the current lease and the requested one")
+    @Test("a renewal that waits shows the current lease")
     func renewal() {
         let lines = task {
             $0.spec.lease = .hours(2)
             $0.status.lease = LeaseStatus()
             $0.status.lease?.until = Self.noon
         }
-        #expect(lines == ["lease     until \(Self.noon)", "lease     for 2h after admission"])
+        #expect(lines == ["lease     until \(Self.noon)"])
     }
 }

@@ -9,6 +9,8 @@ import Testing
 
 @Suite("The list of waiting changes")
 struct PendingTests {
+    private let pipe: Terminal = Terminal(isColoured: false, isInteractive: false) { _ in }
+
     private func item(
         _ name: String, delta: String? = "393.28", waiting: Int64 = 1_800,
         _ change: (inout AgentTask) -> Void = { _ in }
@@ -24,35 +26,42 @@ struct PendingTests {
 
     @Test("a line has the requester, the cost, the missing approvals and the age")
     func table() throws {
-        let lines = PendingTable(now: ApprovingFixture.now).lines([try item("triple-h100")])
+        let lines = PendingTable(now: ApprovingFixture.now).lines([try item("triple-h100")], on: pipe)
         #expect(
             lines == [
                 "OBJECT       ASKED BY          IMPACT  COST/H   NEEDS                    AGE",
                 "triple-h100  devops-assistant  High    +393.28  2 of platform-approvers  30m",
+                "  " + (try item("x").object.attentionText),
             ])
-        let expiring = PendingTable(now: ApprovingFixture.now).lines([try item("x") { $0.spec.deadline = .hours(2) }])
+        let expiring = PendingTable(now: ApprovingFixture.now).lines(
+            [try item("x") { $0.spec.deadline = .hours(2) }], on: pipe)
         #expect(expiring.first?.hasSuffix("AGE  EXPIRES") == true)
-        #expect(expiring.last?.hasSuffix("30m  60m") == true, "\(expiring)")
+        #expect(expiring[1].hasSuffix("30m  60m"), "\(expiring)")
     }
 
-    @Test("a list fits into 100 columns, and names that users type are cut last")
+    @Test("a list fits a terminal of 80 columns, and cuts nothing")
     func width() throws {
-        let long = try item(String(repeating: "restore-checkout-", count: 3) + "x") {
-            $0.spec.agent = String(repeating: "assistant-", count: 5)
-            $0.metadata.namespace = "checkout-production-eu-west"
-            $0.status.approvals?.needed[0].from = "group " + String(repeating: "approvers-", count: 8)
-            $0.status.approvals?.needed.append(ApprovingFixture.need("b/c", quorum: 3))
+        let agent = String(repeating: "assistant-", count: 5)
+        let long = try item("restore-checkout-latency-in-eu") {
+            ($0.spec.agent, $0.spec.lease) = (agent, .hours(6))
+            $0.metadata.namespace = "checkout-production"
         }
-        let lines = PendingTable(showsNamespaces: true, now: ApprovingFixture.now).lines([long])
-        #expect(lines.allSatisfy { $0.count <= 100 }, "\(lines)")
-        let usual = try item("restore-checkout-latency-in-eu") {
-            $0.spec.agent = String(repeating: "assistant-", count: 5)
+        let narrow = Terminal(isColoured: false, isInteractive: true, width: 80) { _ in }
+        let lines = PendingTable(showsNamespaces: true, now: ApprovingFixture.now).lines([long], on: narrow)
+        #expect(lines.allSatisfy { $0.count <= 80 }, "\(lines)")
+        for word in ["restore-checkout-latency-in-eu", "checkout-production", agent, "platform-approvers", "6h"] {
+            #expect(lines.contains { $0.contains(word) }, "\(word) \(lines)")
         }
-        let fitted = PendingTable(showsNamespaces: true, now: ApprovingFixture.now).lines([usual])
-        #expect(fitted.allSatisfy { $0.count <= 100 }, "\(fitted)")
-        #expect(fitted[1].contains("restore-checkout-latency-in-eu"), "\(fitted)")
-        let wide = PendingTable(isWide: true, now: ApprovingFixture.now).lines([long])
-        #expect(wide[1].contains(long.object.metadata.name))
+        #expect(PendingTable(isWide: true, now: ApprovingFixture.now).lines([long], on: narrow).count == 2)
+    }
+
+    @Test("by danger, a deletion that saves money comes before the dearest change")
+    func danger() throws {
+        let items = [
+            try item("dear", delta: "900"), try item("delete", delta: "-26") { $0.status.plan?.impact = .destructive },
+            try item("small", delta: "1", waiting: 9_000),
+        ]
+        #expect(PendingOrder.danger.sorted(items).map(\.name) == ["delete", "dear", "small"])
     }
 
     @Test(
@@ -64,7 +73,9 @@ struct PendingTests {
             try item("unpriced", delta: nil, waiting: 100),
         ]
         #expect(order.sorted(items).map(\.object.metadata.name) == expected)
-        #expect(PendingTable.summary(items) == "3 wait, together +895 USD per hour")
+        #expect(
+            PendingTable.summary(items)
+                == "3 changes wait for approval; 1 without a price; the rest adds up to 900.00 USD an hour")
     }
 
     @Test(

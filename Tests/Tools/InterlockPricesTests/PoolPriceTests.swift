@@ -55,7 +55,7 @@ struct PoolPriceTests {
         #expect(
             lines == [
                 "GPUNodePool shop/h100  2 nodes of 8 × nvidia-h100-80gb on p5.48xlarge, OnDemand in us-east-1",
-                "  per hour    110.08 USD", "  per day     2641.92 USD", "  per month   80358.40 USD  (730 hours)",
+                "  per hour    110.08 USD", "  per day     2,641.92 USD", "  per month   80,358.40 USD  (730 hours)",
                 "  price       55.04 for a node of p5.48xlarge in us-east-1, OnDemand, from \(Self.now + .seconds(-100)) (spec.prices[0] of PriceBook aws): the most specific valid price",
                 "  not used    60 for a node of p5.48xlarge in us-east-1, any capacity type (spec.prices[2] of PriceBook aws): another price is more specific",
                 "  not used    7 for a GPU of nvidia-h100-80gb in any region, any capacity type (spec.prices[3] of PriceBook aws): another price is more specific",
@@ -97,7 +97,7 @@ struct PoolPriceTests {
         let prices = priced([both], spec)
         let lines = prices.lines(Terminal(isColoured: false, isInteractive: false) { _ in })
         #expect(lines[0].hasSuffix("10 GPUs of nvidia-h100-80gb on 2 instance types, OnDemand in us-east-1"))
-        #expect(lines[1] == "  per hour    67 USD")
+        #expect(lines[1] == "  per hour    67.00 USD")
         #expect(lines[5] == "  dearest mix 2 nodes of 1 × nvidia-h100-80gb on p5.4xlarge, OnDemand in us-east-1")
         #expect(prices.candidates.map(\.price.instanceType) == ["p5.48xlarge", "p5.4xlarge"])
         #expect(prices.json["nodes"] == 3)
@@ -137,21 +137,5 @@ struct PoolPriceTests {
         let priced = priced([book(Array(prices.prefix(6)), "a"), book(Array(prices.suffix(6)), "b")])
         guard case .success = priced.hourly else { return }
         #expect(priced.candidates.first?.outcome == .applies)
-    }
-
-    @Test(
-        "a pool is named as pool/NAMESPACE/NAME; everything else is a file",
-        arguments: [
-            ("pool/shop/h100", "shop", "h100"), ("gpool/h100", nil, "h100"), ("GPUNodePool/shop/h100", "shop", "h100"),
-            ("pools/h100.yaml", nil, nil), ("h100.yaml", nil, nil), ("./pool/h100.yaml", nil, nil),
-        ] as [(String, String?, String?)])
-    func references(text: String, namespace: String?, name: String?) throws {
-        let reference = try PoolReference(text)
-        #expect(reference?.name == name && reference?.namespace == namespace)
-    }
-
-    @Test("a pool name with a wrong number of parts is an error", arguments: ["pool/", "pool//x", "pool/a/b/c"])
-    func wrongReferences(text: String) {
-        #expect(throws: ClientError.self) { try PoolReference(text) }
     }
 }

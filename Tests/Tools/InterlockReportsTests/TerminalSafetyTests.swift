@@ -32,13 +32,14 @@ struct TerminalSafetyTests {
             .of(caller, on: object, policies: [:], permission: .unknown(text)), .counts([text]), .no(text),
             .signatureNeeded(text), .unknown(text),
         ]
-        var lines = WhyReport(terminal: RecordedOutput().terminal).lines(for: object, broughtBy: object)
+        var lines = WhyReport(terminal: RecordedOutput().terminal).lines(for: object)
         for eligibility in eligibilities {
             let reader = ReportReader(user: text, approval: eligibility, denial: eligibility)
             lines += WhyReport(terminal: RecordedOutput().terminal, reader: reader).lines(for: object)
             lines += try pendingLines(object, eligibility)
             lines += try answerLines(object, caller, eligibility, justification: text)
         }
+        lines += ObjectTable.lines([object], showsNamespaces: true, now: ApprovingFixture.now)
         lines += documentLines(WhyDocument.json(for: object, broughtBy: object))
         for phase in [TaskPhase.denied, .planning, .applying] {
             var task = try AgentTask(json: json)
@@ -57,7 +58,7 @@ struct TerminalSafetyTests {
         for (isWide, shows) in [(false, false), (false, true), (true, true)] {
             lines += PendingTable(
                 isWide: isWide, showsNamespaces: shows, showsCaller: shows, now: ApprovingFixture.now
-            ).lines([item])
+            ).lines([item], on: RecordedOutput().terminal)
         }
         return lines
     }
@@ -74,8 +75,9 @@ struct TerminalSafetyTests {
             let given = GivenAnswer(draft: draft, currentDigest: "other")
             let check = AnswerCheck(draft: draft, allowsBreakGlass: verb == .deny)
             let text = AnswerDraft.text(verb, digest: justification, justification: justification)
-            return report.preview(draft) + report.written(given) + documentLines(given.json)
-                + [check.reason ?? "", text]
+            var lines = report.preview(draft) + report.written(given)
+            lines += report.outcome(of: object, digest: draft.digest, now: object)
+            return lines + documentLines(given.json) + [check.reason ?? "", text]
         }
     }
 

@@ -28,7 +28,7 @@ struct WhyTests {
         Case(
             testDescription: "an approver gets the exact commands", reader: reader(.counts(["gpu-guard/gpu-class"])),
             expected: [
-                "  next      2 of platform-approvers must approve (gpu-guard/gpu-class)",
+                "  next      approvals, 0 of 2: 2 of platform-approvers are missing",
                 "  you       interlock approve agenttask/triple-h100 -n shop --digest 3f2a9c013f2a9c013f2a9c013f2a9c01 -m \"why\"",
                 "            interlock deny agenttask/triple-h100 -n shop -m \"why\"",
             ]),

@@ -1,4 +1,5 @@
 import InterlockAPI
+import InterlockClient
 import JSON
 import KubeCore
 

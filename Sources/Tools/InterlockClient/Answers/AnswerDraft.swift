@@ -1,4 +1,5 @@
 import InterlockAPI
+import Summaries
 import Text
 
 /// An approval, denial or emergency approval before it is written.
@@ -14,6 +15,9 @@ package struct AnswerDraft: Sendable {
 
     /// Whether it is the review of an earlier emergency approval.
     package var isReview: Bool { verb == .approve && object.unreviewed?.digest == digest }
+
+    /// Of the plan that is answered. Nil for the review of a plan that the object does not have any more.
+    package var summary: PlanSummary? { object.plan?.digest == digest ? object.summary : nil }
 
     /// The caller's earlier answer that this one withdraws. That needs no right to approve.
     package var withdrawn: ApprovalAnswer? {

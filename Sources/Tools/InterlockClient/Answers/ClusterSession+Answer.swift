@@ -2,6 +2,7 @@ import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
+import Summaries
 import Text
 
 /// The input of approve, deny and break-glass.
@@ -77,7 +78,11 @@ extension ClusterSession {
 
     /// The object when the controller has read the answer; nil if it has not within the limit, or the object is gone.
     package func counted(_ given: GivenAnswer, limit: Duration) async throws -> GuardedObject? {
-        let before = given.draft.object
+        try await counted(after: given.draft.object, limit: limit)
+    }
+
+    /// - Parameter before: the object as it was before the answer was written.
+    package func counted(after before: GuardedObject, limit: Duration) async throws -> GuardedObject? {
         let (kind, answers, emergencies) = (before.kind, before.approvals?.given, before.breakGlass)
         let found = try await wait(
             for: kind, namespace: before.metadata.namespace, name: before.metadata.name, limit: limit
@@ -143,6 +148,7 @@ package struct GivenAnswer: Sendable {
             ],
             "annotations": draft.annotations.json,
         ]
+        document["summary"] = draft.summary?.json
         if draft.verb == .approve { document["you"] = draft.eligibility.json }
         return .object(document)
     }

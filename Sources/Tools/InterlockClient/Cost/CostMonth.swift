@@ -4,9 +4,6 @@ import Text
 
 /// A calendar month.
 package struct CostMonth: Hashable, CustomStringConvertible {
-    /// A twelfth of a year, as clouds calculate it.
-    package static let usualHours = 730
-
     let year: Int64
     /// 1 to 12.
     let month: Int64

@@ -17,12 +17,18 @@ package struct CostStatement: Hashable {
         package var budget: Money?
         /// The budget minus spent and committed money. It can be negative.
         package var left: Money?
+        /// False for the total of a ledger that has counted nothing yet. What is spent is unknown then.
+        package var isCounted: Bool = true
+        /// Whether the forecast leaves out pools without a price.
+        package var hasUnpricedPools: Bool = false
 
         package var forecast: Money? { committed.map { spent + $0 } }
     }
 
     package let month: CostMonth
     package let grouping: Grouping
+    /// Nil for all namespaces.
+    package let namespace: String?
     package private(set) var rows: [Row] = []
     /// One for each currency. Policies have no total, because they overlap.
     package private(set) var totals: [Row] = []
@@ -45,6 +51,7 @@ package struct CostStatement: Hashable {
     ) {
         self.month = month
         self.grouping = grouping
+        self.namespace = namespace
         var input = input
         input?.workloads = ledgers.flatMap(\.status.workloads).filter { namespace == nil || $0.namespace == namespace }
         if let namespace { input?.pools.removeAll { $0.metadata.namespace != namespace } }
@@ -92,9 +99,12 @@ package struct CostStatement: Hashable {
     private mutating func add(
         _ ledger: SpendLedger, _ projection: CostProjection?, _ limits: [String: Limit], total name: String
     ) {
+        let unpriced = projection?.unpriced ?? []
+        let places = Set(unpriced.map { grouping == .pool ? "\($0)" : $0.namespace })
         rows += CostSums(grouping, of: ledger, projection).rows(in: ledger.spec.currency).map { row in
             var row = row
             (row.budget, row.left) = (limits[row.name]?.budget, limits[row.name]?.left)
+            row.hasUnpricedPools = places.contains(row.name)
             return row
         }
         var total = Self.row(of: ledger, named: name, budget: nil)
@@ -102,6 +112,7 @@ package struct CostStatement: Hashable {
         if let projection {
             total.committed = (SpendMeter.spent(ledger.status) + projection.amount).money - total.spent
         }
+        total.hasUnpricedPools = !unpriced.isEmpty
         totals.append(total)
     }
 
@@ -144,6 +155,7 @@ package struct CostStatement: Hashable {
     private static func row(of ledger: SpendLedger, named name: String, budget: Budget?) -> Row {
         let (spent, forecast) = (ledger.status.spent ?? .zero, ledger.status.forecast)
         var row = Row(name: name, currency: ledger.spec.currency, spent: spent, committed: forecast.map { $0 - spent })
+        row.isCounted = ledger.status.through != nil || ledger.status.spent != nil
         // A budget for each namespace or agent is no budget for the policy as a whole.
         guard let limit = budget?.maxMonthly, budget?.currency == ledger.spec.currency, budget?.per == .policy else {
             return row

@@ -40,10 +40,8 @@ package enum APIErrorMessage {
     /// Nil unless the object itself is missing: a missing kind is another error.
     static func missingObject(_ error: APIError, _ kind: ResourceKind, _ key: ObjectKey) -> String? {
         guard error.isNotFound, error.status?.message.contains("\"\(key.name)\"") == true else { return nil }
-        // A name without a kind is a task's, which users of pools do not expect.
-        let other = kind == AgentTask.kind ? "write gpool/\(printable(key.name)) for a pool, " : ""
         return """
-            there is no \(kind.kind) \(printable("\(key)")); \(other)use -n for another namespace, or list all with \
+            there is no \(kind.kind) \(printable("\(key)")); use -n for another namespace, or list all with \
             kubectl get \(kind.plural) -A
             """
     }

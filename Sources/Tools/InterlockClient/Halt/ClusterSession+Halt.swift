@@ -38,9 +38,9 @@ extension ClusterSession {
         if let json = try await find(GuardPolicy.kind, namespace: nil, name: wanted) {
             situation.policy = try Self.policy(json)
         } else if name != nil {
-            throw ClientError(
-                .notFound,
-                "there is no GuardPolicy \(printable(wanted)); \(Invocation.command("halt --status")) lists them")
+            let similar = Spelling.closest(to: wanted, among: try await haltStates().map(\.policy))
+            let advice = similar.map { "did you mean \($0)?" } ?? "\(Invocation.command("list policies")) lists them"
+            throw ClientError(.notFound, printable("there is no GuardPolicy \(wanted); \(advice)"))
         }
         situation.others = try await haltStates().filter { $0.isHalted && $0.policy != wanted }.map(\.policy)
         situation.applying = try await applyingTasks()

@@ -2,7 +2,7 @@ import InterlockAPI
 
 extension MonthFigures {
     /// The spent money of each row, one amount for each currency.
-    package func amounts(in rows: [CostStatement.Row]) -> [String: String] {
+    package func amounts(in rows: [CostStatement.Row]) -> [String: [String: Money]] {
         var sums: [String: [String: Money]] = [:]
         for row in rows {
             for name in [owner(of: row.name), total.name] {
@@ -10,8 +10,6 @@ extension MonthFigures {
                 sums[name, default: [:]][row.currency] = earlier + row.spent
             }
         }
-        return sums.mapValues { amounts in
-            amounts.sorted { $0.key < $1.key }.map { "\($0.value.roundedUp) \($0.key)" }.joined(separator: " + ")
-        }
+        return sums
     }
 }

@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeClient
 import KubeCore
 
 extension ClusterSession {
@@ -10,6 +11,19 @@ extension ClusterSession {
         } catch {
             throw ClientError(.failed, "\(reference.description) in namespace \(namespace) cannot be read: \(error)")
         }
+    }
+
+    /// All objects of a kind that has plans.
+    ///
+    /// - Parameter namespaces: the empty name stands for all.
+    package func guarded(_ kind: NamedKind, in namespaces: [String]) async throws -> [GuardedObject] {
+        var found: [GuardedObject] = []
+        for namespace in namespaces {
+            let list = try await client.listAll(
+                kind.resource, namespace: namespace, options: ListOptions(limit: 500, dropsManagedFields: true))
+            found += GuardedObject.decodable(among: list.objects, kind: kind.resource)
+        }
+        return found
     }
 
     /// The task that set the admitted spec of `object`; nil if there was none, or it was deleted.

@@ -38,6 +38,8 @@ package struct GuardedObject: Sendable {
     package var problem: RepeatedProblem?
     /// Of an agent: which sessions have which revision.
     package var rollout: AgentRolloutStatus?
+    /// Nil for a task or an agent.
+    package var capacity: PoolCapacity?
     /// The length of the lease that a task asks for.
     var lease: DurationString?
     /// Leases and scale-downs, one line each.
@@ -79,7 +81,13 @@ package struct GuardedObject: Sendable {
     /// As a user types it: `agenttask/fix-latency`.
     var name: String { "\(kind.kind.lowercased())/\(printable(metadata.name))" }
 
-    /// The same with the namespace, for commands.
+    /// As short as a user can type it: `fix-latency`, `gpool/h100`.
+    package var shortName: String { NamedKind(kind)?.argument(metadata.name) ?? metadata.name }
+
+    /// From any namespace: `task/shop/fix-latency`.
+    package var address: String { "\(NamedKind(kind)?.rawValue ?? kind.kind)/\(metadata.key)" }
+
+    /// With the kind and the namespace, for commands.
     package var argument: String { name + (metadata.namespace.isEmpty ? "" : " -n \(printable(metadata.namespace))") }
 
     package var title: String { "\(kind.kind) \(printable("\(metadata.key)"))" }
@@ -145,6 +153,7 @@ package struct GuardedObject: Sendable {
         admittedBy = pool.status.admittedBy
         admittedAt = admittedBy?.at
         terms = LeaseLines.lines(of: pool)
+        capacity = PoolCapacity(pool.status)
         breakGlass = pool.status.breakGlass
         since = Self.since(pool.status.conditions, pool.metadata)
         isPlanOutdated = pool.status.observedGeneration != pool.metadata.generation

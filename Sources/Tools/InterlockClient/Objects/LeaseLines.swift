@@ -4,13 +4,8 @@ import InterlockAPI
 /// Leases and scale-downs as lines of a report.
 enum LeaseLines {
     static func lines(of task: AgentTask) -> [String] {
-        var lines: [String] = []
-        if let lease = task.status.lease, let until = lease.until {
-            lines.append("lease     " + (lease.endedAt.map { "ended at \($0)" } ?? "until \(until)"))
-        }
-        let isRunning = task.status.admission != nil || task.status.lease?.endedAt != nil
-        if let length = task.spec.lease, !isRunning { lines.append("lease     for \(length) after admission") }
-        return lines
+        guard let lease = task.status.lease, let until = lease.until else { return [] }
+        return ["lease     " + (lease.endedAt.map { "ended at \($0)" } ?? "until \(until)")]
     }
 
     static func lines(of pool: GPUNodePool) -> [String] {

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 import Summaries
 
@@ -30,5 +31,22 @@ extension GuardedObject {
         case .review?: "Review the emergency approval by \(unreviewed?.by ?? "")"
         case nil: ""
         }
+    }
+
+    /// As an entry of a list.
+    package var briefJSON: JSONValue {
+        var document: JSONObject = [
+            "kind": .string(kind.kind), "namespace": .string(metadata.namespace), "name": .string(metadata.name),
+            "state": .string(state),
+        ]
+        document["message"] = message?.json
+        document["since"] = since?.json
+        document["attention"] = attention.map { ["reason": .string($0.rawValue), "text": .string(attentionText)] }
+        document["summary"] = summary?.json
+        document["nodes"] = capacity?.nodes?.json
+        document["hourlyCost"] = capacity?.hourlyCost?.json
+        document["currency"] = capacity?.currency?.json
+        document["serving"] = rollout?.serving.json
+        return .object(document)
     }
 }

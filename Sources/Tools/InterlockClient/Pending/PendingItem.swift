@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Summaries
 
 /// An object that waits for approval.
 package struct PendingItem: Sendable {
@@ -29,23 +30,13 @@ package struct PendingItem: Sendable {
         }
     }
 
-    /// As short as a user can type it: the name of a task, or a short kind and the name.
-    package var name: String {
-        switch object.kind {
-        case GPUNodePool.kind: "gpool/\(object.metadata.name)"
-        case AgentConfig.kind: "agent/\(object.metadata.name)"
-        default: object.metadata.name
-        }
-    }
+    package var name: String { object.shortName }
 
     package var needs: String { object.approvals?.shortNeeds ?? "" }
 
     package var asker: String { object.agent ?? object.requester ?? (object.hasUnknownEditor ? "unknown" : "") }
 
-    package var cost: String {
-        guard let delta = plan.cost?.hourlyDelta else { return "?" }
-        return delta > .zero ? "+\(delta)" : "\(delta)"
-    }
+    package var cost: String { plan.cost?.hourlyDelta.signedText ?? "?" }
 
     /// The change in words.
     package var effect: String {
@@ -77,6 +68,7 @@ extension PendingItem {
         document["since"] = object.since?.json
         document["expires"] = expires?.json
         document["you"] = eligibility?.json
+        document["summary"] = object.summary?.json
         return .object(document)
     }
 }
@@ -86,10 +78,13 @@ package enum PendingOrder: String, Sendable, CaseIterable {
     case age
     /// The highest hourly cost first. An unknown price counts as the highest.
     case cost
+    /// The highest impact first, and then as by cost.
+    case danger
 
     package func sorted(_ items: [PendingItem]) -> [PendingItem] {
         items.sorted { left, right in
-            if self == .cost {
+            if self == .danger, left.plan.impact != right.plan.impact { return left.plan.impact > right.plan.impact }
+            if self != .age {
                 let (one, other) = (left.plan.cost?.hourlyDelta, right.plan.cost?.hourlyDelta)
                 if one != other {
                     guard let one else { return true }

@@ -1,3 +1,5 @@
+import KubeClient
+
 /// The namespaces that `pending` lists: with `-A`, those that the user may read.
 package struct PendingScope: Sendable {
     /// The empty name stands for all.
@@ -6,7 +8,9 @@ package struct PendingScope: Sendable {
     package let limit: String?
 
     package init(of session: ClusterSession) async throws {
-        guard session.namespace.isEmpty, case .only(let names) = try await session.readableNamespaces()
+        // A user who may not list namespaces can still have a role in that of their context.
+        let own = session.inNamespace(session.client.configuration.namespace)
+        guard session.namespace.isEmpty, case .only(let names) = try await own.readableNamespaces()
         else {
             namespaces = [session.namespace]
             limit = nil

@@ -10,7 +10,7 @@ import YAML
 
 /// A signed statement, and the object that gets it as an annotation.
 package struct AttachedSignature: Sendable {
-    let object: GuardedObject
+    package let object: GuardedObject
     package let signed: SignedStatement
     /// The name part of the annotation's key.
     let key: String
@@ -58,7 +58,7 @@ package struct AttachedSignature: Sendable {
         if currentDigest != statement.digest {
             lines.append("The plan has changed since: this \(answer) is for the older plan and does not count.")
         }
-        return lines + ["\(Invocation.command("why \(object.argument)")) shows the current state."]
+        return lines
     }
 }
 

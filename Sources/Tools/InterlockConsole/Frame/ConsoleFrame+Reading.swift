@@ -17,11 +17,12 @@ extension ConsoleFrame {
             cluster: cluster ?? String(server.split(separator: "/").dropFirst().first ?? ""), caller: visit.caller,
             namespaces: NamespaceMenu(chosen: chosen, readable: readable, offered: offered),
             halted: PendingContext(policies: visit.policies).halted,
-            warnings: visit.policies == nil
-                ? [
-                    "You may not read the policies, so this page cannot tell whether changes are halted. The role interlock-reader allows it."
-                ]
-                : [],
+            warnings: try await visit.session.healthWarnings()
+                + (visit.policies == nil
+                    ? [
+                        "You may not read the policies, so this page cannot tell whether changes are halted. The role interlock-reader allows it."
+                    ]
+                    : []),
             search: visit.address.path == ConsoleSection.search.path ? visit.address["q"] : nil)
     }
 

@@ -72,10 +72,8 @@ extension DemoStory {
 
     func show(_ reference: GuardedReference, in namespace: String) async throws {
         let object = try await stage.admin.inNamespace(namespace).guarded(reference)
-        guard let plan = object.plan else { return }
-        report.detail(
-            PlanReport(terminal: report.terminal).lines(
-                plan: plan, verdict: object.verdict, approvals: object.approvals))
+        let differences = await stage.admin.inNamespace(namespace).differences(of: object)
+        report.detail(PlanReport(terminal: report.terminal).lines(of: object, differences: differences))
     }
 
     func showMessage(_ reference: GuardedReference, in namespace: String) async throws {

@@ -1,4 +1,5 @@
 import InterlockCheck
+import InterlockClient
 
 /// The position of a price list's column names, and its separator.
 struct PriceListHeading {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import InterlockCheck
+import InterlockClient
 import KubeCore
 
 extension PriceListReader {

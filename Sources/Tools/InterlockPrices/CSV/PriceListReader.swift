@@ -1,5 +1,6 @@
 import InterlockAPI
 import InterlockCheck
+import InterlockClient
 import Text
 
 /// Converts the lines of a price list to prices.

@@ -49,9 +49,10 @@ package struct PoolPrice {
         case .failure(let problem): lines.append("  " + terminal.styled(printable(problem.message), .red))
         case .success(let cost):
             let currency = printable(currency ?? "", limit: 16)
-            lines.append("  per hour    \(cost) \(currency)")
-            lines.append("  per day     \(cost * 24) \(currency)")
-            lines.append("  per month   \(cost * CostMonth.usualHours) \(currency)  (\(CostMonth.usualHours) hours)")
+            lines.append("  per hour    \(cost.text) \(currency)")
+            lines.append("  per day     \((cost * 24).text) \(currency)")
+            lines.append(
+                "  per month   \((cost * Money.hoursPerMonth).text) \(currency)  (\(Money.hoursPerMonth) hours)")
         }
         if spec.isMixed { lines += mix.map { "  dearest mix " + printable(Self.summary(of: $0)) } }
         for candidate in candidates.prefix(Self.maximumListed) {
@@ -87,7 +88,7 @@ package struct PoolPrice {
             object["currency"] = currency?.json
             object["hourly"] = cost.json
             object["daily"] = (cost * 24).json
-            object["monthly"] = (cost * CostMonth.usualHours).json
+            object["monthly"] = (cost * Money.hoursPerMonth).json
         }
         return .object(object)
     }

@@ -1,6 +1,8 @@
+import Differences
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 import Text
 
 /// The preview of an answer, and the result.
@@ -11,43 +13,55 @@ package struct AnswerReport {
         self.terminal = terminal
     }
 
-    package func preview(_ draft: AnswerDraft) -> [String] {
-        let why = WhyReport(terminal: terminal)
-        var lines = [terminal.styled(draft.object.title, .bold) + "  " + why.state(of: draft.object)]
-        lines += why.origin(of: draft.object)
-        lines.append("")
-        if !draft.isReview, let plan = draft.object.plan {
-            lines += PlanReport(terminal: terminal).lines(
-                plan: plan, verdict: draft.object.verdict, approvals: draft.object.approvals)
-        }
-        lines += why.approvals(of: draft.object) + why.breakGlass(of: draft.object)
-        lines.append("")
-        return lines + effects(of: draft)
+    package func preview(_ draft: AnswerDraft, differences: [ChangeDifference] = []) -> [String] {
+        var object = draft.object
+        // A review is of the plan that was admitted, and not of a later one.
+        if draft.summary == nil { object.plan = nil }
+        return WhyReport(terminal: terminal).preview(of: object, differences: differences) + effects(of: draft) + [""]
     }
 
     private func effects(of draft: AnswerDraft) -> [String] {
-        var lines: [String] = []
-        if let earlier = AnswerKey.earlier(of: draft.caller.user, in: draft.object.metadata.annotations) {
-            lines.append("  replaces  your earlier answer: \(printable(earlier, limit: 120))")
-        }
-        switch (draft.eligibility, draft.verb) {
-        // The command ends with this reason.
-        case (.no, _), (.signatureNeeded, _): break
-        case (.unknown(let reason), _): lines.append("  unknown   whether it counts: \(printable(reason))")
-        case (.counts(let rules), .approve):
-            lines.append("  counts    for \(printable(rules.joined(separator: ", ")))")
-        case (.counts, .deny): lines.append("  effect    one denial stops this plan, even if others approved it")
-        case (.counts, .breakGlass):
-            lines.append("  effect    replaces the missing approvals; Interlock reports it, and another approver must")
-            lines.append("            review it")
-        }
-        return lines
+        let facts = Facts(terminal: terminal)
+        let earlier = AnswerKey.earlier(of: draft.caller.user, in: draft.object.metadata.annotations)
+        let effect: String? =
+            switch (draft.eligibility, draft.verb) {
+            // The command ends with this reason.
+            case (.no, _), (.signatureNeeded, _): nil
+            case (.unknown(let reason), _): "it is unknown whether your answer counts: \(reason)"
+            case (.counts(let rules), .approve): "your approval counts for \(rules.joined(separator: ", "))"
+            case (.counts, .deny): "your denial stops this plan, even if others approved it"
+            case (.counts, .breakGlass):
+                "you replace the missing approvals; Interlock reports it, and another approver must review it"
+            }
+        return facts.lines(
+            "you", [effect, earlier.map { "this replaces your earlier answer: \($0)" }].compactMap(\.self))
     }
 
     package func written(_ answer: GivenAnswer) -> [String] {
-        let next = "\(Invocation.command("why \(answer.draft.object.argument)")) shows the current state."
-        if let message = answer.outdatedMessage { return [terminal.styled(message, .yellow)] }
-        return [result(of: answer.draft), next]
+        answer.outdatedMessage.map { terminal.paragraph($0, style: .yellow) } ?? [result(of: answer.draft)]
+    }
+
+    /// What an answer has led to.
+    ///
+    /// - Parameter now: the object after the controller has read the answer; nil if it has not yet.
+    package func outcome(of asked: GuardedObject, digest: String, now: GuardedObject?) -> [String] {
+        let why = Invocation.command("why \(asked.argument)")
+        guard let now else { return ["The controller has not confirmed it yet. See \(why)"] }
+        if now.hasAdmitted(digest) {
+            guard asked.unreviewed?.digest != digest else {
+                return [
+                    now.unreviewed?.digest == digest ? "The review is still open. See \(why)" : "The review is done."
+                ]
+            }
+            let approvals = now.plan?.digest == digest ? now.summary?.approvals : nil
+            let count = approvals.flatMap { $0.quorum > 0 ? "\($0.have) of \($0.quorum), admitted" : nil }
+            return [terminal.styled("\(count ?? "Admitted"): the change starts now.", .green), "Follow it with \(why)"]
+        }
+        if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {
+            return terminal.paragraph(text + ".")
+        }
+        let state = "It is \(now.state) now" + (now.message.map { ": \($0)" } ?? ".")
+        return terminal.paragraph(state)
     }
 
     private func result(of draft: AnswerDraft) -> String {

@@ -1,3 +1,4 @@
+import Differences
 import Gate
 import InterlockAPI
 import InterlockClient
@@ -10,18 +11,10 @@ package struct StatementReport {
         self.terminal = terminal
     }
 
-    package func preview(_ draft: StatementDraft) -> [String] {
-        let why = WhyReport(terminal: terminal)
-        let statement = draft.statement
-        var lines = [terminal.styled(draft.object.title, .bold) + "  " + why.state(of: draft.object)]
-        lines += why.origin(of: draft.object)
-        lines.append("")
-        lines += PlanReport(terminal: terminal).lines(
-            plan: draft.plan, verdict: draft.object.verdict, approvals: draft.object.approvals)
-        lines += why.approvals(of: draft.object)
-        lines.append("")
-        lines.append("  signed    as \(printable(statement.principal)): \(statement.answer.rawValue)")
-        if draft.verb == .approve { lines.append("  valid     until \(statement.expires)") }
-        return lines
+    package func preview(_ draft: StatementDraft, differences: [ChangeDifference] = []) -> [String] {
+        let (facts, statement) = (Facts(terminal: terminal), draft.statement)
+        return WhyReport(terminal: terminal).preview(of: draft.object, differences: differences)
+            + facts.lines("signed", "as \(statement.principal): \(statement.answer.rawValue)")
+            + facts.lines("valid", draft.verb == .approve ? "until \(statement.expires)" : nil) + [""]
     }
 }

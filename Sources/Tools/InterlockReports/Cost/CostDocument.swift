@@ -71,11 +71,15 @@ package enum CostDocument {
 
     /// In hundredths; JSON and CSV contain the exact amounts.
     private static func shown(_ row: CostStatement.Row) -> [String] {
-        [row.spent.roundedUp, row.committed?.roundedUp, row.forecast?.roundedUp, row.budget, row.left?.roundedDown].map
-        { amount in
-            guard let text = amount?.description else { return unknown }
-            return text.contains(".") ? text : text + ".00"
+        func future(_ amount: Money?) -> String? {
+            guard let amount, row.hasUnpricedPools else { return amount?.text }
+            return amount == .zero ? nil : "≥ \(amount.text)"
         }
+        let cells: [String?] = [
+            row.isCounted ? row.spent.text : nil, future(row.committed), future(row.forecast), row.budget?.text,
+            row.left?.roundedDown.text,
+        ]
+        return cells.map { $0 ?? unknown }
     }
 
     private static func amounts(_ row: CostStatement.Row) -> [String] {

@@ -1,6 +1,9 @@
 import Cryptography
 import HTML
+import InterlockAPI
 import InterlockClient
+import JSON
+import KubeCore
 import Text
 
 /// The output of `report`.
@@ -9,8 +12,8 @@ package enum FiguresDocument {
         "REQUESTED", "DENIED", "ADMITTED", "FAILED", "FAILURE RATE", "TIME TO APPROVAL", "TIME TO RECOVERY", "SPENT",
     ]
 
-    /// - Parameter spent: the cost of each agent, with its currency; empty where it is not known.
-    package static func lines(_ figures: MonthFigures, spent: [String: String]) -> [String] {
+    /// - Parameter spent: the cost of each agent by currency; empty where it is not known.
+    package static func lines(_ figures: MonthFigures, spent: [String: [String: Money]]) -> [String] {
         let header = header(figures)
         var table = Table(header)
         table.numbers = Set(header.dropFirst())
@@ -23,11 +26,28 @@ package enum FiguresDocument {
     }
 
     /// RFC 4180 with a header.
-    package static func csv(_ figures: MonthFigures, spent: [String: String]) -> String {
+    package static func csv(_ figures: MonthFigures, spent: [String: [String: Money]]) -> String {
         let lines =
             [["month"] + header(figures).map { $0.lowercased() }]
-            + figures.rows.map { ["\(figures.month)"] + cells($0, spent, unknown: "") }
+            + figures.rows.map { ["\(figures.month)"] + cells($0, spent, unknown: "", money: { "\($0.roundedUp)" }) }
         return CSVText.table(lines)
+    }
+
+    package static func json(_ figures: MonthFigures, spent: [String: [String: Money]]) -> JSONValue {
+        func json(_ row: MonthFigures.Row) -> JSONValue {
+            var entry: JSONObject = [
+                "name": .string(row.name), "requested": row.requested.json, "denied": row.denied.json,
+                "admitted": row.admitted.json, "failed": row.failed.json,
+            ]
+            entry["secondsToApproval"] = MonthFigures.Row.median(row.approvals).map { .integer($0.components.seconds) }
+            entry["secondsToRecovery"] = MonthFigures.Row.median(row.recoveries).map { .integer($0.components.seconds) }
+            entry["spent"] = spent[row.name]?.json
+            return .object(entry)
+        }
+        return [
+            "month": .string(figures.month.description), "by": .string(figures.grouping.rawValue),
+            "rows": .array(figures.rows.map(json)), "total": json(figures.total),
+        ]
     }
 
     private static let style: HTML = """
@@ -42,7 +62,7 @@ package enum FiguresDocument {
         """
 
     /// One page to look at and to print. Its content policy allows its own style and nothing else.
-    package static func page(_ figures: MonthFigures, spent: [String: String]) -> String {
+    package static func page(_ figures: MonthFigures, spent: [String: [String: Money]]) -> String {
         let digest = Base64.encode(Digest.sha256(style.markup.utf8))
         let policy = "default-src 'none'; style-src 'sha256-\(digest)'; base-uri 'none'; form-action 'none'"
         let titles = header(figures).map { HTML("th", [:], HTML(String($0.prefix(1)) + $0.dropFirst().lowercased())) }
@@ -60,7 +80,8 @@ package enum FiguresDocument {
     }
 
     private static func cells(
-        _ row: MonthFigures.Row, _ spent: [String: String], unknown: String = "-"
+        _ row: MonthFigures.Row, _ spent: [String: [String: Money]], unknown: String = "-",
+        money: (Money) -> String = \.text
     ) -> [String] {
         func text(_ times: [Duration]) -> String {
             MonthFigures.Row.median(times).map { Age.text($0) } ?? unknown
@@ -68,7 +89,8 @@ package enum FiguresDocument {
         return [
             row.name, "\(row.requested)", "\(row.denied)", "\(row.admitted)", "\(row.failed)",
             row.failureRate.map { "\($0)%" } ?? unknown, text(row.approvals), text(row.recoveries),
-            spent[row.name] ?? unknown,
+            spent[row.name]?.sorted { $0.key < $1.key }.map { "\(money($0.value)) \($0.key)" }.joined(separator: " + ")
+                ?? unknown,
         ]
     }
 }

@@ -54,6 +54,10 @@ package struct Terminal: Sendable {
         sink(text + "\n")
     }
 
+    package func lines(_ lines: [String]) {
+        if !lines.isEmpty { line(lines.joined(separator: "\n")) }
+    }
+
     /// Replaces the current line. Does nothing without a terminal.
     package func progress(_ text: String) {
         guard isInteractive else { return }

@@ -15,31 +15,44 @@ package struct PendingReport {
     /// - Parameter scope: where the list is from, if the user asked for all namespaces and may read only some.
     package func lines(
         _ items: [PendingItem], _ list: PendingList, _ context: PendingContext, namespace: String,
-        scope: String? = nil, now: Timestamp
+        scope: String? = nil, now: Timestamp, on terminal: Terminal
     ) -> [String] {
         let place = scope ?? (namespace.isEmpty ? "in the cluster" : "in namespace \(printable(namespace))")
         var lines: [String] = []
         if items.isEmpty {
             let elsewhere = namespace.isEmpty ? "" : "; \(Invocation.command("pending -A")) lists all namespaces"
-            lines.append("Nothing waits for \(isOnlyForCaller ? "your" : "an") approval \(place)\(elsewhere).")
+            let nothing = list.unreadable.isEmpty ? "Nothing" : "Nothing that you may read"
+            lines += terminal.paragraph(
+                "\(nothing) waits for \(isOnlyForCaller ? "your" : "an") approval \(place)\(elsewhere).")
         } else {
             let table = PendingTable(
                 isWide: isWide, showsNamespaces: namespace.isEmpty,
                 showsCaller: isWide || (isOnlyForCaller && items.contains { $0.isUncertain }), now: now)
-            lines += table.lines(items) + ["", PendingTable.summary(items) + "."]
+            lines += table.lines(items, on: terminal) + [""] + terminal.paragraph(PendingTable.summary(items) + ".")
         }
+        if !isOnlyForCaller { lines += others(list.others, showsNamespaces: namespace.isEmpty, terminal) }
         if list.otherWaitingTasks > 0 {
             let tasks = NumberText.count(list.otherWaitingTasks, "task waits", plural: "tasks wait")
             let place = namespace.isEmpty ? "-A" : "-n \(printable(namespace))"
-            lines.append("\(tasks) for something else; kubectl get agenttasks \(place) -o wide shows the reason.")
+            lines += terminal.paragraph(
+                "\(tasks) for something else; kubectl get agenttasks \(place) -o wide shows the reason.")
         }
         if !context.halted.isEmpty {
             let names = printable(context.halted.joined(separator: ", "))
-            lines.append(
+            lines += terminal.paragraph(
                 "Halted by \(names): Interlock admits no change that it matches; see \(Invocation.command("halt --status"))."
             )
         }
         return lines
+    }
+
+    private func others(_ objects: [GuardedObject], showsNamespaces: Bool, _ terminal: Terminal) -> [String] {
+        guard !objects.isEmpty else { return [] }
+        return ["", "These also need a person; \(Invocation.command("why")) shows the next step:"]
+            + objects.flatMap { object in
+                [printable(showsNamespaces ? object.address : object.shortName)]
+                    + terminal.paragraph(object.attentionText, indent: 2, style: .dim)
+            }
     }
 }
 

@@ -1,10 +1,12 @@
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 import Text
 
-/// The output of `pending`.
+/// The changes that wait: for each a row, and under it what it does. Nothing is cut.
 package struct PendingTable {
+    /// One line for each, with all columns.
     package var isWide: Bool
     package var showsNamespaces: Bool
     package var showsCaller: Bool
@@ -17,22 +19,40 @@ package struct PendingTable {
         self.now = now
     }
 
-    /// The maximum width, unless the table is wide.
-    static let width = 100
+    /// The width of tables in a pipe.
+    static let width: Int = 100
 
     private struct Column {
         let title: String
+        /// The words before the cell, if it has to move to the line under the row; nil if it stays.
+        var aside: String?
         let cell: (PendingItem) -> String
     }
 
-    package func lines(_ items: [PendingItem]) -> [String] {
-        let columns = columns(expires: isWide || items.contains { $0.expires != nil })
+    package func lines(_ items: [PendingItem], on terminal: Terminal) -> [String] {
+        var columns = columns(expires: isWide || items.contains { $0.expires != nil })
+        var rows = table(items, columns)
+        guard !isWide else { return rows }
+        var moved: [Column] = []
+        while rows.contains(where: { $0.count > terminal.width ?? Self.width }),
+            let index = columns.lastIndex(where: { $0.aside != nil })
+        {
+            moved.insert(columns.remove(at: index), at: 0)
+            rows = table(items, columns)
+        }
+        return [rows[0]]
+            + zip(items, rows.dropFirst()).flatMap { item, row in
+                let asides = moved.filter { !$0.cell(item).isEmpty }.map { ($0.aside ?? "") + $0.cell(item) }
+                let text = ([Self.change(of: item)] + asides).joined(separator: "; ")
+                return [row]
+                    + terminal.paragraph(text, indent: 2, style: item.plan.impact == .destructive ? .red : .dim)
+            }
+    }
+
+    private func table(_ items: [PendingItem], _ columns: [Column]) -> [String] {
         var table = Table(columns.map(\.title))
         for item in items { table.add(columns.map { $0.cell(item) }) }
-        // What a person types is cut last.
-        return isWide
-            ? table.lines()
-            : table.lines(fitting: Self.width, cutting: ["NEEDS", "ASKED BY", "YOU", "NAMESPACE", "OBJECT"])
+        return table.lines()
     }
 
     private func columns(expires: Bool) -> [Column] {
@@ -40,10 +60,10 @@ package struct PendingTable {
         if showsNamespaces { columns.append(Column(title: "NAMESPACE") { $0.object.metadata.namespace }) }
         columns += [
             Column(title: "OBJECT") { $0.name },
-            Column(title: "ASKED BY") { $0.asker },
+            Column(title: "ASKED BY", aside: "asked by ") { $0.asker },
             Column(title: "IMPACT") { $0.plan.impact.rawValue },
             Column(title: "COST/H") { $0.cost },
-            Column(title: "NEEDS") { $0.needs },
+            Column(title: "NEEDS", aside: "needs ") { $0.needs },
             Column(title: "AGE") { item in item.object.since.map { Age.text(now - $0) } ?? "" },
         ]
         if expires {
@@ -53,11 +73,16 @@ package struct PendingTable {
             columns += [
                 Column(title: "REQUESTER") { $0.object.requester ?? "" },
                 Column(title: "PLAN") { DigestText.short($0.plan.digest) },
-                Column(title: "CHANGE") { $0.effect },
+                Column(title: "CHANGE", cell: Self.change),
             ]
         }
-        if showsCaller { columns.append(Column(title: "YOU") { Self.text(of: $0.eligibility) }) }
+        if showsCaller { columns.append(Column(title: "YOU", aside: "you: ") { Self.text(of: $0.eligibility) }) }
         return columns
+    }
+
+    private static func change(of item: PendingItem) -> String {
+        guard let summary = item.object.summary else { return "" }
+        return summary.briefText + (summary.approvals.obstacle.map { "; no approval can count: \($0)" } ?? "")
     }
 
     private static func text(of eligibility: ApproverEligibility?) -> String {
@@ -70,16 +95,26 @@ package struct PendingTable {
         }
     }
 
-    /// The number of objects, and their cost together.
+    /// The number of changes, and the most that they add. Savings are not subtracted: they may be denied.
     package static func summary(_ items: [PendingItem]) -> String {
-        var sums: [String: Money] = [:]
-        for cost in items.compactMap(\.plan.cost) {
-            sums[cost.currency, default: .zero] = sums[cost.currency, default: .zero] + cost.hourlyDelta
+        let increases = items.compactMap(\.plan.cost).filter { $0.hourlyDelta > .zero }
+        let sums = Dictionary(increases.map { ($0.currency, $0.hourlyDelta) }, uniquingKeysWith: +)
+        let amounts = sums.sorted { $0.key < $1.key }.map { "\($0.value.text) \(printable($0.key, limit: 16))" }
+        let unpriced = items.count { $0.plan.cost == nil }
+        var parts = ["\(items.count.groupedText) \(items.count == 1 ? "change waits" : "changes wait") for approval"]
+        if unpriced > 0 { parts.append("\(unpriced.groupedText) without a price") }
+        if !amounts.isEmpty {
+            let who = unpriced > 0 ? "the rest adds" : items.count == 1 ? "it adds" : "they add"
+            parts.append("\(who) up to \(amounts.joined(separator: " and ")) an hour")
         }
-        let amounts = sums.sorted { $0.key < $1.key }.map {
-            "\($0.value > .zero ? "+" : "")\($0.value) \(printable($0.key, limit: 16))"
-        }
-        let count = NumberText.count(items.count, "waits", plural: "wait")
-        return amounts.isEmpty ? count : "\(count), together \(amounts.joined(separator: " and ")) per hour"
+        return parts.joined(separator: "; ")
+    }
+}
+
+extension PlanSummary {
+    /// For lists: the headline, and the length of a lease.
+    var briefText: String {
+        guard case .lease = term, !headline.hasSuffix(term.text) else { return headline }
+        return "\(headline), \(term.text)"
     }
 }

@@ -4,6 +4,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Summaries
 
 /// The output of `plan`.
 package enum PlanDocument {
@@ -17,34 +18,38 @@ package enum PlanDocument {
     }
 
     package static func lines(_ preview: PlanPreview, _ terminal: Terminal) -> [String] {
-        var lines = [terminal.styled("\(preview.kind.kind) \(preview.key)", .bold) + "  " + summary(preview, terminal)]
-        if var plan = preview.plan {
-            if !preview.isDigestFinal { plan.digest = "known after the object is created" }
-            lines += PlanReport(terminal: terminal).lines(
-                plan: plan, verdict: preview.verdict, approvals: preview.approvals)
-            lines += PlanOutlook(preview: preview).lines(terminal)
-        } else {
-            for rule in preview.verdict?.rules ?? [] { lines.append("  \(rule.rule): \(printable(rule.message))") }
+        let (report, facts) = (PlanReport(terminal: terminal), Facts(terminal: terminal))
+        let (answer, reason, style) = answer(of: preview)
+        let title =
+            terminal.styled(printable("\(preview.kind.kind) \(preview.key)"), .bold) + "  "
+            + terminal.styled(printable(answer), style)
+        guard let plan = preview.plan, let summary = preview.summary else {
+            let rules = (preview.verdict?.rules ?? []).map { "\($0.name): \($0.message)" }
+            return [title] + (rules.isEmpty ? facts.lines("because", reason) : facts.lines("rule", rules)) + [""]
         }
-        for advisory in preview.advisories {
-            lines.append(
-                "  not enforced: \(advisory.name) (\(advisory.decision.rawValue)): \(printable(advisory.message))"
-            )
-        }
-        return lines + [""]
+        // A verdict has only the warnings, and not what policies in Audit find.
+        let shown = Set(summary.rules.map(\.name))
+        let audited = preview.advisories.filter { !shown.contains($0.name.description) }
+            .map { "\($0.name) is not enforced (\($0.decision.rawValue)): \($0.message)" }
+        let decision =
+            report.facts(of: summary) + facts.lines("rule", audited) + report.approvals(of: summary)
+            + (preview.isDigestFinal ? report.digest(of: summary) : [])
+        let heading =
+            [title] + report.sentence(of: summary)
+            + facts.lines("because", preview.verdict?.decision == .deny ? nil : reason)
+        return [heading, report.changes(of: plan, []), decision].paragraphs + [""]
     }
 
-    private static func summary(_ preview: PlanPreview, _ terminal: Terminal) -> String {
+    private static func answer(of preview: PlanPreview) -> (text: String, reason: String?, style: Terminal.Style) {
         switch preview.answer {
-        case .admitted: terminal.styled("would be admitted without approval", .green)
-        case .approvalNeeded(let needs): terminal.styled("would wait for \(printable(needs))", .yellow)
+        case .admitted:
+            ("would be admitted" + (preview.approvals?.needed.isEmpty == false ? "" : " without approval"), nil, .green)
+        case .approvalNeeded: ("would wait for approval", nil, .yellow)
         case .denied(let message):
-            if let passing = preview.temporaryDenial {
-                terminal.styled("would be \(passing.beginning): \(printable(message))", .yellow)
-            } else {
-                terminal.styled("would be denied: \(printable(message))", .red)
-            }
-        case .waiting(let message): terminal.styled("cannot be planned yet: \(printable(message))", .yellow)
+            preview.temporaryDenial.map { ("would be \($0.beginning)", message, .yellow) } ?? (
+                "would be denied", message, .red
+            )
+        case .waiting(let message): ("cannot be planned yet", message, .yellow)
         }
     }
 
@@ -75,7 +80,11 @@ package enum PlanDocument {
         }
         document["verdict"] = preview.verdict?.json
         document["approvals"] = preview.approvals?.json
-        document["outlook"] = PlanOutlook(preview: preview).json
+        document["outlook"] = outlook(of: preview)
+        if var summary = preview.summary?.json {
+            if !preview.isDigestFinal { summary["digest"] = nil }
+            document["summary"] = summary
+        }
         if !preview.advisories.isEmpty { document["advisories"] = preview.advisories.json }
         return .object(document)
     }

@@ -1,8 +1,9 @@
+import Differences
 import InterlockAPI
 import InterlockClient
-import JSON
+import Summaries
 
-/// A plan as lines of a report.
+/// The summary of a plan and its differences as lines. Every command that shows a plan shows these.
 package struct PlanReport {
     package let terminal: Terminal
 
@@ -10,97 +11,72 @@ package struct PlanReport {
         self.terminal = terminal
     }
 
-    package func lines(plan: PlanStatus, verdict: VerdictStatus?, approvals: ApprovalStatus?) -> [String] {
-        var lines: [String] = []
-        for change in plan.changes { lines += self.lines(of: change) }
-        if let cost = plan.cost { lines.append(label("cost") + text(of: cost)) }
-        if let note = plan.cost?.note { lines.append(label("") + printable(note, limit: 400)) }
-        lines.append(label("impact") + styled(plan.impact))
-        if let verdict {
-            lines.append(label("verdict") + styled(verdict.decision))
-            for rule in verdict.rules {
-                lines.append("            \(printable("\(rule.name): \(rule.message)"))")
-            }
-            for rule in verdict.warnings {
-                lines.append("            not enforced: \(printable("\(rule.name): \(rule.message)"))")
-            }
-        }
-        for need in approvals?.needed ?? [] where need.have < need.quorum {
-            lines.append(
-                label("needs")
-                    + "\(need.quorum) from \(printable(need.from)), has \(need.have)  (\(printable(need.title)))")
-        }
-        lines.append(label("digest") + printable(plan.digest))
-        return lines
+    private var facts: Facts { Facts(terminal: terminal) }
+
+    /// The sentence, the changes and the facts; empty before the first plan.
+    package func lines(of object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
+        guard let summary = object.summary, let plan = object.plan else { return [] }
+        return sentence(of: summary) + changes(of: plan, differences) + facts(of: summary) + approvals(of: summary)
+            + digest(of: summary)
     }
 
-    private func lines(of change: PlannedChange) -> [String] {
-        let verb = change.operation == .delete ? "delete" : "change"
-        let effect = change.effect.map { ": " + terminal.styled(printable($0), .bold) } ?? ""
-        var lines = [
-            "  \(terminal.styled(verb, .bold)) \(printable("\(change.kind.name) \(change.target)  (\(change.name))"))\(effect)"
-        ]
-        if change.operation == .apply, change.differences.isEmpty { lines.append("      no difference") }
-        for difference in change.differences.prefix(40) { lines.append("      " + text(of: difference)) }
-        if change.differences.count > 40 { lines.append("      … and \(change.differences.count - 40) more fields") }
-        if let sum = change.sum { lines.append("      in sum: " + terminal.styled(printable(sum), .bold)) }
-        if !change.unlisted.isEmpty { lines.append("      High, because these are not known to be harmless:") }
-        lines += change.unlisted.map { "        " + printable($0) }
-        return lines
+    func sentence(of summary: PlanSummary) -> [String] {
+        terminal.paragraph(summary.sentence, style: summary.impact == .destructive ? .red : .bold)
     }
 
-    private func text(of difference: FieldDifference) -> String {
-        let path = printable(difference.path)
-        switch (difference.from, difference.to) {
-        case (let from?, let to?):
-            return "\(terminal.styled("~", .yellow)) \(path)  \(short(from)) → \(short(to))"
-        case (nil, let to?):
-            return "\(terminal.styled("+", .green)) \(path)  \(short(to))"
-        case (let from?, nil):
-            return "\(terminal.styled("-", .red)) \(path)  \(short(from))"
-        case (nil, nil):
-            return "  \(path)"
+    func changes(of plan: PlanStatus, _ differences: [ChangeDifference]) -> [String] {
+        plan.changes.flatMap { change in
+            // The sentence says what a single change does.
+            let effect = plan.changes.count > 1 ? change.effect.map { ": \($0)" } ?? "" : ""
+            let verb = change.operation == .delete ? "delete" : change.operation == .run ? "run" : "change"
+            let title = "\(change.kind.name) \(change.target) (\(change.name))\(effect)"
+            let lines = differences.filter { $0.change == change.name }
+                .flatMap { DifferenceReport(terminal: terminal).lines(of: $0, indent: "    ") }
+            let unlisted = change.unlisted.isEmpty ? [] : ["not known to be harmless:"] + change.unlisted
+            return facts.lines(verb, title, style: .bold) + lines + facts.lines("", unlisted, style: .yellow)
         }
     }
 
-    private func short(_ value: JSONValue) -> String {
-        let text = value.stringValue ?? value.text()
-        return printable(text, limit: 80)
+    func facts(of summary: PlanSummary) -> [String] {
+        let cause = summary.impactCause.isEmpty ? "" : ": \(summary.impactCause)"
+        let cost = summary.cost.map { [$0.text] + $0.notes } ?? ["unknown: the plan has no price"]
+        return facts.lines("impact", summary.impact.rawValue + cause, style: Self.style(of: summary.impact))
+            + facts.lines("cost", cost) + facts.lines("lasts", summary.term.text)
+            + facts.lines("budget", summary.budgets.map(\.text))
+            + facts.lines("undo", summary.undo.text, style: summary.undo.kind == .impossible ? .red : nil)
+            + rules(of: summary)
     }
 
-    private func text(of cost: PlanCost) -> String {
-        let sign = cost.hourlyDelta < .zero ? "" : "+"
-        let delta = "\(sign)\(cost.hourlyDelta)"
-        let style: Terminal.Style = cost.hourlyDelta > .zero ? .yellow : .green
-        let currency = printable(cost.currency, limit: 16)
-        var text = "\(cost.hourlyBefore) → \(cost.hourlyAfter) \(currency) per hour  "
-        text += terminal.styled("(\(delta))", style)
-        if let overlap = cost.hourlyOverlap { text += ", and up to \(overlap) more while old nodes run" }
-        if let worst = cost.worstCase, worst > .zero {
-            text += ", worst case \(worst) \(currency)"
-        } else if cost.worstCase == nil, cost.note != nil {
-            text += ", " + terminal.styled("no worst case", .red, .bold)
+    func approvals(of summary: PlanSummary) -> [String] { facts.lines("approvals", summary.approvals.text) }
+
+    func digest(of summary: PlanSummary) -> [String] { facts.lines("digest", summary.digest) }
+
+    /// Once a rule denies, it does not matter which others would ask.
+    private func rules(of summary: PlanSummary) -> [String] {
+        let isDenied = summary.rules.contains { $0.isEnforced && $0.decision == .deny } && !summary.wasAdmitted
+        return summary.rules.filter { !isDenied || $0.decision == .deny }.flatMap { rule in
+            let style: Terminal.Style? = rule.isEnforced && rule.decision == .deny ? .red : nil
+            let text = "\(rule.name) \(Self.verb(of: rule, isPast: summary.wasAdmitted)): \(rule.text)"
+            return facts.lines("rule", text, style: style) + facts.lines("", rule.facts)
         }
-        return text
     }
 
-    private func label(_ name: String) -> String {
-        "  " + terminal.styled(name, .dim) + String(repeating: " ", count: max(1, 10 - name.count))
+    private static func verb(of rule: PlanSummary.Rule, isPast: Bool) -> String {
+        switch (rule.decision, rule.isEnforced) {
+        case (.allow, _): "allows it"
+        case (.warn, _): "warns"
+        case (.requireApproval, true): isPast ? "asked" : "asks"
+        case (.deny, true): "denies it"
+        case (.requireApproval, false): "is not enforced, and would ask"
+        case (.deny, false): "is not enforced, and would deny it"
+        }
     }
 
-    private func styled(_ impact: Impact) -> String {
+    static func style(of impact: Impact) -> Terminal.Style {
         switch impact {
-        case .none, .low: terminal.styled(impact.rawValue, .green)
-        case .medium: terminal.styled(impact.rawValue, .yellow)
-        case .high, .destructive: terminal.styled(impact.rawValue, .red, .bold)
-        }
-    }
-
-    private func styled(_ decision: Decision) -> String {
-        switch decision {
-        case .allow: terminal.styled(decision.rawValue, .green)
-        case .warn, .requireApproval: terminal.styled(decision.rawValue, .yellow, .bold)
-        case .deny: terminal.styled(decision.rawValue, .red, .bold)
+        case .none, .low: .green
+        case .medium: .yellow
+        case .high, .destructive: .red
         }
     }
 }

@@ -28,7 +28,7 @@ package enum PolicyPlanDocument {
         document["blocks"] = preview.blocks.json
         document["outOfBounds"] = .array(preview.violations.map { object($0.kind, $0.key, ["rules": $0.rules.json]) })
         document["overruns"] = preview.overruns.json
-        document["budgets"] = .array(preview.budgets.map(PlanOutlook.json))
+        document["budgets"] = .array(preview.budgets.map(PlanDocument.entry))
         document["waiting"] = .array(preview.waiting.map(json))
         document["recent"] = .array(preview.recent.map(json))
         document["notJudged"] = .array(preview.gaps.map { object($0.kind, $0.key, ["message": .string($0.reason)]) })

@@ -94,15 +94,15 @@ package struct PolicyPlanReport {
 
     private func budget(_ budget: BudgetOutlook) -> String {
         let name = budget.field + (budget.of.map { " for \($0)" } ?? "")
-        let limit = "\(budget.limit) \(budget.currency)"
+        let limit = "\(budget.limit.text) \(budget.currency)"
         guard let left = budget.left else {
             return printable(
                 "\(name): what is left of \(limit) is not known" + (budget.problem.map { ": \($0)" } ?? ""))
         }
         let parts = [
-            budget.spent.map { "\($0.roundedUp) spent" }, budget.committed.map { "\($0.roundedUp) committed" },
-            left < .zero ? "\((-left).roundedUp) over" : "\(left.roundedDown) left",
-            budget.lasting.map { "a full \(budget.window.rawValue.lowercased()) costs \($0.roundedUp)" },
+            budget.spent.map { "\($0.text) spent" }, budget.committed.map { "\($0.text) committed" },
+            left < .zero ? "\((-left).text) over" : "\(left.roundedDown.text) left",
+            budget.lasting.map { "a full \(budget.window.rawValue.lowercased()) costs \($0.text)" },
         ]
         let text = printable("\(name) \(limit): " + parts.compactMap(\.self).joined(separator: ", "))
         return budget.isExceeded ? text + "; " + terminal.styled("changes that add cost would be denied", .red) : text

@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Summaries
 
 /// `why -o json`.
 package enum WhyDocument {
@@ -18,6 +19,8 @@ package enum WhyDocument {
         document["objective"] = object.objective?.json
         document["justification"] = object.justification?.json
         if !object.context.isEmpty { document["context"] = object.context.json }
+        document["summary"] = object.summary?.json
+        document["attention"] = object.attention?.rawValue.json
         document["plan"] = object.plan?.json
         document["verdict"] = object.verdict?.json
         document["approvals"] = object.approvals?.json

@@ -6,16 +6,20 @@ import Text
 /// What an admitted task has done so far.
 extension WhyReport {
     func progress(of object: GuardedObject) -> [String] {
-        var lines = object.sandbox.map { [sandbox($0)] } ?? []
+        var lines = object.sandbox.map(sandbox) ?? []
         if let problem = object.problem, problem.count > 1 {
-            lines.append("  problem   \(problem.count) times in a row: \(printable(problem.message))")
+            lines += facts.lines("problem", "\(problem.count) times in a row: \(problem.message)")
         }
-        for step in object.steps {
-            lines.append(line("step", step.name, step.phase.rawValue, step.message))
+        // Before the admission, or without one, no step has a state of its own.
+        let hasBegun = object.wasAdmitted || object.steps.contains { $0.phase != .pending }
+        for step in object.steps where hasBegun {
+            lines += line("step", step.name, step.phase.rawValue, step.message)
             if let job = step.job { lines += result(of: job, isExplained: step.message != nil) }
         }
-        lines += object.checks.map { line("check", $0.name, $0.phase.rawValue, $0.message ?? $0.value) }
-        lines += (object.rollback?.steps ?? []).map { line("rollback", $0.name, $0.phase.rawValue, $0.message) }
+        lines += object.checks.filter { hasBegun || $0.phase != .pending }.flatMap {
+            line("check", $0.name, $0.phase.rawValue, $0.message ?? $0.value)
+        }
+        lines += (object.rollback?.steps ?? []).flatMap { line("rollback", $0.name, $0.phase.rawValue, $0.message) }
         return lines + calls(of: object)
     }
 
@@ -24,31 +28,30 @@ extension WhyReport {
         guard !object.calls.isEmpty else { return [] }
         func sum(_ path: KeyPath<ReportedCalls, Int>) -> Int { object.calls.reduce(0) { $0 &+ $1[keyPath: path] } }
         let earlier = object.calls.lazy.compactMap(\.earlierTask).first.map { " since task \(printable($0))" } ?? ""
-        guard sum(\.models) + sum(\.tools) > 0 else { return [label("calls") + "the agent reported none\(earlier)"] }
+        guard sum(\.models) + sum(\.tools) > 0 else { return facts.lines("calls", "the agent reported none\(earlier)") }
         let cost = object.calls.flatMap(\.costs).reduce(Money.zero) { $0 + $1.amount }
-        var line = label("calls") + "the agent reported \(NumberText.count(sum(\.models), "model call")) and "
+        var line = "the agent reported \(NumberText.count(sum(\.models), "model call")) and "
         line += "\(NumberText.count(sum(\.tools), "tool call"))\(earlier): "
-        line += "\(sum(\.inputTokens)) tokens in, \(sum(\.outputTokens)) out"
+        line += "\(sum(\.inputTokens).groupedText) tokens in, \(sum(\.outputTokens).groupedText) out"
         let currency = object.calls.lazy.compactMap(\.currency).first ?? object.plan?.cost?.currency
-        if cost > .zero { line += ", for \(cost) \(printable(currency ?? "in the currency of the PriceBook"))" }
+        if cost > .zero { line += ", for \(cost.text) \(printable(currency ?? "in the currency of the PriceBook"))" }
         let unpriced = Set(object.calls.flatMap(\.withoutPrice)).sorted()
-        return [line]
-            + (unpriced.isEmpty
-                ? [] : ["            no PriceBook has a price for \(printable(unpriced.joined(separator: ", ")))"])
+        let missing = unpriced.isEmpty ? "" : "no PriceBook has a price for \(unpriced.joined(separator: ", "))"
+        return facts.lines("calls", [line, missing])
     }
 
-    private func line(_ heading: String, _ name: String, _ phase: String, _ message: String?) -> String {
-        label(heading) + "\(printable(name)): \(phase)" + (message.map { ", \(printable($0))" } ?? "")
+    private func line(_ heading: String, _ name: String, _ phase: String, _ message: String?) -> [String] {
+        facts.lines(heading, "\(name): \(phase)" + (message.map { ", \($0)" } ?? ""))
     }
 
-    private func sandbox(_ sandbox: SandboxStatus) -> String {
+    private func sandbox(_ sandbox: SandboxStatus) -> [String] {
         let state =
             sandbox.endedAt.map { "ended at \($0)" }
             ?? sandbox.name.map {
                 "is ready at \(printable(sandbox.addresses.joined(separator: ", "))), name \(printable($0))"
             }
             ?? "is not ready"
-        return "  sandbox   \(printable(sandbox.claim)) \(state)"
+        return facts.lines("sandbox", "\(sandbox.claim) \(state)")
     }
 
     /// - Parameter isExplained: whether the message of the step already shows the last lines, as after a failure.
@@ -59,7 +62,7 @@ extension WhyReport {
             let verb = job.exitCode == nil && job.reason != nil ? "waited" : "ran"
             facts.append("\(verb) \(DurationString.seconds((end - start).components.seconds))")
         }
-        if let cost = job.cost { facts.append("GPUs cost \(cost) \(printable(job.currency ?? ""))") }
+        if let cost = job.cost { facts.append("GPUs cost \(cost.text) \(printable(job.currency ?? ""))") }
         let summary =
             "            Job \(printable(job.name))" + (facts.isEmpty ? "" : ": " + facts.joined(separator: ", "))
         guard !isExplained, let message = job.message else { return [summary] }

@@ -1,8 +1,11 @@
+import Differences
 import InterlockAPI
 import InterlockClient
+import KubeCore
+import Summaries
 import Text
 
-/// The output of `why`: requester, plan, rules, approvals and next step.
+/// The output of `why`: what changes, the next step, who asked, the plan, and what has happened. Each fact stands once.
 package struct WhyReport {
     package let terminal: Terminal
     /// Without a reader, the report proposes no commands.
@@ -13,63 +16,70 @@ package struct WhyReport {
         self.reader = reader
     }
 
-    package func lines(for object: GuardedObject, broughtBy task: GuardedObject? = nil) -> [String] {
-        var lines = [terminal.styled(object.title, .bold) + "  " + state(of: object)]
-        if let message = object.message { lines.append("  " + printable(message)) }
-        lines += origin(of: object)
-        if let plan = object.plan {
-            lines.append("")
-            lines += PlanReport(terminal: terminal).lines(
-                plan: plan, verdict: object.verdict, approvals: object.approvals)
-            lines += previous(of: plan)
-        }
-        lines += approvals(of: object)
-        lines += breakGlass(of: object)
-        if let admitted = object.admittedBy { lines += admission(admitted) }
-        lines += object.terms.map { "  " + printable($0) }
-        lines += progress(of: object) + rollout(of: object)
-        lines += next(for: object)
-        if let task {
-            lines.append("")
-            lines += WhyReport(terminal: terminal).lines(for: task)
-        }
-        return lines
+    var facts: Facts { Facts(terminal: terminal) }
+    private var plan: PlanReport { PlanReport(terminal: terminal) }
+
+    package func lines(for object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
+        let summary = object.summary
+        var decision = summary.map(plan.facts) ?? []
+        // Of a plan that waits, the next step has the approvals, and the command to approve has the digest.
+        if let summary, !object.isWaiting { decision += plan.approvals(of: summary) }
+        decision += answers(of: object) + breakGlass(of: object)
+        if let summary, !proposesApproval(of: object) { decision += plan.digest(of: summary) }
+        decision += object.plan.map(previous) ?? []
+        let history =
+            admission(of: object) + object.terms.map { "  " + printable($0) } + progress(of: object)
+            + rollout(of: object)
+        return [
+            heading(of: object, summary), next(for: object), origin(of: object),
+            object.plan.map { plan.changes(of: $0, differences) } ?? [], decision, history,
+        ].paragraphs
     }
 
-    func state(of object: GuardedObject) -> String {
-        let state = printable(object.state)
-        return switch object.state {
-        case TaskPhase.succeeded.rawValue, ConditionReason.ready: terminal.styled(state, .green)
-        case ConditionReason.denied, ConditionReason.failed, TaskPhase.stalled.rawValue: terminal.styled(state, .red)
-        default: terminal.styled(state, .yellow)
+    /// What somebody reads before they answer the plan or take it back. The facts are last, just above the question.
+    package func preview(of object: GuardedObject, differences: [ChangeDifference]) -> [String] {
+        let summary = object.summary
+        let decision =
+            (summary.map { plan.facts(of: $0) + plan.approvals(of: $0) } ?? []) + answers(of: object)
+            + breakGlass(of: object) + (summary.map(plan.digest) ?? [])
+        return [
+            heading(of: object, summary), origin(of: object),
+            object.plan.map { plan.changes(of: $0, differences) } ?? [],
+            decision,
+        ].paragraphs
+    }
+
+    private func heading(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {
+        let title =
+            terminal.styled(object.title, .bold) + "  "
+            + terminal.styled(printable(object.state), Self.style(ofState: object.state))
+        let message = object.isMessageCoveredByPlan ? nil : object.message
+        return [title] + (summary.map(plan.sentence) ?? []) + facts.lines("state", message)
+    }
+
+    static func style(ofState state: String) -> Terminal.Style {
+        switch state {
+        case TaskPhase.succeeded.rawValue, ConditionReason.ready: .green
+        case ConditionReason.denied, ConditionReason.failed, TaskPhase.stalled.rawValue: .red
+        default: .yellow
         }
     }
 
     func origin(of object: GuardedObject) -> [String] {
-        var lines: [String] = []
-        if let requester = object.requester {
-            lines.append(
-                "  asked by  \(printable(requester))" + (object.agent.map { " through agent \(printable($0))" } ?? ""))
-        } else if let agent = object.agent {
-            lines.append("  asked by  agent \(printable(agent))")
-        } else if object.hasUnknownEditor {
-            lines.append("  asked by  unknown: writes such as kubectl scale name nobody")
+        let sources = object.context.map {
+            ([$0.name, $0.uri, $0.digest] as [String?]).compactMap(\.self).joined(separator: " ")
         }
-        if let objective = object.objective { lines.append("  for       \(printable(objective))") }
-        if let justification = object.justification { lines.append("  because   \(printable(justification))") }
-        for reference in object.context {
-            let place = [reference.uri, reference.digest].compactMap { $0 }.joined(separator: " ")
-            lines.append("  from      \(printable(reference.name)) \(printable(place))")
-        }
-        if let afterwards = object.afterwards { lines.append("  after     \(printable(afterwards))") }
-        return lines
+        return facts.lines("asked by", object.askedBy) + facts.lines("for", object.objective)
+            + facts.lines("because", object.justification) + facts.lines("from", sources)
+            + facts.lines("after", object.afterwards)
     }
 
-    private func admission(_ admitted: AdmittedBy) -> [String] {
-        var line = "  admitted  plan \(printable(DigestText.short(admitted.digest)))"
+    private func admission(of object: GuardedObject) -> [String] {
+        guard let admitted = object.admittedBy else { return [] }
+        var line = admitted.digest == object.plan?.digest ? "this plan" : "plan \(DigestText.short(admitted.digest))"
         if let at = admitted.at { line += " at \(at)" }
-        if let task = admitted.task { line += ", brought by task \(printable(task))" }
-        if let requester = admitted.requester { line += ", asked by \(printable(requester))" }
-        return [line]
+        if let task = admitted.task { line += ", brought by task \(task)" }
+        if let requester = admitted.requester { line += ", asked by \(requester)" }
+        return facts.lines("admitted", line)
     }
 }

@@ -96,10 +96,10 @@ package struct StarterReport {
                 "you may not read \(starter.cluster.unread.joined(separator: ", ")), so the files may repeat what the cluster has; compare with kubectl diff"
             )
         }
-        let running = starter.limits.runningHourly * CostMonth.usualHours
+        let running = starter.limits.runningHourly * Money.hoursPerMonth
         if running > starter.limits.maxMonthly {
             all.append(
-                "what runs now costs \(running.roundedUp) \(starter.catalog.currency) a month, more than --monthly-budget"
+                "what runs now costs \(running.text) \(starter.catalog.currency) a month, more than --monthly-budget"
             )
         }
         all += newAgentGroups.filter { $0.hasPrefix("system:serviceaccounts:") }.map {

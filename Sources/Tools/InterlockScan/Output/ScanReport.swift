@@ -49,7 +49,7 @@ package struct ScanReport {
         for group in scan.groups {
             let isRead = scan.allNodes != nil || group.nodes > 0
             let figures = [
-                ScanText.number(group.nodes), group.gpusCell, group.unrequestedCell, ScanText.cell(group.hourly),
+                group.nodes.groupedText, group.gpusCell, group.unrequestedCell, ScanText.cell(group.hourly),
             ]
             table.add(
                 [group.label, group.makerCell, group.machinesCell] + figures.map { isRead ? $0 : ScanText.unknown }
@@ -85,7 +85,7 @@ package struct ScanReport {
         table.numbers = Set(numbers)
         for use in all.prefix(Self.mostRows) {
             table.add(
-                use.name, ScanText.number(use.pods), ScanText.number(use.waitingPods), ScanText.gpus(use.share),
+                use.name, use.pods.groupedText, use.waitingPods.groupedText, ScanText.gpus(use.share),
                 ScanText.cell(use.share.hourly), ScanText.list(scan.groupLabels(usedBy: use.name), most: 3))
         }
         return lines(of: table, cutting: ["GROUPS", "NAMESPACE"]) + more(than: all.count)
@@ -106,7 +106,7 @@ package struct ScanReport {
     }
 
     private func more(than count: Int) -> [String] {
-        count > Self.mostRows ? ["and \(ScanText.number(count - Self.mostRows)) more; -o json lists all."] : []
+        count > Self.mostRows ? ["and \((count - Self.mostRows).groupedText) more; -o json lists all."] : []
     }
 
     private var verdicts: [String] {

@@ -5,33 +5,18 @@ import Text
 /// Numbers and lists as all forms of a scan write them.
 enum ScanText {
     static let unknown: String = "?"
-    /// The twelfth of a year, as the clouds count.
-    static let hoursPerMonth: Int = 730
-
-    /// `12,345`.
-    static func number(_ number: some BinaryInteger) -> String {
-        let digits = Array(String(number.magnitude))
-        let marked = digits.enumerated().map { $0 > 0 && (digits.count - $0) % 3 == 0 ? ",\($1)" : String($1) }
-        return (number < 0 ? "-" : "") + marked.joined()
-    }
 
     /// `1,200 nodes`.
-    static func count(_ count: Int, _ noun: String) -> String { "\(number(count)) \(noun)\(count == 1 ? "" : "s")" }
-
-    /// `1,234.50`, rounded up.
-    static func money(_ money: Money) -> String {
-        let hundredths = money.roundedUp.millionths / 10_000
-        return "\(number(hundredths / 100)).\(NumberText.padded(hundredths % 100, width: 2))"
-    }
+    static func count(_ count: Int, _ noun: String) -> String { "\(count.groupedText) \(noun)\(count == 1 ? "" : "s")" }
 
     /// Whole units for a month at this hourly cost.
     static func month(_ hourly: Money) -> String {
-        number(((hourly * hoursPerMonth) + Money(millionths: Money.scale / 2)).millionths / Money.scale)
+        (((hourly * Money.hoursPerMonth) + Money(millionths: Money.scale / 2)).millionths / Money.scale).groupedText
     }
 
     /// For a column: `12.50`, `≥ 12.50` or `?`.
     static func cell(_ amount: Amount) -> String {
-        amount.isWhole ? money(amount.known) : amount.known == .zero ? unknown : "≥ \(money(amount.known))"
+        amount.isWhole ? amount.known.text : amount.known == .zero ? unknown : "≥ \(amount.known.text)"
     }
 
     /// For a column: `0.25`, `≥ 3` or `?`.
@@ -42,9 +27,9 @@ enum ScanText {
     /// `3`, `0.25`.
     static func gpus(_ share: GPUShare) -> String {
         let hundredths = Int((share.gpus * 100).rounded())
-        guard hundredths % 100 != 0 else { return number(hundredths / 100) }
+        guard hundredths % 100 != 0 else { return (hundredths / 100).groupedText }
         let fraction = NumberText.padded(hundredths % 100, width: 2)
-        return "\(number(hundredths / 100)).\(fraction.hasSuffix("0") ? String(fraction.dropLast()) : fraction)"
+        return "\((hundredths / 100).groupedText).\(fraction.hasSuffix("0") ? String(fraction.dropLast()) : fraction)"
     }
 
     /// `a, b, c and 2 more`.

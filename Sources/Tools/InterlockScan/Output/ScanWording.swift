@@ -21,7 +21,7 @@ extension ClusterScan {
     /// `12.00 USD an hour (8,760 a month)`; nil if nothing of it is known.
     private func cost(_ amount: Amount) -> String? {
         guard amount.isWhole || amount.known > .zero else { return nil }
-        return "\(amount.isWhole ? "" : "at least ")\(ScanText.money(amount.known)) \(currency) an hour "
+        return "\(amount.isWhole ? "" : "at least ")\(amount.known.text) \(currency) an hour "
             + "(\(ScanText.month(amount.known)) a month)"
     }
 
@@ -68,7 +68,7 @@ extension ClusterScan {
                 ? "No service account but those of system components can change this."
                 : "\(subject(own.count)) can start pods."
         }
-        let rest = own.count > strong ? ", and \(ScanText.number(own.count - strong)) more can start pods" : ""
+        let rest = own.count > strong ? ", and \((own.count - strong).groupedText) more can start pods" : ""
         return "\(subject(strong)) can change this\(rest)."
     }
 
@@ -134,7 +134,7 @@ extension ScannedGroup {
         return machines.isEmpty ? "\(types.count) types" : "\(types[0]) +\(types.count - 1)"
     }
 
-    var gpusCell: String { areAllCounted ? ScanText.number(gpus) : gpus > 0 ? "≥ \(gpus)" : ScanText.unknown }
+    var gpusCell: String { areAllCounted ? gpus.groupedText : gpus > 0 ? "≥ \(gpus)" : ScanText.unknown }
 
     var unrequestedCell: String { ScanText.cell(unrequested ?? .unknown) }
 
@@ -142,7 +142,7 @@ extension ScannedGroup {
     var limitCells: (gpus: String, hourly: String) {
         switch limit {
         case .limited(let most):
-            (most.gpus.map { ScanText.number($0) } ?? ScanText.unknown, ScanText.cell(hourlyAtLimit))
+            (most.gpus.map { $0.groupedText } ?? ScanText.unknown, ScanText.cell(hourlyAtLimit))
         case .unlimited: ("none", "no limit")
         case .unknown: (ScanText.unknown, ScanText.unknown)
         }

@@ -1,28 +1,65 @@
 import ArgumentParser
+import FoundationEssentials
 import InterlockClient
 
-/// The object argument, as in kubectl: `KIND/NAME`, `KIND NAME`, or the name of a task.
+/// The object argument. As in kubectl, a space can stand for the slash after the kind.
 struct ObjectArguments: ParsableArguments {
+    static let forms: String = "NAME, KIND/NAME or KIND/NAMESPACE/NAME"
+
     @Argument(
-        help: ArgumentHelp("KIND/NAME, KIND NAME, or the name of an AgentTask.", valueName: "object"),
+        help: ArgumentHelp("\(forms) of a task, pool or agent.", valueName: "object"),
         completion: .custom { words, _, _ in await ObjectNames.completions(for: words) })
     var object: [String]
 
-    func validate() throws { _ = try reference() }
+    func validate() throws { _ = try address() }
 
-    func reference() throws -> GuardedReference {
-        let text = object.joined(separator: "/")
-        guard (1...2).contains(object.count), !(object.count == 2 && object.contains { $0.contains("/") }),
-            let reference = GuardedReference(argument: text)
-        else {
+    func address(accepting kinds: [NamedKind] = NamedKind.guarded) throws -> ObjectAddress {
+        guard object.count == 1 || (object.count == 2 && NamedKind(word: object[0]) != nil) else {
             throw ValidationError(
-                """
-                "\(printable(object.joined(separator: " ")))" is not an object; write the name of a task, or KIND/NAME \
-                with one of the kinds \(GuardedReference.kinds)
-                """)
+                "\"\(printable(object.joined(separator: " ")))\" is not one object; write \(Self.forms)")
         }
-        return reference
+        return try ObjectAddress(argument: object.joined(separator: "/"), accepting: kinds)
     }
 }
 
-extension GuardedReference: ExpressibleByArgument {}
+extension ObjectAddress {
+    /// Its error is one of usage.
+    init(argument: String, accepting kinds: [NamedKind]) throws {
+        do throws(ClientError) {
+            try self.init(parsing: argument, accepting: kinds)
+        } catch {
+            throw ValidationError(error.message)
+        }
+    }
+
+    static func guarded(_ argument: String) throws -> ObjectAddress {
+        try ObjectAddress(argument: argument, accepting: NamedKind.guarded)
+    }
+
+    /// For arguments that are files or objects of the cluster.
+    static func sorting(_ arguments: [String], of kind: NamedKind) throws -> (files: [String], objects: [ObjectAddress])
+    {
+        let addresses = try arguments.map {
+            try unlessFile($0, exists: FileManager.default.fileExists(atPath: $0), of: kind)
+        }
+        return (zip(arguments, addresses).filter { $1 == nil }.map(\.0), addresses.compactMap(\.self))
+    }
+
+    /// The name of a policy, with or without its kind.
+    static func policyName(_ argument: String) throws -> String {
+        try ObjectAddress(argument: argument, accepting: [.policy]).name
+    }
+}
+
+extension ConnectionOptions {
+    /// Runs `body` with the object that the user named, and a session in its namespace.
+    func withObject(
+        _ address: ObjectAddress, _ body: (ClusterSession, GuardedReference) async throws -> Void
+    ) async throws {
+        _ = try address.namespace(besides: namespace)
+        try await withSession { session in
+            let found = try await session.locate(address)
+            try await body(found.session, found.reference)
+        }
+    }
+}

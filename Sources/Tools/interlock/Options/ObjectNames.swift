@@ -1,5 +1,4 @@
 import ArgumentParser
-import InterlockAPI
 import InterlockClient
 import JSON
 import KubeClient
@@ -7,8 +6,7 @@ import KubeClient
 /// Completes the object argument of commands with names from the cluster.
 enum ObjectNames {
     /// The commands that take an object.
-    private static let commands: Set<String> = ["why", "approve", "deny", "statement", "break-glass"]
-    private static let kinds = [AgentTask.definition, GPUNodePool.definition, AgentConfig.definition]
+    private static let commands: Set<String> = ["why", "approve", "deny", "statement", "break-glass", "rollback"]
     /// The user waits for the shell meanwhile.
     private static let timeLimit = Duration.seconds(3)
 
@@ -32,13 +30,12 @@ enum ObjectNames {
         do {
             let connection = try ConnectionOptions.parse(connectionArguments(in: words))
             try await connection.withSession { session in
-                for definition in kinds {
+                for kind in NamedKind.guarded {
                     let options = ListOptions(limit: 500, content: .metadata)
                     let list = try await session.client.list(
-                        definition.kind, namespace: session.namespace, options: options)
-                    let prefix = definition.kind == AgentTask.kind ? "" : (definition.shortNames.first ?? "") + "/"
+                        kind.resource, namespace: session.namespace, options: options)
                     found += list.objects.compactMap { $0[path: "metadata", "name"]?.stringValue }
-                        .map { printable(prefix + $0) }
+                        .map { printable(kind.argument($0)) }
                 }
             }
         } catch {

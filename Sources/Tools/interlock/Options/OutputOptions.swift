@@ -28,4 +28,12 @@ struct OutputOptions: ParsableArguments {
     func write(_ document: JSONValue) {
         print(text(of: document))
     }
+
+    /// Shows what the user waits for, on a terminal only.
+    func whileShowing<Value>(_ activity: String, _ body: () async throws -> Value) async rethrows -> Value {
+        let errors = Terminal.standardError(environment: ConnectionOptions.environment)
+        errors.progress(activity)
+        defer { errors.clearProgress() }
+        return try await body()
+    }
 }

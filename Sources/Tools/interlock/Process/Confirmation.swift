@@ -23,8 +23,8 @@ struct Confirmation: Sendable {
         return ["y", "yes"].contains(answer.withoutOuterSpace.lowercased())
     }
 
-    func types(_ word: String, after question: String) -> Bool {
-        guard let answer = ask?("\(question)\nType \(word) to continue: ") else { return false }
+    func types(_ word: String, after question: String?) -> Bool {
+        guard let answer = ask?((question.map { $0 + "\n" } ?? "") + "Type \(word) to continue: ") else { return false }
         return answer.withoutOuterSpace == word
     }
 }

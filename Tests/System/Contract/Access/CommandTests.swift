@@ -23,6 +23,10 @@ extension ContractSuite {
                 #expect(try await users.tool("get_change", ["name": .string(key.name)])["state"] == "AwaitingApproval")
                 #expect(try await users.run("pending", "-A", as: "alice").contains(key.name))
                 #expect(try await users.run("why", key.name, as: "alice", exitCode: 2).contains("asked by  agent-bot"))
+                #expect(try await users.run("why", key.name, "-A", as: "alice", exitCode: 2).contains("  next  "))
+                let status = try await users.run("status", as: "alice")
+                #expect(
+                    status.contains(key.name) && !status.contains("may not read") && !status.contains("needs the role"))
                 try await users.run("cost", as: "alice")
                 try await users.run("halt", "--status", as: "alice")
                 try await users.run("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")

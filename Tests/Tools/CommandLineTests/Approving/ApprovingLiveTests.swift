@@ -184,6 +184,58 @@ struct ApprovingLiveTests {
         }
     }
 
+    @Test("a name alone finds a pool, and a wrong name or namespace gets a suggestion")
+    func locating() async throws {
+        try await withCluster { people in
+            try await submit("triple-h100", to: people)
+            try await TestCluster(admin: .init(people.admin.client)).apply(
+                GPUNodePool.make("h100", in: "shop", floor: 2))
+            #expect(try await people.alice.locate(.guarded("h100")).reference.kind == GPUNodePool.kind)
+            let elsewhere = people.alice.inNamespace("default")
+            #expect(try await elsewhere.locateEverywhere(.guarded("triple-h100")).session.namespace == "shop")
+            for (session, text, advice) in [
+                (people.alice, "triple-h10", "triple-h100"), (people.alice, "task/h100", "pool/h100"),
+                (elsewhere, "triple-h100", "task/shop/triple-h100"),
+            ] {
+                let message = await message { _ = try await session.locate(.guarded(text)) }
+                #expect(message.hasSuffix("; did you mean \(advice)?"), "\(message)")
+            }
+        }
+    }
+
+    @Test("a stalled task is listed, in JSON apart from the approvals")
+    func others() async throws {
+        try await withCluster { people in
+            try await submit("stuck", to: people) { $0.status.phase = .stalled }
+            let (text, json) = (RecordedOutput(), RecordedOutput())
+            #expect(try await PendingCommand.parse([]).show(people.alice, text.terminal) == 0)
+            #expect(text.text.contains("stuck\n  Stalled: "), "\(text.text)")
+            _ = try await PendingCommand.parse(["-o", "json"]).show(people.alice, json.terminal)
+            let document = try JSONValue(parsing: json.text)
+            #expect(document["items"] == [] && document["others"]?[0]?["attention"]?["reason"] == "Stalled")
+        }
+    }
+
+    @Test("the overview counts what waits, and shows what may not be read as unknown")
+    func overview() async throws {
+        try await withCluster { people in
+            try await submit("x", to: people)
+            var overview = try await people.alice.overview(now: ApprovingFixture.now)
+            func lines() -> [String] { OverviewReport(overview, on: RecordedOutput().terminal).lines }
+            #expect(
+                lines().contains("  waiting     1 approval") && lines().contains("  halts       none"), "\(lines())")
+            #expect(lines().contains { $0.hasPrefix("  admission   DOWN") }, "\(lines())")
+            #expect(lines().contains { $0.hasPrefix("  month       unknown") }, "\(lines())")
+            let refusal = ClientError(.forbidden, "no")
+            (overview.policies, overview.objects[.task]) = (.failure(refusal), .failure(refusal))
+            for label in ["halts", "waiting", "running", "budgets"] {
+                #expect(lines().contains { $0.hasPrefix("  \(label)") && $0.contains("unknown") }, "\(label)")
+            }
+            let document = OverviewDocument.json(overview)
+            #expect(document["running"] == nil && document["halts"] == nil && document["unreadable"]?["tasks"] == "no")
+        }
+    }
+
     @Test("a list has the waiting objects, and those for the caller")
     func pending() async throws {
         try await withCluster { people in
@@ -195,7 +247,9 @@ struct ApprovingLiveTests {
             var command = try PendingCommand.parse([])
             #expect(try await command.show(people.alice, output.terminal, now: ApprovingFixture.now) == 2)
             #expect(output.text.contains("own"))
-            #expect(output.text.contains("2 wait, together +786.56 USD per hour."), "\(output.text)")
+            #expect(
+                output.text.contains("2 changes wait for approval; they add up to 786.56 USD an hour."),
+                "\(output.text)")
             #expect(output.text.contains("1 task waits for something else; kubectl get agenttasks -n shop -o wide"))
             command = try PendingCommand.parse(["--mine", "-o", "json"])
             let mine = RecordedOutput()

@@ -17,9 +17,10 @@ struct HelpSnapshotTests {
         (
             "pending",
             #"""
-            OVERVIEW: List the changes that wait for approval.
+            OVERVIEW: List what waits for a person.
 
-            Lists tasks, and direct edits of pools and agents. The longest wait comes first.
+            Lists tasks, and direct edits of pools and agents, the most dangerous first. Paused rollouts,
+            stalled tasks and emergency approvals without a review follow.
 
               interlock pending -A                     # the whole cluster
               interlock pending -n shop --mine         # what your approval would count for
@@ -30,7 +31,7 @@ struct HelpSnapshotTests {
             first approval expires. --mine uses your RBAC rights and the policies. If it is unknown whether
             your approval would count, the object is listed.
 
-            Exit codes: 0, or with --exit-code 2 if something waits.
+            Exit codes: 0, or with --exit-code 2 if an approval is missing.
 
             USAGE: interlock pending [--all-namespaces] [--mine] [--watch] [--sort <sort>] [--output <output>] [--exit-code] [--kubeconfig <file>] [--context <name>] [--namespace <name>]
 
@@ -38,10 +39,10 @@ struct HelpSnapshotTests {
               -A, --all-namespaces    List all namespaces.
               --mine                  List only what your approval would count for.
               -w, --watch             Keep watching for changes.
-              --sort <sort>           Sort by age, the longest wait first, or by cost, the highest first.
-                                      (values: age, cost; default: age)
-              -o, --output <output>   Output format. (values: text, wide, json; default: text)
-              --exit-code             Exit with 2 if something waits.
+              --sort <sort>           What comes first. Default: danger; in JSON and YAML, age. (values: age,
+                                      cost, danger)
+              -o, --output <output>   Output format. (values: text, wide, json, yaml; default: text)
+              --exit-code             Exit with 2 if an approval is missing.
               --kubeconfig <file>     Path of the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.
               --context <name>        The kubeconfig context to use.
@@ -68,7 +69,7 @@ struct HelpSnapshotTests {
             USAGE: interlock break-glass <object> ... [--message <text>] [--digest <digest>] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]
 
             ARGUMENTS:
-              <object>                KIND/NAME, KIND NAME, or the name of an AgentTask.
+              <object>                NAME, KIND/NAME or KIND/NAMESPACE/NAME of a task, pool or agent.
 
             OPTIONS:
               -m, --message <text>    The reason, which is kept in the record.

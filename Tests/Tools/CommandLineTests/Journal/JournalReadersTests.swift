@@ -159,9 +159,10 @@ struct JournalReadersTests {
             #expect(row.name == "shop/helper" && (row.requested, row.denied, row.admitted, row.failed) == (2, 1, 1, 0))
             #expect(row.approvals.count == 1 && row.recoveries.isEmpty)
             #expect(try MonthFigures(month, by: .owner, folder).rows.map(\.name) == ["platform"])
-            let csv = FiguresDocument.csv(figures, spent: ["shop/helper": "1.50 USD"])
+            let csv = FiguresDocument.csv(
+                figures, spent: ["shop/helper": ["USD": try #require(Money(parsing: "1500.50"))]])
             #expect(csv.hasPrefix("month,agent,requested,denied,admitted,failed,"))
-            #expect(csv.hasSuffix(",,1.50 USD\r\n"))
+            #expect(csv.hasSuffix(",,1500.50 USD\r\n"))
         }
     }
 }

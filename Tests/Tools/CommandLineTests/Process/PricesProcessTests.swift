@@ -45,7 +45,7 @@ struct PricesProcessTests {
             ["prices", "-", "--book", book, "--at", "2026-11-22T00:00:00Z"], input: pool("p5.48xlarge"))
         #expect(now.code == 0, "\(now)")
         #expect(now.output.contains("  per hour    110.08 USD\n"))
-        #expect(now.output.contains("  per month   80358.40 USD  (730 hours)\n"))
+        #expect(now.output.contains("  per month   80,358.40 USD  (730 hours)\n"))
         let before = try run(
             ["prices", "-", "--book", book, "--at", "2025-05-31T23:59:59Z"], input: pool("p5.48xlarge"))
         #expect(before.output.contains("  per hour    196.64 USD\n"))

@@ -11,9 +11,9 @@ struct SigningOptionsTests {
         arguments: [
             (["--sign-with", "k", "--statement", "s", "--signature", "x"], "remove --statement"),
             (["--statement", "s"], "belong together"), (["--signature", "s"], "belong together"),
-            (["--print"], "--print needs"), (["--as", "alice"], "are for --sign-with"),
+            (["--print"], "--print needs"), (["--as", "alice"], "only as yourself"),
             (["--valid-for", "1h"], "are for --sign-with"),
-            (["--statement", "s", "--signature", "x", "--as", "alice"], "are for --sign-with"),
+            (["--statement", "s", "--signature", "x", "--as", "alice"], "only as yourself"),
             (["--sign-with", "k", "--valid-for", "8d"], "write it as"),
             (["--sign-with", "k", "--valid-for", "169h"], "write it as"),
             (["--sign-with", "k", "--valid-for", "0s"], "write it as"),

@@ -1,4 +1,5 @@
 import HTML
+import InterlockAPI
 
 /// Horizontal bars on one scale. Only the bars are SVG, so that the texts wrap and can be searched.
 struct BarChart {
@@ -34,7 +35,7 @@ struct BarChart {
         let keys = legend.filter { entry in shown.contains { $0.segments.contains { $0.shade == entry.shade } } }.map {
             HTML("span", [:], HTML("i", ["class": $0.shade.rawValue]), HTML($0.text))
         }
-        let rest = rows.count > shown.count ? ", the first \(shown.count) of \(ScanText.number(rows.count))" : ""
+        let rest = rows.count > shown.count ? ", the first \(shown.count) of \(rows.count.groupedText)" : ""
         return HTML(
             "section", ["class": "card"], HTML("h2", [:], HTML(title)),
             HTML("p", ["class": "legend"], [HTML("span", ["class": "unit"], HTML(subtitle + rest))] + keys),

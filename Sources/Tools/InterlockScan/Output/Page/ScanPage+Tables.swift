@@ -53,7 +53,7 @@ extension ScanPage {
         guard let namespaces = scan.namespaces, !namespaces.isEmpty else { return HTML([]) }
         let rows = namespaces.map { use -> [HTML] in
             let cells = [
-                ScanText.number(use.pods), ScanText.number(use.waitingPods), ScanText.gpus(use.share),
+                use.pods.groupedText, use.waitingPods.groupedText, ScanText.gpus(use.share),
                 ScanText.cell(use.share.hourly), ScanText.list(scan.groupLabels(usedBy: use.name)),
             ]
             return [Self.named(use.name, [])] + cells.map { HTML($0) }

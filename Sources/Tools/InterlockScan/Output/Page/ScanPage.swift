@@ -93,8 +93,8 @@ package struct ScanPage {
         }
         let strong = own.count { $0.power < .workloads }
         return tile(
-            title, figure: ScanText.number(strong), unit: strong == 1 ? "service account" : "service accounts",
-            note: "\(ScanText.number(own.count - strong)) more can start pods", tone: "plain")
+            title, figure: strong.groupedText, unit: strong == 1 ? "service account" : "service accounts",
+            note: "\((own.count - strong).groupedText) more can start pods", tone: "plain")
     }
 
     // MARK: Charts

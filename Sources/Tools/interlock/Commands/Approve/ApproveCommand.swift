@@ -15,7 +15,7 @@ struct ApproveCommand: AsyncParsableCommand {
               interlock approve triple-h100 -n shop -m "reviewed in CI" --digest 3f2a9c01d4e7
               interlock approve triple-h100 -n shop -m "INC-4211" --sign-with ~/.ssh/id_ed25519_sk
 
-            Without a terminal, name the plan that you have read with --digest.
+            To approve a deletion, you type the name of what it deletes. Without a terminal, name the plan that you have read with --digest.
             """)
 
     @OptionGroup var answer: AnswerOptions

@@ -30,9 +30,10 @@ extension PendingCommand {
             try await session.readPermissions(for: list.waiting, &context)
             let items = items(list, context)
             let now = Timestamp.systemNow()
-            if terminal.isInteractive, output != .json {
+            if terminal.isInteractive, !output.isDocument {
                 terminal.redraw(
-                    report.lines(items, list, context, namespace: session.namespace, scope: scope.limit, now: now))
+                    report.lines(
+                        items, list, context, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
             } else {
                 show(changes.update(items), isFirst: isFirst, context, session, terminal, now: now)
             }
@@ -44,12 +45,14 @@ extension PendingCommand {
         _ changes: [PendingChanges.Change], isFirst: Bool, _ context: PendingContext, _ session: ClusterSession,
         _ terminal: Terminal, now: Timestamp
     ) {
-        if output == .json {
+        if output.isDocument {
             for change in changes {
                 let document: JSONValue =
                     change.item.map { ["type": "Waiting", "item": $0.json] }
                     ?? ["type": "Gone", "object": .string(change.name)]
-                terminal.line(DocumentText.of(document, indentation: 0))
+                terminal.line(
+                    output == .yaml
+                        ? "---\n" + DocumentText.yaml(of: document) : DocumentText.of(document, indentation: 0))
             }
             return
         }
@@ -58,7 +61,7 @@ extension PendingCommand {
             let table = PendingTable(
                 isWide: output == .wide, showsNamespaces: session.namespace.isEmpty, showsCaller: output == .wide,
                 now: now)
-            table.lines(items).dropFirst(isFirst ? 0 : 1).forEach { terminal.line($0) }
+            table.lines(items, on: terminal).dropFirst(isFirst ? 0 : 1).forEach { terminal.line($0) }
         }
         for change in changes where change.item == nil { terminal.line("\(printable(change.name)) no longer waits") }
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockAPI
 import InterlockClient
 import InterlockReports
 import JSON
@@ -8,9 +9,10 @@ import KubeRuntime
 struct PendingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pending",
-        abstract: "List the changes that wait for approval.",
+        abstract: "List what waits for a person.",
         discussion: """
-            Lists tasks, and direct edits of pools and agents. The longest wait comes first.
+            Lists tasks, and direct edits of pools and agents, the most dangerous first. Paused rollouts, stalled tasks and emergency \
+            approvals without a review follow.
 
               interlock pending -A                     # the whole cluster
               interlock pending -n shop --mine         # what your approval would count for
@@ -21,7 +23,7 @@ struct PendingCommand: AsyncParsableCommand {
             expires. --mine uses your RBAC rights and the policies. If it is unknown whether your approval would count, the object \
             is listed.
 
-            Exit codes: 0, or with --exit-code 2 if something waits.
+            Exit codes: 0, or with --exit-code 2 if an approval is missing.
             """)
 
     @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "List all namespaces.")
@@ -33,13 +35,13 @@ struct PendingCommand: AsyncParsableCommand {
     @Flag(name: [.customShort("w"), .long], help: "Keep watching for changes.")
     var watch = false
 
-    @Option(help: "Sort by age, the longest wait first, or by cost, the highest first.")
-    var sort = PendingOrder.age
+    @Option(help: "What comes first. Default: danger; in JSON and YAML, age.")
+    var sort: PendingOrder?
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = ListFormat.text
 
-    @Flag(help: "Exit with 2 if something waits.")
+    @Flag(help: "Exit with 2 if an approval is missing.")
     var exitCode = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -65,16 +67,28 @@ struct PendingCommand: AsyncParsableCommand {
         try await session.readPermissions(for: list.waiting, &context)
         let items = items(list, context)
         switch output {
-        case .json: terminal.line(DocumentText.of(["kind": "PendingList", "items": .array(items.map(\.json))]))
+        case .json: terminal.line(DocumentText.of(document(items, list, scope)))
+        case .yaml: terminal.line(DocumentText.yaml(of: document(items, list, scope)))
         case .text, .wide:
-            report.lines(items, list, context, namespace: session.namespace, scope: scope.limit, now: now)
-                .forEach { terminal.line($0) }
+            terminal.lines(
+                report.lines(
+                    items, list, context, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
         }
         return items.count
     }
 
+    /// `items` has only approvals, because programs expect a digest in each.
+    private func document(_ items: [PendingItem], _ list: PendingList, _ scope: PendingScope) -> JSONValue {
+        var document: JSONObject = ["kind": "PendingList", "items": .array(items.map(\.json))]
+        if !mine { document["others"] = .array(list.others.map(\.briefJSON)) }
+        if scope.limit != nil { document["namespaces"] = scope.namespaces.json }
+        if !list.unreadable.isEmpty { document["unreadable"] = list.unreadable.keys.map(\.kind).sorted().json }
+        return .object(document)
+    }
+
     func items(_ list: PendingList, _ context: PendingContext) -> [PendingItem] {
-        sort.sorted(list.waiting.compactMap(context.item).filter { !mine || $0.isForCaller })
+        (sort ?? (output.isDocument ? .age : .danger)).sorted(
+            list.waiting.compactMap(context.item).filter { !mine || $0.isForCaller })
     }
 
     /// Tells the user if it is less than they asked for.
@@ -98,6 +112,9 @@ enum ListFormat: String, ExpressibleByArgument, CaseIterable {
     case text
     case wide
     case json
+    case yaml
+
+    var isDocument: Bool { self == .json || self == .yaml }
 }
 
 extension PendingOrder: ExpressibleByArgument {}

@@ -25,10 +25,7 @@ struct RollbackCommand: AsyncParsableCommand {
             On a terminal, the command asks for confirmation. Without a terminal, use --yes. Exit code 1 if a change stays.
             """)
 
-    @Argument(
-        help: ArgumentHelp("The name of an AgentTask that has ended, or agentconfig/NAME.", valueName: "task"),
-        completion: .custom { words, _, _ in await ObjectNames.completions(for: words) })
-    var task: String
+    @OptionGroup var target: ObjectArguments
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")
     var yes = false
@@ -41,12 +38,18 @@ struct RollbackCommand: AsyncParsableCommand {
             throw CommandExit.error("without a terminal, rollback needs --yes")
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
-        let agent = GuardedReference(argument: task).flatMap { $0.kind == AgentConfig.kind ? $0.name : nil }
-        try await connection.withSession { session in
-            if let agent { return try await rollBack(agent, session, confirmation, terminal) }
-            let key = ObjectKey(namespace: session.namespace, name: task)
+        let address = try target.address(accepting: [.task, .agent])
+        try await connection.withObject(yes ? address.withoutGuessing : address) { session, reference in
+            guard reference.kind == AgentTask.kind else {
+                return try await rollBack(reference.name, session, confirmation, terminal)
+            }
+            let key = ObjectKey(namespace: session.namespace, name: reference.name)
             let found = try AgentTask(json: try await session.named(AgentTask.kind, key))
             let steps = try await session.rollback(of: found)
+            let task = GuardedObject(found)
+            let preview = WhyReport(terminal: terminal).preview(
+                of: task, differences: await session.differences(of: task))
+            terminal.lines(preview + ["", "That is what the task did. To take it back:"])
             var table = Table("OBJECT", "ROLLBACK")
             for step in steps { table.add([printable(step.title), printable(step.action.text)]) }
             table.lines().forEach { terminal.line($0) }
@@ -73,7 +76,8 @@ struct RollbackCommand: AsyncParsableCommand {
     private func rollBack(
         _ agent: String, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
     ) async throws {
-        guard yes || confirmation.agrees(to: "Give all sessions of \(printable(agent)) its earlier revision?") else {
+        guard yes || confirmation.agrees(to: "Give all sessions of agent \(printable(agent)) its earlier revision?")
+        else {
             throw CommandExit.error("nothing was written")
         }
         let command = try await session.command(.rollback, agent) { rollout in

@@ -39,15 +39,18 @@ struct StatementCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let request = StatementRequest(
-            verb: deny ? .deny : .approve, object: try target.reference(), justification: justification,
-            digest: digest, principal: terms.principal, validFor: terms.validFor ?? StatementTerms.usual)
         let messages = Terminal.standardError(environment: ConnectionOptions.environment)
-        try await connection.withSession { session in
+        let address = try target.address()
+        let isSeen = messages.isInteractive || digest != nil
+        try await connection.withObject(isSeen ? address : address.withoutGuessing) { session, reference in
+            let request = StatementRequest(
+                verb: deny ? .deny : .approve, object: reference, justification: justification,
+                digest: digest, principal: terms.principal, validFor: terms.validFor ?? StatementTerms.usual)
             let draft = try await session.statement(request)
             // The signer must see the plan. Standard output contains only the statement.
             if messages.isInteractive {
-                StatementReport(terminal: messages).preview(draft).forEach { messages.line($0) }
+                let differences = await session.differences(of: draft.object)
+                messages.lines(StatementReport(terminal: messages).preview(draft, differences: differences))
             }
             print(draft.statement.text)
         }

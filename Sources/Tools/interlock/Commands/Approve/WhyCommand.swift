@@ -10,11 +10,11 @@ struct WhyCommand: AsyncParsableCommand {
         commandName: "why",
         abstract: "Explain the state of a task, pool or agent.",
         discussion: """
-            Shows who asked for the change, the plan, the rules, every approval with its proof, and the next step. Approvals \
+            Shows the next step, who asked for the change, the plan, the rules, and every approval with its proof. Approvals \
             that do not count have a reason. For a pool or an agent, the task that changed it follows.
 
-              interlock why gpunodepool/h100-inference -n checkout-prod
-              interlock why restore-checkout-latency -n checkout-prod      # a task
+              interlock why pool/checkout-prod/h100-inference
+              interlock why restore-checkout-latency -A                    # in any namespace
               interlock why restore-checkout-latency --journal ./journal   # also after it was deleted
 
             Exit codes: 2 if the object waits for approval, 3 if it was denied, otherwise 4 if the journal is not whole, or 0.
@@ -28,22 +28,30 @@ struct WhyCommand: AsyncParsableCommand {
         completion: .directory)
     var journal: String?
 
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Look for the object in all namespaces.")
+    var allNamespaces = false
+
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
 
     func run() async throws {
-        let reference = try target.reference()
+        let address = try target.address()
+        let place = try address.namespace(besides: connection.namespace)
         try await connection.withSession { session in
-            let place = session.namespace
-            if let journal, try await session.find(reference.kind, namespace: place, name: reference.name) == nil {
-                return try showActs(of: reference, in: place, JournalFolder(journal))
+            let found: LocatedObject
+            do {
+                found = try await allNamespaces ? session.locateEverywhere(address) : session.locate(address)
+            } catch let error as ClientError {
+                guard error.kind == .notFound, let journal else { throw error }
+                let namespace = allNamespaces ? address.namespace : place ?? session.namespace
+                return try showActs(of: address.reference, in: namespace, JournalFolder(journal))
             }
-            try await show(reference, session, output.terminal)
+            try await show(found.reference, found.session, output.terminal)
         }
     }
 
     /// What the journal knows about an object that is gone.
-    private func showActs(of reference: GuardedReference, in namespace: String, _ folder: JournalFolder) throws {
+    private func showActs(of reference: GuardedReference, in namespace: String?, _ folder: JournalFolder) throws {
         var filter = JournalFilter()
         (filter.kind, filter.namespace, filter.name) = (reference.kind.kind, namespace, reference.name)
         var acts = try folder.acts(filter)
@@ -61,7 +69,8 @@ struct WhyCommand: AsyncParsableCommand {
         try acts.damage.exitUnlessWhole()
         guard count > 0 else {
             throw CommandExit.error(
-                "neither the cluster nor the journal has \(printable(reference.description)) in namespace \(namespace)")
+                "neither the cluster nor the journal has \(printable(reference.description))"
+                    + (namespace.map { " in namespace \($0)" } ?? ""))
         }
     }
 
@@ -83,8 +92,13 @@ struct WhyCommand: AsyncParsableCommand {
         case .json, .yaml:
             terminal.line(output.text(of: WhyDocument.json(for: object, broughtBy: task, reader: reader)))
         case .text:
-            WhyReport(terminal: terminal, reader: reader).lines(for: object, broughtBy: task)
-                .forEach { terminal.line($0) }
+            let report = WhyReport(terminal: terminal, reader: reader)
+            terminal.lines(report.lines(for: object, differences: await session.differences(of: object)))
+            // Beside a plan that waits, an earlier one would only confuse.
+            if let task, !object.isWaiting {
+                let differences = await session.differences(of: task)
+                terminal.lines([""] + WhyReport(terminal: terminal).lines(for: task, differences: differences))
+            }
             if let journal { damage = try showCalls(of: object, JournalFolder(journal), terminal) }
         }
         let code: CommandStatus? =

@@ -20,8 +20,10 @@ struct JournalExportCommand: AsyncParsableCommand {
 
     @OptionGroup var folder: JournalFolderArgument
 
-    @Argument(help: ArgumentHelp("KIND/NAME, or the name of an AgentTask.", valueName: "object"))
-    var object: GuardedReference
+    @Argument(
+        help: ArgumentHelp("\(ObjectArguments.forms). A name alone is a task's.", valueName: "object"),
+        transform: ObjectAddress.guarded)
+    var address: ObjectAddress
 
     @Option(name: [.customShort("n"), .long], help: ArgumentHelp("The namespace of the object.", valueName: "name"))
     var namespace: String?
@@ -31,6 +33,7 @@ struct JournalExportCommand: AsyncParsableCommand {
 
     func run() async throws {
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        let (object, namespace) = (address.reference, try address.namespace(besides: namespace))
         let archive = try JournalFolderArgument.explaining {
             try EvidenceArchive(about: object.kind.kind, namespace: namespace, object.name, in: folder.journal)
         }

@@ -19,8 +19,11 @@ struct JournalShowCommand: AsyncParsableCommand {
 
     @OptionGroup var folder: JournalFolderArgument
 
-    @Option(help: ArgumentHelp("Only about this object, as KIND/NAME or the name of a task.", valueName: "object"))
-    var object: GuardedReference?
+    @Option(
+        help: ArgumentHelp(
+            "Only about this object: \(ObjectArguments.forms). A name alone is a task's.", valueName: "object"),
+        transform: { try ObjectAddress(argument: $0, accepting: NamedKind.allCases) })
+    var object: ObjectAddress?
 
     @Option(name: [.customShort("n"), .long], help: ArgumentHelp("Only in this namespace.", valueName: "name"))
     var namespace: String?
@@ -45,9 +48,9 @@ struct JournalShowCommand: AsyncParsableCommand {
 
     func run() async throws {
         var filter = JournalFilter()
-        filter.kind = object?.kind.kind
+        filter.kind = object?.reference.kind.kind
         filter.name = object?.name
-        filter.namespace = namespace
+        filter.namespace = try object?.namespace(besides: namespace) ?? namespace
         (filter.act, filter.by, filter.policy) = (act, by, policy)
         (filter.since, filter.until) = (since?.time, until?.time)
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
@@ -57,6 +60,7 @@ struct JournalShowCommand: AsyncParsableCommand {
                 switch output {
                 case .text: terminal.line(JournalText.line(of: act.entry, terminal))
                 case .json: terminal.line(DocumentText.of(act.entry.json, indentation: 0))
+                case .yaml: terminal.lines(["---", DocumentText.yaml(of: act.entry.json)])
                 }
             }
             try acts.damage.exitUnlessWhole()
@@ -67,6 +71,7 @@ struct JournalShowCommand: AsyncParsableCommand {
 enum JournalFormat: String, ExpressibleByArgument, CaseIterable {
     case text
     case json
+    case yaml
 }
 
 /// Acts as people read them: when, what, about which object, by whom.

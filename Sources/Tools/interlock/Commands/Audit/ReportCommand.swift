@@ -20,7 +20,7 @@ struct ReportCommand: AsyncParsableCommand {
             """)
 
     enum Format: String, ExpressibleByArgument, CaseIterable {
-        case text, csv, html
+        case text, json, yaml, csv, html
     }
 
     @OptionGroup var folder: JournalFolderArgument
@@ -43,7 +43,7 @@ struct ReportCommand: AsyncParsableCommand {
         let now = Timestamp.systemNow()
         let month = month ?? CostMonth(at: now)
         let figures = try JournalFolderArgument.explaining { try MonthFigures(month, by: by, folder.journal) }
-        var spent: [String: String] = [:]
+        var spent: [String: [String: Money]] = [:]
         if !offline {
             try await connection.withSession { session in
                 let statement = CostStatement(
@@ -56,6 +56,8 @@ struct ReportCommand: AsyncParsableCommand {
         case .text:
             let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
             FiguresDocument.lines(figures, spent: spent).forEach { terminal.line($0) }
+        case .json: print(DocumentText.of(FiguresDocument.json(figures, spent: spent)))
+        case .yaml: print(DocumentText.yaml(of: FiguresDocument.json(figures, spent: spent)))
         case .csv: print(FiguresDocument.csv(figures, spent: spent), terminator: "")
         case .html: print(FiguresDocument.page(figures, spent: spent), terminator: "")
         }

@@ -34,7 +34,12 @@ struct PlanCommand: AsyncParsableCommand {
     @Option(
         name: [.customShort("f"), .customLong("filename")],
         help: ArgumentHelp("YAML or JSON files, folders, or - for standard input.", valueName: "path"))
-    var files: [String]
+    var named: [String] = []
+
+    @Argument(help: ArgumentHelp("The same as -f.", valueName: "path"), completion: .file())
+    var paths: [String] = []
+
+    private var files: [String] { named + paths }
 
     @Option(
         name: .customLong("as-user"),
@@ -55,6 +60,10 @@ struct PlanCommand: AsyncParsableCommand {
     @OptionGroup var agents: AgentGroupOptions
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
+
+    func validate() throws {
+        if files.isEmpty { throw ValidationError("there is nothing to plan: name a file or folder") }
+    }
 
     func run() async throws {
         let input = try PlanFiles(reading: files)

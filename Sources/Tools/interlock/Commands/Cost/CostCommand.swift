@@ -20,7 +20,7 @@ struct CostCommand: AsyncParsableCommand {
 
             COMMITTED is the future cost of the current nodes, until the month or their lease ends. FORECAST is SPENT plus \
             COMMITTED. BUDGET is budget.maxMonthly of a policy. If several budgets apply to a namespace or agent, the one with the \
-            least money left is shown. The table rounds to hundredths; json and csv contain the exact amounts.
+            least money left is shown. The table rounds to hundredths, and has - for what is unknown; json and csv contain the exact amounts.
             """)
 
     @Option(help: "Group by namespace, agent, pool or policy.")
@@ -32,10 +32,15 @@ struct CostCommand: AsyncParsableCommand {
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = CostFormat.table
 
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Count all namespaces, as without -n.")
+    var allNamespaces = false
+
     @OptionGroup var connection: ConnectionOptions
 
+    private var namespace: String? { allNamespaces ? nil : connection.namespace }
+
     func validate() throws {
-        if by == .policy, connection.namespace != nil {
+        if by == .policy, namespace != nil {
             throw ValidationError("policies have no namespace; remove -n, or use --by namespace, agent or pool")
         }
     }
@@ -47,10 +52,11 @@ struct CostCommand: AsyncParsableCommand {
             let statement = CostStatement(
                 by, of: month ?? CostMonth(at: now), ledgers: try await session.all(SpendLedger.self),
                 policies: try await session.all(GuardPolicy.self), forecast: try await session.forecastInput(),
-                in: connection.namespace, now: now)
+                in: namespace, now: now)
             switch output {
-            case .table: CostDocument.lines(statement, terminal).forEach { terminal.line($0) }
+            case .table, .text: CostDocument.lines(statement, terminal).forEach { terminal.line($0) }
             case .json: print(DocumentText.of(CostDocument.json(statement)))
+            case .yaml: print(DocumentText.yaml(of: CostDocument.json(statement)))
             case .csv: print(CostDocument.csv(statement), terminator: "")
             }
             for warning in statement.warnings { Terminal.writeError("interlock: warning: \(warning)") }
@@ -62,7 +68,10 @@ extension CostStatement.Grouping: ExpressibleByArgument {}
 
 enum CostFormat: String, ExpressibleByArgument, CaseIterable {
     case table
+    /// The same, as the other commands call it.
+    case text
     case json
+    case yaml
     case csv
 }
 

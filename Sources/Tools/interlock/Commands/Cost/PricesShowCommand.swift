@@ -21,7 +21,7 @@ struct PricesShowCommand: AsyncParsableCommand {
             Exit codes: 0 if all pools have a price, otherwise 1.
             """)
 
-    @Argument(help: ArgumentHelp("A file with pools, or pool/NAMESPACE/NAME.", valueName: "pool"))
+    @Argument(help: ArgumentHelp("A file with pools, or NAME, pool/NAME or pool/NAMESPACE/NAME.", valueName: "pool"))
     var pools: [String] = []
 
     @Option(
@@ -37,8 +37,7 @@ struct PricesShowCommand: AsyncParsableCommand {
 
     func run() async throws {
         let now = at?.time ?? .systemNow()
-        let references = try pools.compactMap { try PoolReference($0) }
-        let files = pools.filter { PoolReference.isReference($0) == false }
+        let (files, references) = try ObjectAddress.sorting(pools, of: .pool)
         var set = ManifestSet(defaultNamespace: connection.namespace ?? "default")
         set.add(try InputFiles.texts(of: files), for: .subjects)
         set.add(try InputFiles.texts(of: book), for: .policies)
@@ -51,7 +50,12 @@ struct PricesShowCommand: AsyncParsableCommand {
         if book.isEmpty || !references.isEmpty {
             try await connection.withSession { session in
                 if book.isEmpty { books = try await session.all(PriceBook.self) }
-                for reference in references { named.append(try await session.pool(reference)) }
+                for address in references {
+                    let found = try await session.locate(address)
+                    let key = ObjectKey(namespace: found.session.namespace, name: address.name)
+                    let pool = try GPUNodePool(json: try await session.named(GPUNodePool.kind, key))
+                    named.append(("GPUNodePool \(key)", pool.spec))
+                }
             }
         }
         if !files.isEmpty, named.isEmpty {

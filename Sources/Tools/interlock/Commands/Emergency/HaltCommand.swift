@@ -4,6 +4,7 @@ import InterlockClient
 import InterlockReports
 import JSON
 import KubeCore
+import Text
 
 struct HaltCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -26,7 +27,9 @@ struct HaltCommand: AsyncParsableCommand {
             only on a terminal.
             """)
 
-    @Argument(help: ArgumentHelp("The GuardPolicy to halt. Default: every change.", valueName: "policy"))
+    @Argument(
+        help: ArgumentHelp("The GuardPolicy to halt. Default: every change.", valueName: "policy"),
+        transform: ObjectAddress.policyName)
     var policy: String?
 
     @Option(
@@ -68,7 +71,8 @@ struct HaltCommand: AsyncParsableCommand {
         guard yes || !confirmation.isPossible || confirmation.agrees(to: "Halt \(printable(title))?") else {
             throw CommandExit.error("nothing was written")
         }
-        let halt = try await session.setHalt(true, situation, name: policy, reason: reason)
+        let halt = try await session.setHalt(
+            true, situation, name: policy, reason: reason ?? missingReason(confirmation))
         switch output.output {
         case .json, .yaml: output.write(halt.json)
         case .text:
@@ -76,6 +80,15 @@ struct HaltCommand: AsyncParsableCommand {
             let result = halt.enforcement == .enforce ? "Halted." : HaltReport.unenforced(halt)
             messages.line("\(result) \(resume) ends the halt.")
         }
+    }
+
+    /// A halt never fails for lack of a reason: it is for emergencies.
+    private func missingReason(_ confirmation: Confirmation) -> String? {
+        let typed = yes ? nil : confirmation.ask?("The reason, for those whose changes are held: ")?.withoutOuterSpace
+        if let typed, !typed.isEmpty { return typed }
+        Terminal.writeError(
+            "interlock: warning: this halt has no reason; give one with -m, for those whose changes are held")
+        return nil
     }
 
     private func showStatus(_ session: ClusterSession) async throws {

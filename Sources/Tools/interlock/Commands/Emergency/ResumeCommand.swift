@@ -18,7 +18,9 @@ struct ResumeCommand: AsyncParsableCommand {
             On a terminal, the command asks for confirmation. Without a terminal, use --yes.
             """)
 
-    @Argument(help: ArgumentHelp("The halted GuardPolicy. Default: interlock-halt.", valueName: "policy"))
+    @Argument(
+        help: ArgumentHelp("The halted GuardPolicy. Default: interlock-halt.", valueName: "policy"),
+        transform: ObjectAddress.policyName)
     var policy: String?
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Differences
 import InterlockClient
 import InterlockReports
 import KubeCore
+import Summaries
 import Text
 
 /// The options of approve, deny and break-glass.
@@ -36,43 +38,73 @@ struct AnswerOptions: ParsableArguments {
         return justification
     }
 
+    /// A name alone can also be a pool's or an agent's, if the user will see the plan or has named it.
+    func address(_ consent: Consent) throws -> ObjectAddress {
+        let address = try target.address()
+        return consent == .ask || digest != nil ? address : address.withoutGuessing
+    }
+
     func give(_ verb: AnswerVerb) async throws {
         let confirmation = Confirmation.standard()
         let consent = Consent.to(verb, yes: yes, names: digest, canAsk: confirmation.isPossible)
         if case .refused(let message) = consent { throw CommandExit.error(message) }
-        let request = AnswerRequest(
-            verb: verb, object: try target.reference(), justification: try message(), digest: digest)
+        let justification = try message()
         let report = AnswerReport(terminal: output.messages)
-        try await connection.withSession { session in
+        try await connection.withObject(try address(consent)) { session, reference in
+            let request = AnswerRequest(verb: verb, object: reference, justification: justification, digest: digest)
             let check = try await session.check(try await session.draft(request))
+            var differences: [ChangeDifference] = []
             if output.output == .text || consent == .ask {
-                report.preview(check.draft).forEach { report.terminal.line($0) }
+                if check.draft.summary != nil { differences = await session.differences(of: check.draft.object) }
+                report.terminal.lines(report.preview(check.draft, differences: differences))
             }
             if let reason = check.reason, !check.isWritten { throw CommandExit.error(reason) }
-            guard consent == .given || Self.confirms(check.draft, confirmation) else {
+            guard consent == .given || Self.confirms(check.draft, differences, confirmation) else {
                 throw CommandExit.error("nothing was written")
             }
             let given = try await session.write(check.draft)
             if let reason = check.reason { throw CommandExit.error(reason) }
             switch output.output {
             case .json, .yaml: output.write(given.json)
-            case .text: report.written(given).forEach { report.terminal.line($0) }
+            case .text: report.terminal.lines(report.written(given))
             }
             if let message = given.outdatedMessage {
                 throw output.output != .text ? CommandExit.error(message) : CommandExit(code: .error, message: nil)
             }
+            await showOutcome(of: check.draft.object, digest: check.draft.digest, session)
         }
     }
 
-    private static func confirms(_ draft: AnswerDraft, _ confirmation: Confirmation) -> Bool {
+    /// Waits for the controller, to say whether the change starts or who is still missing.
+    func showOutcome(of object: GuardedObject, digest: String, _ session: ClusterSession) async {
+        guard output.output == .text else { return }
+        var now: GuardedObject?
+        do {
+            now = try await output.whileShowing("Waiting for the controller…") {
+                try await session.counted(after: object, limit: .seconds(3))
+            }
+        } catch {
+            // The answer is written, so the command has succeeded.
+            Terminal.writeError("interlock: warning: \(ClientError(error).message)")
+        }
+        output.terminal.lines(AnswerReport(terminal: output.terminal).outcome(of: object, digest: digest, now: now))
+    }
+
+    static func confirms(_ draft: AnswerDraft, _ differences: [ChangeDifference], _ confirmation: Confirmation) -> Bool
+    {
         let plan = "plan \(DigestText.short(draft.digest)) of \(draft.object.title)"
         let user = printable(draft.caller.user)
         switch draft.verb {
-        case .approve: return confirmation.agrees(to: "Approve \(plan) as \(user)?")
+        case .approve where draft.isReview: return confirmation.agrees(to: "Confirm the review of \(plan) as \(user)?")
+        case .approve:
+            return confirmation.approves(
+                draft.summary, of: draft.object, differences: differences, question: "Approve \(plan) as \(user)?")
         case .deny: return confirmation.agrees(to: "Deny \(plan) as \(user)?")
         case .breakGlass:
+            let deleted = (draft.summary?.deletedNames ?? []).filter { $0 != draft.object.metadata.name }
             return confirmation.types(
                 draft.object.metadata.name, after: "This approves \(plan) without the missing approvals.")
+                && deleted.allSatisfy { confirmation.types(printable($0), after: "The plan deletes \(printable($0)).") }
         }
     }
 }

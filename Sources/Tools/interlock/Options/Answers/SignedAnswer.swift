@@ -1,3 +1,4 @@
+import Differences
 import Gate
 import InterlockAPI
 import InterlockClient
@@ -18,15 +19,19 @@ struct SignedAnswer {
 
     func give() async throws {
         let signed = try signing.attached()
-        let reference = try answer.target.reference()
-        try await answer.connection.withSession { session in
+        let consent = Consent.to(
+            verb, yes: answer.yes, names: answer.digest, canAsk: Confirmation.standard().isPossible)
+        if signed == nil, case .refused(let message) = consent { throw CommandExit.error(message) }
+        // A statement that was signed elsewhere names its object by the UID.
+        let address = try signed == nil ? answer.address(consent) : answer.target.address()
+        try await answer.connection.withObject(address) { session, reference in
             let caller: Caller
             let signature: AttachedSignature
             if let signed {
                 caller = try await session.caller()
                 signature = try await attach(signed, to: reference, session)
             } else {
-                (signature, caller) = try await sign(reference, session)
+                (signature, caller) = try await sign(reference, session, consent)
             }
             if let reason = try await session.reasonNotToWrite(signature, verb) { throw CommandExit.error(reason) }
             if signing.prints {
@@ -39,27 +44,33 @@ struct SignedAnswer {
             case .text: signature.lines(currentDigest: digest).forEach { messages.line($0) }
             }
             guard digest == signature.signed.statement.digest else { throw CommandExit(code: .error, message: nil) }
+            await answer.showOutcome(of: signature.object, digest: signature.signed.statement.digest, session)
         }
     }
 
-    private func sign(_ reference: GuardedReference, _ session: ClusterSession) async throws -> (
+    private func sign(_ reference: GuardedReference, _ session: ClusterSession, _ consent: Consent) async throws -> (
         AttachedSignature, Caller
     ) {
         guard let key = signing.key else { throw CommandExit.error("there is no key to sign with") }
         let confirmation = Confirmation.standard()
-        let consent = Consent.to(verb, yes: answer.yes, names: answer.digest, canAsk: confirmation.isPossible)
-        if case .refused(let message) = consent { throw CommandExit.error(message) }
         let program = try SigningProgram(environment: ConnectionOptions.environment)
         let draft = try await session.statement(
             StatementRequest(
                 verb: verb, object: reference, justification: try answer.message(), digest: answer.digest,
                 principal: signing.terms.principal, validFor: signing.terms.validFor ?? StatementTerms.usual))
+        var differences: [ChangeDifference] = []
         if answer.output.output == .text || consent == .ask {
-            StatementReport(terminal: messages).preview(draft).forEach { messages.line($0) }
+            differences = await session.differences(of: draft.object)
+            messages.lines(StatementReport(terminal: messages).preview(draft, differences: differences))
         }
         let noun = verb == .deny ? "denial" : "approval"
         let question = "Sign the \(noun) of plan \(DigestText.short(draft.plan.digest)) of \(draft.object.title)?"
-        guard consent == .given || confirmation.agrees(to: question) else {
+        func confirms() -> Bool {
+            guard verb != .deny else { return confirmation.agrees(to: question) }
+            return confirmation.approves(
+                draft.object.summary, of: draft.object, differences: differences, question: question)
+        }
+        guard consent == .given || confirms() else {
             throw CommandExit.error("nothing was signed")
         }
         let armored = try await program.sign(draft.statement.text, with: key)

@@ -37,6 +37,11 @@ struct SigningOptions: ParsableArguments {
             throw ValidationError("--statement and --signature belong together")
         }
         if !isUsed, prints { throw ValidationError("--print needs --sign-with, or --statement and --signature") }
+        if key == nil, terms.earlier != nil {
+            throw ValidationError(
+                "you can answer only as yourself, so there is no --as; choose another login with --context or --kubeconfig"
+            )
+        }
         if key == nil, terms.isUsed { throw ValidationError("--principal and --valid-for are for --sign-with") }
     }
 
@@ -75,12 +80,17 @@ struct SigningOptions: ParsableArguments {
 /// The signer's name, and the validity of the approval.
 struct StatementTerms: ParsableArguments {
     @Option(
-        // --as is the earlier name. With kubectl it means another user of the API server.
-        name: [.customLong("principal"), .customLong("as")],
+        name: .customLong("principal"),
         help: ArgumentHelp(
             "Your name (principal) in the policy's signers. Default: your user name.",
             valueName: "principal"))
-    var principal: String?
+    var named: String?
+
+    /// The earlier name of --principal. With kubectl it means another user of the API server, so help does not offer it.
+    @Option(name: .customLong("as"), help: .hidden)
+    var earlier: String?
+
+    var principal: String? { named ?? earlier }
 
     @Option(
         name: .customLong("valid-for"),

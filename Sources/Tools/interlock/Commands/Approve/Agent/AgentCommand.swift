@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockClient
 
 struct AgentCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -12,6 +13,10 @@ struct AgentCommand: AsyncParsableCommand {
 
 /// The name of an AgentConfig.
 struct AgentArgument: ParsableArguments {
-    @Argument(help: ArgumentHelp("The name of an AgentConfig.", valueName: "agent"))
-    var name: String
+    @Argument(
+        help: ArgumentHelp("NAME, agent/NAME or agent/NAMESPACE/NAME.", valueName: "agent"),
+        transform: { try ObjectAddress(argument: $0, accepting: [.agent]) })
+    var address: ObjectAddress
+
+    var name: String { address.name }
 }

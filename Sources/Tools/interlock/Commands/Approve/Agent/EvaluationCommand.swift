@@ -38,7 +38,7 @@ struct EvaluationCommand: AsyncParsableCommand {
             throw CommandExit.error("\"\(printable(score))\" is no score; write it as 0.93")
         }
         let program = try SigningProgram(environment: ConnectionOptions.environment)
-        try await connection.withSession { session in
+        try await connection.withObject(agent.address) { session, _ in
             let result = try await session.sign(
                 SignedEvaluation(revision: "", suite: suite, score: number, principal: principal), of: agent.name,
                 with: key, program)

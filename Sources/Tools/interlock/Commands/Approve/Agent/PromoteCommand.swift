@@ -14,7 +14,7 @@ struct PromoteCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await connection.withSession { session in
+        try await connection.withObject(agent.address) { session, _ in
             let command = try await session.command(.promote, agent.name) { rollout in
                 rollout.phase == .progressing || rollout.phase == .paused
                     ? nil : "has no rollout in progress"

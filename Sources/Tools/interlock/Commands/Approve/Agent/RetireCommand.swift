@@ -41,7 +41,7 @@ struct RetireCommand: AsyncParsableCommand {
             throw CommandExit.error("without a terminal, retire needs --yes")
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
-        try await connection.withSession { session in
+        try await connection.withObject(agent.address) { session, _ in
             let found = try await session.unusedObjects(of: agent.name, kinds: kinds)
             guard !found.isEmpty else {
                 terminal.line("No object serves an unused model or index of \(printable(agent.name)).")

@@ -14,7 +14,7 @@ struct RetryCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await connection.withSession { session in
+        try await connection.withObject(agent.address) { session, _ in
             let command = try await session.command(.retry, agent.name) { rollout in
                 rollout.phase == .rolledBack ? nil : "was not rolled back"
             }

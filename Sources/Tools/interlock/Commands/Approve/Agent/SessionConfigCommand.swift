@@ -27,7 +27,7 @@ struct SessionConfigCommand: AsyncParsableCommand {
 
     func run() async throws {
         let now = Timestamp.systemNow()
-        try await connection.withSession { cluster in
+        try await connection.withObject(agent.address) { cluster, _ in
             let found = try await cluster.configuration(
                 of: agent.name, session: session, started: started?.time ?? now, now: now)
             switch output.output {

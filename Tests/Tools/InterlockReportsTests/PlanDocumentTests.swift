@@ -9,7 +9,7 @@ import Testing
 @testable import InterlockReports
 
 @Suite("Plans over time")
-struct PlanOutlookTests {
+struct PlanDocumentTests {
     private let plain = Terminal(isColoured: false, isInteractive: false) { _ in }
 
     private func preview(_ task: AgentTask, in cluster: PlanCluster) async throws -> PlanPreview {
@@ -23,26 +23,25 @@ struct PlanOutlookTests {
         try await PlanCluster.run { cluster in
             let preview = try await preview(cluster.task(replicas: 4), in: cluster)
             let lines = PlanDocument.lines(preview, plain)
-            #expect(lines.contains("  cost      20 → 40 USD per hour  (+20), worst case 80 USD"), "\(lines)")
-            #expect(lines.contains("  month     14600 → 29200 USD in 730 hours  (+14600)"))
-            #expect(
-                lines.contains { $0.hasPrefix("  budget    dear, maxHourly: 60 of 100 USD left after this change") })
-            #expect(lines.contains { $0.hasPrefix("  budget    dear, maxPerTask: 5 of 25 USD left after this change") })
-            #expect(lines.contains("  needs     2 from group platform-approvers, has 0  (dear/dear)"))
+            #expect(lines.contains("  cost      +20.00 USD an hour, +14,600.00 a month"), "\(lines)")
+            #expect(lines.contains { $0.hasPrefix("  budget    dear") && $0.contains("60.00 left") }, "\(lines)")
+            #expect(lines.contains { $0.contains("of 25.00 USD") && $0.contains("5.00 left") }, "\(lines)")
+            #expect(lines.contains("  approvals 0 of 2: 2 of platform-approvers are missing"), "\(lines)")
             let json = PlanDocument.json(preview)
+            #expect(json["summary"]?["sentence"] != nil)
             #expect(json["outlook"]?["monthlyDelta"] == "14600")
             #expect(json["plan"]?["cost"]?["worstCase"] == "80")
             #expect(json["outlook"]?["budgets"]?[0]?["policy"] == "dear")
         }
     }
 
-    @Test("a lease has an end and no monthly cost")
+    @Test("a lease has a length and no monthly cost")
     func lease() async throws {
         try await PlanCluster.run { cluster in
             let preview = try await preview(cluster.task(replicas: 4) { $0.spec.lease = .hours(6) }, in: cluster)
             let lines = PlanDocument.lines(preview, plain)
-            #expect(lines.contains { $0.hasPrefix("  lease     6h, until ") }, "\(lines)")
-            #expect(!lines.contains { $0.hasPrefix("  month") })
+            #expect(lines.contains("  lasts     for 6h"), "\(lines)")
+            #expect(!lines.contains { $0.contains("a month") })
         }
     }
     @Test("a change that only a freeze denies would be held until the freeze ends")
@@ -56,7 +55,7 @@ struct PlanOutlookTests {
                 GuardPolicy.make("close") { $0.freeze = [window] })
             let preview = try await preview(cluster.task(replicas: 3) { $0.spec.lease = .hours(6) }, in: cluster)
             let lines = PlanDocument.lines(preview, plain)
-            #expect(lines.first?.contains("would be held until \(end): ") == true, "\(lines)")
+            #expect(lines.first?.hasSuffix("would be held until \(end)") == true, "\(lines)")
             #expect(PlanDocument.json(preview)["heldUntil"] == end.json)
             #expect(PlanDocument.exitCode(preview) == .denied)
         }

@@ -1,7 +1,7 @@
 /// Finds typing errors in names.
 package enum Spelling {
     /// Whether the names are equal, or long and almost equal.
-    static func areAlike(_ name: String, _ other: String) -> Bool {
+    package static func areAlike(_ name: String, _ other: String) -> Bool {
         let (left, right) = (Array(name.folded), Array(other.folded))
         guard !left.isEmpty, abs(left.count - right.count) <= 2 else { return false }
         return left == right || min(left.count, right.count) > 7 && distance(left, right) <= 2

@@ -1,0 +1,66 @@
+import InterlockAPI
+import JSON
+import KubeClient
+import KubeCore
+import KubeRuntime
+
+/// Whether Interlock works, as far as the role interlock-reader can tell. `Doctor` looks closer, and needs an admin.
+extension ClusterSession {
+    /// A sentence for each part that is known not to work.
+    package func healthWarnings() async throws -> [String] {
+        try await health(now: .systemNow()).filter { $0.state == .problem }.map { finding in
+            "Interlock does not work as it should: \(finding.message). An admin can run interlock doctor."
+        }
+    }
+
+    /// The findings `controller` and `admission`.
+    package func health(now: Timestamp) async throws -> [DoctorFinding] {
+        var (controller, admission) = (try await controllerHealth(now: now), try await admissionHealth())
+        (controller.check, admission.check) = ("controller", "admission")
+        return [controller, admission]
+    }
+
+    private func controllerHealth(now: Timestamp) async throws -> DoctorFinding {
+        let place = try await namespaceOfController()
+        let lease = try await unlessForbidden { try await find(.lease, namespace: place, name: "interlock-controller") }
+        if let lease = lease ?? nil { return Diagnosis.leader(lease, in: place, now: now) }
+        // A single controller needs no lease, but it counts the costs each minute.
+        let ledgers = try await unlessForbidden { try await all(SpendLedger.self) }
+        return Diagnosis.counting(ledgers, now: now)
+    }
+
+    private func admissionHealth() async throws -> DoctorFinding {
+        let kind = ManifestKind.admission("ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings")
+        let name = AdmissionManifests.probedPolicy
+        guard let binding = try await unlessForbidden({ try await find(kind, namespace: nil, name: name) }) else {
+            return .unreadable
+        }
+        guard binding?[path: "spec", "validationActions"]?.arrayValue?.contains("Deny") == true else {
+            return .problem(
+                "the admission policy \(name) is not in force, so nothing proves who asks or approves",
+                remedy: "run \(Invocation.command("install --apply"))")
+        }
+        return .ok("the policy that proves approvals is bound")
+    }
+}
+
+extension Diagnosis {
+    /// - Parameter ledgers: nil if the user may not read them.
+    static func counting(_ ledgers: [SpendLedger]?, now: Timestamp) -> DoctorFinding {
+        guard let ledgers else { return .unreadable }
+        guard let last = ledgers.compactMap(\.status.through).max() else {
+            return DoctorFinding(
+                state: .unknown, message: "no lease and no SpendLedger shows that a controller runs",
+                remedy: "run \(Invocation.command("doctor"))")
+        }
+        guard now - last <= CostStatement.staleAfter else {
+            return .problem("no controller has counted costs since \(last)", remedy: "start the controller")
+        }
+        return .ok("it has counted costs until \(last)")
+    }
+}
+
+extension DoctorFinding {
+    fileprivate static let unreadable: DoctorFinding = DoctorFinding(
+        state: .unknown, message: "you may not read that", remedy: "ask an admin for the ClusterRole interlock-reader")
+}

@@ -1,0 +1,100 @@
+import InterlockAPI
+import KubeClient
+import KubeCore
+
+/// What `status` shows. A part that cannot be read has its error, and is never empty instead.
+package struct Overview {
+    package let server: String
+    package let user: String
+    /// Empty for the whole cluster.
+    package var namespaces: [String] = []
+    package var health: [DoctorFinding] = []
+    package var policies: Result<[GuardPolicy], ClientError>
+    package var objects: [NamedKind: Result<[GuardedObject], ClientError>] = [:]
+    /// This month by namespace, and by policy.
+    package var costs: Result<(whole: CostStatement, budgets: CostStatement), ClientError>
+
+    /// The objects of these kinds that could be read.
+    package func readable(_ kinds: [NamedKind] = NamedKind.guarded) -> [GuardedObject] {
+        kinds.flatMap { kind -> [GuardedObject] in
+            guard case .success(let found)? = objects[kind] else { return [] }
+            return found
+        }
+    }
+
+    /// The kinds that could not be read, and why.
+    package var unreadable: [(kind: NamedKind, error: ClientError)] {
+        NamedKind.guarded.compactMap { kind in
+            guard case .failure(let error)? = objects[kind] else { return nil }
+            return (kind, error)
+        }
+    }
+
+    /// What needs a person: approvals, the most dangerous first, and then the rest.
+    package var queue: [GuardedObject] {
+        let all = readable()
+        return PendingOrder.danger.sorted(all.compactMap { PendingItem($0, policies: nil) }).map(\.object)
+            + all.filter { $0.attention != nil && !$0.isWaiting }
+    }
+
+    package var running: [GuardedObject] {
+        readable([.task]).filter { TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled }
+    }
+
+    /// Tasks that wait for a freeze, a halt or another task.
+    package var held: [GuardedObject] { readable([.task]).filter { $0.state == TaskPhase.planning.rawValue } }
+
+    package var rollouts: [GuardedObject] {
+        readable([.agent]).filter { [.evaluating, .progressing, .paused].contains($0.rollout?.phase) }
+    }
+
+    /// What the pools cost an hour, by currency. Pools without a price are not in it.
+    package var hourlyCosts: [(currency: String, amount: Money)] {
+        let amounts = readable([.pool]).compactMap(\.capacity).compactMap { capacity in
+            capacity.hourlyCost.map { (capacity.currency ?? "", $0) }
+        }
+        return Dictionary(amounts, uniquingKeysWith: +).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    }
+
+    package var unpricedPools: Int { readable([.pool]).count { $0.capacity?.isUnpriced == true } }
+}
+
+extension ClusterSession {
+    /// Of the session's namespace; with the empty name, of all that the user may read.
+    package func overview(now: Timestamp) async throws -> Overview {
+        let policies = try await part { try await all(GuardPolicy.self) }
+        let costs = try await part { try await statements(under: try policies.get(), now: now) }
+        var overview = Overview(
+            server: client.configuration.server, user: try await caller().user, policies: policies, costs: costs)
+        overview.health = try await health(now: now)
+        let scope = try await part { try await PendingScope(of: self).namespaces }
+        if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
+        for kind in NamedKind.guarded {
+            overview.objects[kind] = try await part { try await guarded(kind, in: try scope.get()) }
+        }
+        return overview
+    }
+
+    private func statements(under policies: [GuardPolicy], now: Timestamp) async throws -> (
+        whole: CostStatement, budgets: CostStatement
+    ) {
+        let (ledgers, input) = (try await all(SpendLedger.self), try await forecastInput())
+        func statement(by grouping: CostStatement.Grouping, in namespace: String?) -> CostStatement {
+            CostStatement(
+                grouping, of: CostMonth(at: now), ledgers: ledgers, policies: policies, forecast: input, in: namespace,
+                now: now)
+        }
+        return (statement(by: .namespace, in: namespace.isEmpty ? nil : namespace), statement(by: .policy, in: nil))
+    }
+
+    /// Only a missing right leaves a gap. Any other error would be that of every part.
+    private func part<Value>(_ read: () async throws -> Value) async throws -> Result<Value, ClientError> {
+        do {
+            return .success(try await read())
+        } catch {
+            let failure = ClientError(error)
+            guard failure.kind == .forbidden else { throw failure }
+            return .failure(failure)
+        }
+    }
+}

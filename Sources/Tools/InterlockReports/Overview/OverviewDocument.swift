@@ -1,0 +1,49 @@
+import InterlockAPI
+import InterlockClient
+import JSON
+import KubeCore
+
+/// `status -o json`. A part that cannot be read is missing, and `unreadable` has the reason under its name.
+package enum OverviewDocument {
+    package static func json(_ overview: Overview) -> JSONValue {
+        var document: JSONObject = [
+            "kind": "Overview", "server": .string(overview.server), "user": .string(overview.user),
+            "health": .array(overview.health.map(\.json)),
+        ]
+        if !overview.namespaces.isEmpty { document["namespaces"] = overview.namespaces.json }
+        var unreadable = JSONObject()
+        for (kind, error) in overview.unreadable { unreadable[kind.plural] = .string(error.message) }
+        func list(_ name: String, _ objects: [GuardedObject], of kinds: [NamedKind]) {
+            guard kinds.contains(where: { unreadable[$0.plural] == nil }) else { return }
+            document[name] = .array(objects.map(\.briefJSON))
+        }
+        list("waiting", overview.queue, of: NamedKind.guarded)
+        list("held", overview.held, of: [.task])
+        list("running", overview.running, of: [.task])
+        list("rollouts", overview.rollouts, of: [.agent])
+        list("pools", overview.readable([.pool]), of: [.pool])
+        switch overview.policies {
+        case .success(let policies):
+            document["halts"] = .array(policies.map(HaltState.init).filter(\.isHalted).map(\.json))
+            document["budgets"] = .array(policies.compactMap(budget))
+        case .failure(let error): unreadable["policies"] = .string(error.message)
+        }
+        switch overview.costs {
+        case .success(let costs):
+            document["costs"] = CostDocument.json(costs.whole)
+            document["costsByPolicy"] = CostDocument.json(costs.budgets)
+        case .failure(let error): unreadable["costs"] = .string(error.message)
+        }
+        if !unreadable.isEmpty { document["unreadable"] = .object(unreadable) }
+        return .object(document)
+    }
+
+    private static func budget(of policy: GuardPolicy) -> JSONValue? {
+        guard let budget = policy.spec.budget else { return nil }
+        var entry: JSONObject = [
+            "policy": .string(policy.metadata.name), "enforcement": policy.spec.enforcement.json, "limits": budget.json,
+        ]
+        entry["hourlyCommitted"] = policy.status.hourlyCommitted?.json
+        return .object(entry)
+    }
+}

@@ -1,0 +1,151 @@
+import Gate
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+import Text
+
+/// The text of `status`. It fits on one screen, so each list shows its first entries and names the command for all.
+package struct OverviewReport {
+    private let overview: Overview
+    private let facts: Facts
+
+    private static let mostListed: Int = 3
+
+    package init(_ overview: Overview, on terminal: Terminal) {
+        self.overview = overview
+        facts = Facts(terminal: terminal, labelWidth: 12)
+    }
+
+    package var lines: [String] {
+        let names = overview.namespaces
+        let place =
+            names.isEmpty
+            ? "all namespaces" : "namespace\(names.count == 1 ? "" : "s") \(names.joined(separator: ", "))"
+        let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
+        return [title, overview.health.flatMap(health) + halts, waiting + running + rollouts, pools + money].paragraphs
+    }
+
+    private func health(_ finding: DoctorFinding) -> [String] {
+        let text = finding.message + (finding.remedy.map { "; \($0)" } ?? "")
+        return switch finding.state {
+        case .ok: facts.lines(finding.check, "up: \(text)", style: .green)
+        case .warning, .problem: facts.lines(finding.check, "DOWN: \(text)", style: .red)
+        case .unknown: facts.lines(finding.check, "unknown: \(text)", style: .yellow)
+        }
+    }
+
+    private var halts: [String] {
+        guard case .success(let policies) = overview.policies else { return forbidden("halts", "policies", "reader") }
+        let halted = policies.map(HaltState.init).filter(\.isHalted).map { halt in
+            let mode = halt.enforcement == .enforce ? "halts" : "is not enforced, and would halt"
+            return "\(halt.policy) \(mode) \(halt.scope)" + (halt.reason.map { ": \($0)" } ?? "")
+        }
+        return halted.isEmpty ? facts.lines("halts", "none") : facts.lines("halts", halted, style: .red)
+    }
+
+    private var waiting: [String] {
+        let queue = overview.queue
+        let missing = overview.unreadable.map(\.kind.plural).joined(separator: ", ")
+        guard overview.unreadable.count < NamedKind.guarded.count else {
+            return forbidden("waiting", missing, "viewer")
+        }
+        let nouns: [(Attention, String)] = [
+            (.approval, "approval"), (.promotion, "paused rollout"), (.stalled, "stalled task"),
+            (.review, "emergency review"),
+        ]
+        var counts = nouns.map { attention, noun in (queue.count { $0.attention == attention }, noun) }
+        counts.append((overview.held.count, "held task"))
+        var parts = counts.filter { $0.0 > 0 }.map { Self.count($0.0, $0.1) }
+        if !missing.isEmpty { parts.append("unknown for \(missing), which you may not read") }
+        return facts.lines("waiting", parts.isEmpty ? "nothing" : parts.joined(separator: ", "))
+            + listed(queue, all: "pending") { $0.attentionText }
+    }
+
+    private var running: [String] {
+        guard isReadable(.task) else { return forbidden("running", "tasks", "viewer") }
+        let tasks = overview.running
+        return facts.lines("running", tasks.isEmpty ? "no task" : Self.count(tasks.count, "task"))
+            + listed(tasks, all: "list tasks") { "\($0.state), \(ObjectTable.text(of: $0))" }
+    }
+
+    private var rollouts: [String] {
+        guard isReadable(.agent) else { return forbidden("rollouts", "agents", "viewer") }
+        let agents = overview.rollouts
+        return facts.lines("rollouts", agents.isEmpty ? "none" : agents.count.groupedText)
+            + listed(agents, all: "list agents") { "\($0.rollout?.phase.rawValue ?? ""), \(ObjectTable.text(of: $0))" }
+    }
+
+    private var pools: [String] {
+        guard isReadable(.pool) else { return forbidden("pools", "pools", "viewer") }
+        let pools = overview.readable([.pool])
+        guard !pools.isEmpty else { return facts.lines("pools", "none") }
+        let nodes = pools.compactMap { $0.capacity?.nodes }
+        var parts = [Self.count(pools.count, "pool")]
+        if !nodes.isEmpty { parts.append(Self.count(nodes.reduce(0, &+), "node")) }
+        parts += overview.hourlyCosts.map { "\($0.amount.text) \($0.currency) an hour" }
+        if overview.unpricedPools > 0 { parts.append("\(overview.unpricedPools) without a price") }
+        let unready = pools.filter { $0.state != ConditionReason.ready && $0.attention == nil }
+        return facts.lines("pools", parts.joined(separator: ", ")) + listed(unready, all: "list pools") { $0.state }
+    }
+
+    private var money: [String] {
+        guard case .success(let costs) = overview.costs, case .success(let policies) = overview.policies else {
+            return forbidden("month", "costs", "reader") + forbidden("budgets", "budgets", "reader")
+        }
+        let totals = costs.whole.totals.filter(\.isCounted).map { total in
+            let least = total.hasUnpricedPools ? "at least " : ""
+            return "\(total.spent.text) \(total.currency) spent"
+                + (total.forecast.map { ", \(least)\($0.text) by its end" } ?? ", no forecast")
+        }
+        // The costs of other namespaces are in the ledgers, too.
+        let whole = costs.whole.namespace == nil && !overview.namespaces.isEmpty ? ["in the whole cluster"] : []
+        let budgets = policies.sorted { $0.status.budgetUsed ?? 0 > $1.status.budgetUsed ?? 0 }
+            .compactMap { Self.budget(of: $0, costs.budgets.rows) }
+        return facts.lines("month", totals.isEmpty ? ["unknown: no costs are counted yet"] : totals + whole)
+            + facts.lines("budgets", budgets.isEmpty ? ["none"] : first(budgets, all: "cost --by policy"))
+    }
+
+    private static func budget(of policy: GuardPolicy, _ rows: [CostStatement.Row]) -> String? {
+        guard let budget = policy.spec.budget else { return nil }
+        var parts: [String] = []
+        let each = budget.per == .policy ? "" : " for each \(budget.per.rawValue.lowercased())"
+        if let limit = budget.maxHourly {
+            let used = each.isEmpty ? policy.status.hourlyCommitted.map { "\($0.text) of " } : nil
+            parts.append("\(used ?? "")\(limit.text) an hour")
+        }
+        if let limit = budget.maxDaily { parts.append("\(limit.text) a day") }
+        if let limit = budget.maxMonthly {
+            let left = rows.first { $0.name == policy.metadata.name && $0.budget != nil }?.left
+            let rest = left.map { $0 < .zero ? "\((-$0).text) over " : "\($0.roundedDown.text) left of " }
+            parts.append("\(rest ?? "")\(limit.text) a month")
+        }
+        if let limit = budget.maxPerTask { parts.append("\(limit.text) a task") }
+        let mode = policy.spec.enforcement == .enforce ? "" : ", not enforced"
+        return "\(policy.metadata.name) (\(budget.currency)\(each)\(mode)): " + parts.joined(separator: "; ")
+    }
+
+    private func listed(_ objects: [GuardedObject], all command: String, _ text: (GuardedObject) -> String) -> [String]
+    {
+        let one = overview.namespaces.count == 1 ? overview.namespaces.first : nil
+        let entries = objects.prefix(Self.mostListed).map { "\(one == nil ? $0.address : $0.shortName): \(text($0))" }
+        let scope = one.map { " -n \($0)" } ?? " -A"
+        return facts.lines("", first(entries, of: objects.count, all: command + scope))
+    }
+
+    private func first(_ entries: [String], of count: Int? = nil, all command: String) -> [String] {
+        let rest = (count ?? entries.count) - Self.mostListed
+        return entries.prefix(Self.mostListed)
+            + (rest > 0 ? ["and \(rest.groupedText) more: \(Invocation.command(command))"] : [])
+    }
+
+    private func isReadable(_ kind: NamedKind) -> Bool { !overview.unreadable.contains { $0.kind == kind } }
+
+    private func forbidden(_ label: String, _ what: String, _ role: String) -> [String] {
+        facts.lines(label, "unknown: reading \(what) needs the role interlock-\(role)", style: .yellow)
+    }
+
+    private static func count(_ count: Int, _ noun: String) -> String {
+        "\(count.groupedText) \(noun)\(count == 1 ? "" : "s")"
+    }
+}

@@ -1,0 +1,98 @@
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Summaries
+import Text
+
+/// What the object waits for, and the commands that work for the reader.
+extension WhyReport {
+    func next(for object: GuardedObject) -> [String] {
+        switch object.attention {
+        case .approval?:
+            return facts.lines("next", missing(of: object), style: .yellow) + commands(for: object)
+                + facts.lines("deadline", object.deadline?.description)
+        case .review?:
+            let review = reader.map { proposal("you", "approve \(object.argument) -m \"reviewed\"", $0.approval) }
+            return facts.lines("next", "another approver must review the emergency approval") + (review ?? [])
+        case .promotion?:
+            let place = "\(object.metadata.name) -n \(object.metadata.namespace)"
+            return facts.lines("next", "a person promotes the new revision, or rolls it back") + [
+                facts.command("", "agent promote \(place)"), facts.command("", "rollback agent/\(place)"),
+            ]
+        case .stalled?:
+            return facts.lines("next", "remove the cause, and the task continues; or set spec.suspend to stop it")
+        case nil: return object.state == ConditionReason.denied ? afterDenial(of: object) : held(object)
+        }
+    }
+
+    /// Whether `next` has the command that approves, and so the digest.
+    func proposesApproval(of object: GuardedObject) -> Bool {
+        guard object.isWaiting, let reader else { return false }
+        if case .no = reader.approval { return false }
+        return true
+    }
+
+    private func missing(of object: GuardedObject) -> String {
+        let approvals = object.summary?.approvals
+        if object.hasUnknownEditor, approvals?.obstacle != nil || (reader != nil && !proposesApproval(of: object)) {
+            return "undo the write that names nobody, and edit the spec itself: an approver could have made it"
+        }
+        if let obstacle = approvals?.obstacle { return "no approval can count: \(obstacle)" }
+        guard let text = approvals?.text, !object.openNeeds.isEmpty else { return "" }
+        return "approvals, \(text)"
+    }
+
+    private func held(_ object: GuardedObject) -> [String] {
+        object.isHeldByRule ? facts.lines("next", "the task continues by itself afterwards") : []
+    }
+
+    private func afterDenial(of object: GuardedObject) -> [String] {
+        if object.verdict?.decision == .deny { return facts.lines("next", afterRule(object)) }
+        if object.kind == AgentTask.kind {
+            return facts.lines("next", "a denied task is over; edit its spec or create a new task")
+        }
+        return object.denials.flatMap { denial in
+            reader?.user == denial.by
+                ? [facts.command("you", "approve \(object.argument) -m \"why\"") + "   (withdraws your denial)"]
+                : facts.lines("next", "\(denial.by) can withdraw the denial")
+        }
+    }
+
+    private func commands(for object: GuardedObject) -> [String] {
+        guard let reader else { return [] }
+        let digest = DigestText.unforgeable(object.plan?.digest ?? "")
+        var lines = proposal("you", "approve \(object.argument) --digest \(digest) -m \"why\"", reader.approval)
+        if case .no(let reason) = reader.approval {
+            lines = facts.lines("you", "your approval would not count: \(reason)")
+        }
+        return lines + proposal("", "deny \(object.argument) -m \"why\"", reader.denial)
+    }
+
+    /// The command, unless it would not work for the reader.
+    private func proposal(_ label: String, _ arguments: String, _ eligibility: ApproverEligibility) -> [String] {
+        switch eligibility {
+        case .no: []
+        case .counts: [facts.command(label, arguments)]
+        case .signatureNeeded:
+            [facts.command(label, arguments + " --sign-with KEY") + "   (if the policy lists your key)"]
+        case .unknown(let reason):
+            [facts.command(label, arguments) + "   (unknown whether it counts: \(printable(reason)))"]
+        }
+    }
+
+    /// Interlock checks a denied edit again by itself, but not a denied task.
+    private func afterRule(_ object: GuardedObject) -> String {
+        let denying = (object.verdict?.rules ?? []).filter { $0.decision == .deny }.map(\.kind)
+        let isTask = object.kind == AgentTask.kind
+        if denying.allSatisfy({ $0 == .freeze }), !denying.isEmpty {
+            return isTask ? "create the task again after the freeze" : "the change continues by itself after the freeze"
+        }
+        if denying.allSatisfy({ $0 == .periodBudget }), !denying.isEmpty {
+            return isTask
+                ? "ask for less, or create the task again when the budget is renewed"
+                : "ask for less, or wait until the budget is renewed"
+        }
+        return "change the request or the policy, because approvals cannot change this"
+            + (isTask ? "; then create the task again" : "")
+    }
+}

@@ -1,0 +1,69 @@
+import ArgumentParser
+import InterlockClient
+import InterlockReports
+import JSON
+import KubeCore
+import KubeRuntime
+
+struct ListCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List tasks, pools, agents or policies.",
+        discussion: """
+              interlock list -n shop      # its tasks, pools and agents
+              interlock list pools -A
+              interlock list policies
+            """)
+
+    @Argument(
+        help: ArgumentHelp("tasks, pools, agents or policies. Default: the first three.", valueName: "kind"),
+        completion: .list(NamedKind.allCases.map(\.plural)), transform: Self.kind)
+    var kind: NamedKind?
+
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "List all namespaces.")
+    var allNamespaces = false
+
+    @OptionGroup var connection: ConnectionOptions
+    @OptionGroup var output: OutputOptions
+
+    private static func kind(_ word: String) throws -> NamedKind {
+        if let kind = NamedKind(word: word) { return kind }
+        let similar = Spelling.closest(to: word, among: NamedKind.allCases.map(\.plural))
+        throw ValidationError(similar.map { "did you mean \($0)?" } ?? "write tasks, pools, agents or policies")
+    }
+
+    func run() async throws {
+        try await connection.withSession { session in
+            guard kind == .policy else {
+                return try await listObjects(allNamespaces ? session.inNamespace("") : session)
+            }
+            let policies = try await session.haltStates()
+            show(policies.map(\.json), ObjectTable.lines(policies), empty: "There are no policies.")
+        }
+    }
+
+    private func listObjects(_ session: ClusterSession) async throws {
+        let scope = try await PendingScope(of: session)
+        if let place = scope.limit { Terminal.writeError("interlock: note: you may list only what is \(place)") }
+        var objects: [GuardedObject] = []
+        for kind in kind.map({ [$0] }) ?? NamedKind.guarded {
+            objects += try await output.whileShowing("Reading \(kind.plural)…") {
+                try await session.guarded(kind, in: scope.namespaces)
+            }
+        }
+        let isAll = session.namespace.isEmpty
+        let elsewhere = "in namespace \(printable(session.namespace)); -A lists all namespaces"
+        show(
+            objects.map(\.briefJSON), ObjectTable.lines(objects, showsNamespaces: isAll, now: .systemNow()),
+            empty:
+                "There are no \(kind?.plural ?? "tasks, pools or agents") \(scope.limit ?? (isAll ? "in the cluster" : elsewhere))."
+        )
+    }
+
+    private func show(_ items: [JSONValue], _ lines: [String], empty: String) {
+        switch output.output {
+        case .json, .yaml: output.write(["kind": "List", "items": .array(items)])
+        case .text: output.terminal.lines(items.isEmpty ? [empty] : lines)
+        }
+    }
+}

@@ -1,0 +1,36 @@
+import ArgumentParser
+import InterlockClient
+import InterlockReports
+import KubeCore
+import KubeRuntime
+
+struct StatusCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status",
+        abstract: "Show on one screen what works, waits, runs and costs.",
+        discussion: """
+            Covers all namespaces that you may read, or the one of -n. What you may not read is shown as unknown.
+
+              interlock status
+              interlock status -n shop -o json
+            """)
+
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Show all namespaces, also with -n.")
+    var allNamespaces = false
+
+    @OptionGroup var connection: ConnectionOptions
+    @OptionGroup var output: OutputOptions
+
+    func run() async throws {
+        try await connection.withSession { session in
+            let session = allNamespaces || connection.namespace == nil ? session.inNamespace("") : session
+            let overview = try await output.whileShowing("Reading the cluster…") {
+                try await session.overview(now: .systemNow())
+            }
+            switch output.output {
+            case .json, .yaml: output.write(OverviewDocument.json(overview))
+            case .text: output.terminal.lines(OverviewReport(overview, on: output.terminal).lines)
+            }
+        }
+    }
+}
