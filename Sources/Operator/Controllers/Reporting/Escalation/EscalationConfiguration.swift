@@ -14,6 +14,8 @@ public struct EscalationConfiguration: Sendable, Hashable {
     public var environment: [String: String]
     /// The ConfigMap that remembers which messages were sent. If nil, this is forgotten at the end of the process.
     public var memory: ObjectKey?
+    /// If nil, messages have no link.
+    package var console: ConsoleAddress?
 
     public init(
         secretFile: String? = nil, folder: String? = nil, allowsHTTP: Bool = false, authorities: String? = nil,

@@ -9,7 +9,7 @@ struct EscalationOptions: ParsableArguments {
             "File with the secrets that sign webhooks, one per line, the newest first.",
             discussion: """
                 A secret is whsec_ and base64 of 24 to 64 random bytes. The file is read for each message. Without it, only \
-                webhooks with the format Slack are sent.
+                webhooks with the formats Slack and Teams are sent.
                 """,
             valueName: "file"))
     var escalationSecretFile: String?
@@ -28,11 +28,24 @@ struct EscalationOptions: ParsableArguments {
     @Flag(help: "Allow webhooks to other machines without TLS. Others on the network can then read them.")
     var escalationAllowHTTP = false
 
+    @Option(
+        name: .customLong("console-url"),
+        help: ArgumentHelp("Address at which browsers reach the console. Messages link to it.", valueName: "url"))
+    var consoleURL: String?
+
+    func validate() throws {
+        guard consoleURL.map({ ConsoleAddress($0) != nil }) ?? true else {
+            throw ValidationError("--console-url must be an address such as https://interlock.example.com")
+        }
+    }
+
     /// - Parameter namespace: the controller's own. An object there records which messages were sent.
     func configuration(namespace: String) -> EscalationConfiguration {
-        EscalationConfiguration(
+        var configuration = EscalationConfiguration(
             secretFile: escalationSecretFile, folder: escalationDir, allowsHTTP: escalationAllowHTTP,
             authorities: escalationCaFile, environment: ConnectionOptions.environment,
             memory: ObjectKey(namespace: namespace, name: "interlock-escalations"))
+        configuration.console = consoleURL.flatMap(ConsoleAddress.init)
+        return configuration
     }
 }

@@ -184,12 +184,17 @@ struct EscalationScenarioTests {
         }
     }
 
-    @Test("Slack gets text and blocks, and the receiver of a policy for another namespace gets nothing")
+    @Test("Slack gets the summary and a link at once, and the receiver of a policy for another namespace gets nothing")
     func slack() async throws {
         try await run { stage in
-            try await stage.cluster.withController(configuration: stage.configuration()) {
+            var configuration = stage.configuration()
+            configuration.escalations.console = ConsoleAddress("https://console.example/")
+            try await stage.cluster.withController(configuration: configuration) {
                 try await stage.scenario.setUp()
-                try await stage.policy { $0.escalateTo?.webhook.messageFormat = .slack }
+                try await stage.policy { spec in
+                    spec.escalateTo?.webhook.messageFormat = .slack
+                    spec.escalateTo?.statedDelay = nil
+                }
                 let elsewhere = GuardPolicy.make("elsewhere") { spec in
                     spec.match.namespaces = ["other-*"]
                     var target = InterlockAPI.Escalation()
@@ -203,7 +208,10 @@ struct EscalationScenarioTests {
                 #expect(
                     message.body["text"]?.stringValue?.hasPrefix("Waits for approval: AgentTask checkout-prod/task")
                         == true)
-                #expect(message.body["blocks"]?.arrayValue?.isEmpty == false)
+                let title = message.body["blocks"]?[0]?["text"]?["text"]?.stringValue ?? ""
+                #expect(title.contains("pool h100 in checkout-prod") && title.contains("3 nodes"), "\(title)")
+                #expect(
+                    message.body.text().contains("<https://console.example/agenttask/checkout-prod/task?plan=sha256:"))
                 #expect(stage.receiver.messages.count == 1)
             }
         }

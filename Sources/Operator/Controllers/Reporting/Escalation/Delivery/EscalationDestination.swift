@@ -1,3 +1,4 @@
+import InterlockAPI
 import KubeCore
 
 /// The webhook that a policy names. Its URL can be in a file, because it may be a secret.
@@ -8,13 +9,8 @@ struct EscalationDestination: Sendable, Hashable {
         case file(String)
     }
 
-    enum Format: String, Sendable, Hashable {
-        case interlock = "Interlock"
-        case slack = "Slack"
-    }
-
     var source: Source
-    var format: Format
+    var format: MessageFormat
 }
 
 /// A policy's `escalateTo`.
@@ -23,4 +19,8 @@ struct EscalationRoute: Sendable, Hashable {
     var destination: EscalationDestination
     /// How long a change waits for approval before a message is sent.
     var after: Duration
+    /// The same for a node that a pod keeps. A PodDisruptionBudget does so for a short time in most drains.
+    var afterHold: Duration = EscalationRoute.longestHold
+
+    static let longestHold: Duration = .seconds(120)
 }

@@ -1,4 +1,5 @@
 import HTTP
+import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
@@ -85,9 +86,11 @@ final class EscalationSender: Sendable {
     }
 
     private func request(
-        _ escalation: EscalationMessage, format: EscalationDestination.Format, url: EscalationURL, at now: Timestamp
+        _ escalation: EscalationMessage, format: MessageFormat, url: EscalationURL, at now: Timestamp
     ) throws -> HTTPRequest {
-        let body = (format == .slack ? escalation.slack : escalation.json).bytes()
+        var escalation = escalation
+        escalation.link = configuration.console?.link(to: escalation.object, plan: escalation.plan)
+        let body = escalation.body(in: format).bytes()
         var headers: HTTPHeaders = ["Content-Type": "application/json", "User-Agent": "interlock"]
         if let file = configuration.secretFile {
             // Read for each message, so that a new secret is used without a restart.

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Summaries
 
 /// A message to people: the body of a webhook, as docs/escalation.md describes it.
 struct EscalationMessage: Sendable, Hashable {
@@ -24,6 +25,12 @@ struct EscalationMessage: Sendable, Hashable {
     var message: String
     /// The suggested command.
     var command: String?
+    var summary: PlanSummary?
+    /// What the agent says about its task.
+    var objective: String?
+    var justification: String?
+    /// To the console; set when the message is sent.
+    var link: String?
 
     init(_ reason: EscalationReason, of object: ObjectReference, at time: Timestamp, message: String) {
         self.reason = reason
@@ -63,8 +70,18 @@ struct EscalationMessage: Sendable, Hashable {
 extension EscalationMessage {
     static let apiVersion = "interlock.dev/v1alpha1"
 
+    func body(in format: MessageFormat) -> JSONValue {
+        switch format {
+        case .interlock: json
+        case .slack: slack
+        case .teams: teams
+        }
+    }
+
     /// At most 20 KB, which receivers can rely on.
-    var json: JSONValue {
+    var json: JSONValue { EscalationRoom.body(within: 20_000, make: json(in:)) }
+
+    private func json(in room: EscalationRoom) -> JSONValue {
         var json: JSONObject = [
             "apiVersion": .string(Self.apiVersion), "kind": "Escalation", "id": .string(id),
             "time": .string(time.description), "reason": .string(reason.rawValue), "object": reference,
@@ -81,6 +98,14 @@ extension EscalationMessage {
         set("needs", needs, limit: 2000)
         set("until", until?.description)
         set("command", command)
+        set("objective", objective, limit: room.bytes)
+        set("justification", justification, limit: room.bytes)
+        json["link"] = link.map(JSONValue.string)
+        if let summary {
+            var isCut = false
+            json["summary"] = room.fitted(summary.json, isCut: &isCut)
+            if isCut { json["summaryIsCut"] = true }
+        }
         return .object(json)
     }
 

@@ -17,4 +17,13 @@ enum EscalationText {
             }
         }
     }
+
+    /// A line of `plain` for an Adaptive Card, which replaces `{{DATE(…)}}` and `{{TIME(…)}}` even in plain text.
+    static func teams(_ line: String) -> String {
+        var last: Unicode.Scalar?
+        return line.replacingScalars { scalar in
+            defer { last = scalar }
+            return scalar == "{" && last == "{" ? " {" : nil
+        }
+    }
 }

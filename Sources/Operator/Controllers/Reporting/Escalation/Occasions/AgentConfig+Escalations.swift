@@ -4,6 +4,28 @@ import KubeCore
 import KubeRuntime
 
 extension AgentConfig {
+    /// One escalation for each pause of a rollout that only a person can end.
+    func pauseEscalations(to routes: [EscalationRoute], now: Timestamp) -> [EscalationOccasion] {
+        guard let rollout = status.rollout, rollout.phase == .paused, !routes.isEmpty else { return [] }
+        // A step begins when all runtimes have its share, but a person can end the pause before that.
+        let since = min(rollout.stepAt ?? now, now)
+        let share = rollout.shares.last.flatMap { $0.canary == rollout.revision ? $0 : nil }
+        let start = share?.from.flatMap { $0 > now ? " from \($0) on" : nil } ?? ""
+        let metrics = rollout.metrics.compactMap { metric in
+            metric.value.map { "; \(metric.name) is \($0)" + (metric.stableValue.map { " (stable: \($0))" } ?? "") }
+        }
+        var escalation = EscalationMessage(
+            .rolloutPaused, of: ObjectReference(Self.kind, metadata), at: since,
+            message: """
+                \(share?.weight ?? 0)% of new sessions get revision \(rollout.revision)\(start), until a person promotes it or \
+                rolls it back\(metrics.joined())
+                """)
+        escalation.agent = metadata.name
+        escalation.command = "kubectl interlock promote \(metadata.name) -n \(metadata.namespace)"
+        let topic = "\(rollout.revision) \(rollout.startedAt?.description ?? "") \(rollout.step)"
+        return [EscalationOccasion(escalation, topic: topic, routes: routes) { since + $0.after }]
+    }
+
     /// One escalation each time that a circuit breaker stops the agent, for the policy of that breaker.
     func circuitBreakerEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
         guard let condition = status.conditions[ConditionType.circuitBreakerOpen] else { return [] }

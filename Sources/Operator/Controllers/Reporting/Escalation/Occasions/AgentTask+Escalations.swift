@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Summaries
 
 extension AgentTask {
     /// The escalations that the task's status asks for now or later. Values in, values out.
@@ -20,6 +21,7 @@ extension AgentTask {
                 needs: status.needs, requester: requester, until: until,
                 command: EscalationCommand.line(verb, kind: Self.definition.singular, key: key))
             escalation.agent = spec.agent
+            describe(&escalation)
             occasions.append(EscalationOccasion(escalation, topic: topic, routes: routes, due: due))
         }
         let since = status.session?.lastProgressAt ?? now
@@ -58,7 +60,20 @@ extension AgentTask {
                 verb: status.phase == .awaitingApproval ? "approve" : "why"
             ) { _ in warningTime }
         }
-        return occasions
-            + breakGlassEscalations(status.breakGlass, to: routes, agent: spec.agent, requester: requester)
+        var emergencies = breakGlassEscalations(status.breakGlass, to: routes, agent: spec.agent, requester: requester)
+        for index in emergencies.indices { describe(&emergencies[index].escalation) }
+        return occasions + emergencies
+    }
+
+    /// Adds the summary, if the message is about the present plan.
+    private func describe(_ escalation: inout EscalationMessage) {
+        escalation.objective = spec.objective.isEmpty ? nil : spec.objective
+        escalation.justification = spec.justification.isEmpty ? nil : spec.justification
+        guard let plan = status.plan, plan.digest == escalation.plan else { return }
+        escalation.summary = PlanSummary(
+            PlanSummary.Source(
+                namespace: metadata.namespace, plan: plan, verdict: status.verdict, approvals: status.approvals,
+                task: spec,
+                wasAdmitted: status.admission != nil, hasEnded: status.phase?.isEnd == true))
     }
 }

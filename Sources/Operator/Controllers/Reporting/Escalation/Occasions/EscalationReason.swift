@@ -25,13 +25,15 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case rolledBack = "RolledBack"
     /// A change could not be rolled back, or the checks of a task have no data.
     case needsDecision = "NeedsDecision"
+    /// The rollout of an agent's revision waits for a person.
+    case rolloutPaused = "RolloutPaused"
 
     /// Whether the message is dropped if its reason ends before it is sent. The other reasons are events, which stay
     /// true.
     var isDroppedWhenOver: Bool {
         switch self {
         case .waitingForApproval, .approvalExpiring, .deadlineNear, .reviewOverdue, .notInForce, .halted,
-            .budgetExhausted, .nodesHeld, .budgetClosing, .poolsClosed:
+            .budgetExhausted, .nodesHeld, .budgetClosing, .poolsClosed, .rolloutPaused:
             true
         case .denied, .breakGlassUsed, .drift, .budgetAlert, .circuitBreakerOpen, .rolledBack, .needsDecision: false
         }
@@ -43,7 +45,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .notInForce, .halted: true
         case .waitingForApproval, .denied, .approvalExpiring, .deadlineNear, .breakGlassUsed, .reviewOverdue,
             .drift, .budgetAlert, .budgetExhausted, .circuitBreakerOpen, .rolledBack, .needsDecision, .nodesHeld,
-            .budgetClosing, .poolsClosed:
+            .budgetClosing, .poolsClosed, .rolloutPaused:
             false
         }
     }
@@ -68,6 +70,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .circuitBreakerOpen: "An agent's tasks keep failing"
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
+        case .rolloutPaused: "A rollout waits for a person"
         }
     }
 }

@@ -101,9 +101,11 @@ private struct ClusterEscalations: Sendable {
             after: nil)
         let request = request(metadata, changes: [change], provenance: provenance)
         let matching = routes.filter { $0.policy.mayBeAbout(request) }
-        return resource.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
+        let occasions = resource.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
+        guard let agent = resource as? AgentConfig else { return occasions }
+        return occasions + agent.pauseEscalations(to: matching.map(\.route), now: now)
             // A policy's circuit breaker counts the agent's tasks, even if the policy does not match the agent itself.
-            + ((resource as? AgentConfig)?.circuitBreakerEscalations(to: routes.map(\.route)) ?? [])
+            + agent.circuitBreakerEscalations(to: routes.map(\.route))
     }
 
     private func request(

@@ -25,10 +25,10 @@ extension GuardPolicy {
 extension GuardPolicySpec {
     func escalationRoute(of policy: String) -> EscalationRoute? {
         guard let target = escalateTo ?? autonomy?.escalateTo, let source = target.webhook.source else { return nil }
-        let format: EscalationDestination.Format = target.webhook.messageFormat == .slack ? .slack : .interlock
         return EscalationRoute(
-            policy: policy, destination: EscalationDestination(source: source, format: format),
-            after: target.after.duration)
+            policy: policy, destination: EscalationDestination(source: source, format: target.webhook.messageFormat),
+            after: target.after.duration,
+            afterHold: min(target.statedDelay?.duration ?? EscalationRoute.longestHold, EscalationRoute.longestHold))
     }
 }
 

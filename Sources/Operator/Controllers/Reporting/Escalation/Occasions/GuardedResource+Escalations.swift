@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Summaries
 
 extension GuardedResource {
     /// The escalations that the object's status asks for now or later: for a direct edit, as for a task.
@@ -12,7 +13,6 @@ extension GuardedResource {
             + heldEscalations(to: routes)
     }
 
-    /// A PodDisruptionBudget holds a node for a short time in most drains, so the message waits, but less than for approvals.
     private func heldEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
         guard let condition = status.conditions[ConditionType.nodesHeld],
             let since = Timestamp(parsing: condition.lastTransitionTime)
@@ -21,11 +21,7 @@ extension GuardedResource {
             .nodesHeld, of: ObjectReference(Self.kind, metadata), at: since, message: condition.message,
             plan: nil, needs: nil, requester: nil, until: nil,
             command: EscalationCommand.line("why", kind: Self.definition.singular, key: key))
-        return [
-            EscalationOccasion(escalation, topic: "held \(since)", routes: routes) {
-                since + min($0.after, .seconds(120))
-            }
-        ]
+        return [EscalationOccasion(escalation, topic: "held \(since)", routes: routes) { since + $0.afterHold }]
     }
 
     /// One escalation each time that drift begins.
@@ -50,10 +46,17 @@ extension GuardedResource {
             _ reason: EscalationReason, at time: Timestamp, topic: String, message: String, until: Timestamp? = nil,
             verb: String, due: (EscalationRoute) -> Timestamp
         ) -> EscalationOccasion {
-            let escalation = EscalationMessage(
+            var escalation = EscalationMessage(
                 reason, of: ObjectReference(Self.kind, metadata), at: time, message: message, plan: status.plan,
                 needs: status.needs, requester: requester, until: until,
                 command: EscalationCommand.line(verb, kind: Self.definition.singular, key: key))
+            // A rollback is about the admitted revision, and a plan about the next one.
+            if let plan = status.plan, reason != .rolledBack {
+                escalation.summary = PlanSummary(
+                    PlanSummary.Source(
+                        namespace: metadata.namespace, plan: plan, verdict: status.verdict, approvals: status.approvals)
+                )
+            }
             return EscalationOccasion(escalation, topic: topic, routes: routes, due: due)
         }
         let digest = status.plan?.digest ?? "generation \(metadata.generation)"
