@@ -8,8 +8,8 @@ import Providers
 
 extension ControllerAttack {
     private static let nine = """
-        is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560 USD per hour \
-        more instead of 320
+        is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560.00 USD per hour \
+        more instead of 320.00
         """
 
     /// The plan changes after an approval, or an approval is copied to another plan.

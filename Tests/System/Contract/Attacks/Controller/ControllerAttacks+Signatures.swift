@@ -53,8 +53,8 @@ extension ControllerAttack {
         row(
             "the task is edited after it was signed",
             """
-            is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560 USD per hour \
-            more instead of 320
+            is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560.00 USD per hour \
+            more instead of 320.00
             """
         ) { fixture in
             try await fixture.editTask(replicas: 9)
