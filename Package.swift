@@ -282,6 +282,8 @@ let package = Package(
             "KubeRuntimeTests",
             ["HTTPServer", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Seeds", lifecycle, log, metrics]),
         Layer.domain.tests(
+            "DifferencesTests", ["Differences", "Gate", "InterlockAPI", "JSON", "KubeCore", "Seeds", "Text", "YAML"]),
+        Layer.domain.tests(
             "EvidenceTests",
             ["Cryptography", "Evidence", "JSON", "KubeCore", "Programs", "RepositoryRoot", "Seeds", "SSHSignature"]),
         Layer.domain.tests(
@@ -353,7 +355,8 @@ let package = Package(
         Layer.tools.tests(
             "InterlockReportsTests",
             [
-                "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockClient", "InterlockReports",
+                "Controllers", "DevCluster", "Differences", "Gate", "InterlockAPI", "InterlockClient",
+                "InterlockReports",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ToolFixtures",
             ]),
         Layer.tools.tests(

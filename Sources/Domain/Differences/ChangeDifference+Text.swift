@@ -11,6 +11,9 @@ extension ChangeDifference {
             let count = lines.count.groupedText
             return fold == .defaults ? "\(count) fields with harmless defaults" : "\(count) unchanged lines"
         }
+
+        /// The title at the depth of the lines. It has no bar, so no text can imitate it.
+        package var placeholder: String { String(repeating: "  ", count: lines.first?.depth ?? 0) + "… " + title }
     }
 
     package var sections: [Section] {
@@ -27,13 +30,11 @@ extension ChangeDifference {
     /// The gap as it is shown; nil if there is none.
     package var gapText: String? { gap.map { (isVerified ? "Not shown: " : "Not verified: ") + $0 + "." } }
 
-    /// As a unified difference, for models and for Markdown's `diff` blocks. Each line begins with `+`, `-`, a space, or `!` for
-    /// the gap. Only unchanged lines are left out.
+    /// As a unified difference, for models and for Markdown's `diff` blocks. Each line begins with `+`, `-`, a space, `~` for
+    /// a remark, or `!` for the gap. Only unchanged lines are left out.
     package var unifiedLines: [String] {
         let shown = sections.flatMap { section -> [String] in
-            guard section.fold != .unchanged else {
-                return ["  \(section.lines.first?.margin ?? "")… \(section.title)"]
-            }
+            guard section.fold != .unchanged else { return ["  " + section.placeholder] }
             return section.lines.flatMap(\.sides).map { "\($0.mark.sign) \($0.margin)\($0.text)" }
         }
         return (hasChanges ? shown : gap == nil ? ["  no difference"] : []) + (gapText.map { ["! " + $0] } ?? [])

@@ -14,7 +14,7 @@ enum ShownText {
         if text.utf8.contains(UInt8(ascii: "\n")) { return value.text() }
         let yaml = String(decoding: value.yaml().utf8.dropLast(), as: UTF8.self)
         let isPlain = yaml.utf8.count == text.utf8.count
-        let imitates = text.unicodeScalars.contains { $0 == "(" || !($0.isASCII || $0.properties.isAlphabetic) }
+        let imitates = text.unicodeScalars.contains { $0 == "(" || !($0.isASCII || $0.properties.isXIDContinue) }
         return isPlain && imitates ? value.text() : yaml
     }
 

@@ -27,7 +27,10 @@ struct FieldTree {
     /// - Parameter depth: how many steps of the paths lead here.
     init(_ fields: [Field], depth: Int, requested: JSONValue?) {
         self.requested = requested
-        if let field = fields.first(where: { $0.path.count <= depth }) {
+        if var field = fields.first(where: { $0.path.count <= depth }) {
+            // A status cannot tell null from a missing value.
+            if field.after == nil, requested == .null { field.after = Comparison.Value(json: .null) }
+            if field.after == nil, field.before == nil { field.after = Comparison.Value(remark: "null or not set") }
             shape = .leaf(field)
             return
         }

@@ -24,27 +24,21 @@ struct PlanFields {
         requested = isPlanned ? content : nil
 
         let further = planned.remainder?.differences ?? []
-        // An earlier release wrote the same for a long value and for a short one that imitates it. With the task of that plan,
-        // only one of the two can be meant.
-        let written = isLegacy && !sources.isCurrent ? [] : [content, sources.after].compactMap(\.self)
+        var written = [content, sources.after].compactMap(\.self)
+        // An earlier release wrote the same for a long value and for a short one that imitates it. So its values are completed
+        // only from the very object that was planned, and only if that has no imitation.
+        if isLegacy, !sources.isCurrent || written.flatMap(\.texts).contains(where: { Self.legacyDigest($0) != nil }) {
+            written = []
+        }
         var newValues = WholeValues(in: written, and: further.compactMap(\.to))
         var oldValues = WholeValues(in: sources.before + [sources.earlier].compactMap(\.self), and: [])
-        var inTask: JSONObject?
         for field in listed {
             let before = field.from.map {
                 oldValues.value(for: $0, digest: isLegacy ? Self.legacyDigest($0) : field.fromDigest)
             }
-            var digest = field.toDigest
-            if isLegacy, let to = field.to, let claimed = Self.legacyDigest(to) {
-                inTask =
-                    inTask
-                    ?? JSONObject(
-                        written.flatMap { FieldSummary.leaves(of: $0, kind: planned.kind) }.map {
-                            ($0.path, $0.to ?? .null)
-                        })
-                digest = inTask?[field.path] == to ? nil : claimed
+            let after = field.to.map {
+                newValues.value(for: $0, digest: isLegacy ? Self.legacyDigest($0) : field.toDigest)
             }
-            let after = field.to.map { newValues.value(for: $0, digest: digest) }
             lacksBefore = lacksBefore || before?.remark != nil
             lacksAfter = lacksAfter || after?.remark != nil
             fields.append(FieldTree.Field(path: Self.steps(of: field.path), before: before, after: after))
@@ -108,7 +102,7 @@ private struct WholeValues {
     private let values: [JSONValue]
     /// Made when the first value is looked for; most plans have no long one.
     private lazy var byDigest: [String: JSONValue] = Dictionary(
-        (documents.flatMap(Self.longTexts) + values).map { (ContentDigest.sha256($0), $0) }
+        (documents.flatMap(\.texts).filter(Self.isLong) + values).map { (ContentDigest.sha256($0), $0) }
     ) { first, _ in first }
 
     init(in documents: [JSONValue], and values: [JSONValue]) {
@@ -128,8 +122,14 @@ private struct WholeValues {
             remark: "only the beginning" + (parts.map { " of \($0.bytes.groupedText) bytes" } ?? ""), digest: digest)
     }
 
-    private static func longTexts(in value: JSONValue) -> [JSONValue] {
-        if let text = value.stringValue { return text.utf8.count > FieldSummary.maximumBytes ? [value] : [] }
-        return (value.arrayValue ?? value.objectValue?.values ?? []).flatMap(longTexts)
+    private static func isLong(_ text: JSONValue) -> Bool {
+        text.stringValue?.utf8.count ?? 0 > FieldSummary.maximumBytes
+    }
+}
+
+extension JSONValue {
+    /// All strings in it.
+    fileprivate var texts: [JSONValue] {
+        stringValue != nil ? [self] : (arrayValue ?? objectValue?.values ?? []).flatMap(\.texts)
     }
 }

@@ -22,8 +22,8 @@ package struct DifferenceReport {
         let width = min(terminal.width ?? Self.widest, Self.widest) - indent.count
         var rows: [String] = []
         for section in difference.hasChanges ? difference.sections : [] {
-            if section.fold == .unchanged, let first = section.lines.first {
-                rows.append(terminal.styled("  \(Self.margin(of: first, width: width))… \(section.title)", .dim))
+            if section.fold == .unchanged {
+                rows.append(terminal.styled("  " + section.placeholder, .dim))
             } else {
                 rows += section.lines.flatMap { self.rows(of: $0, width: width) }
             }
