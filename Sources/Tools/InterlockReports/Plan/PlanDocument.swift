@@ -1,4 +1,5 @@
 import Controllers
+import Differences
 import Gate
 import InterlockAPI
 import InterlockClient
@@ -37,7 +38,7 @@ package enum PlanDocument {
         let heading =
             [title] + report.sentence(of: summary)
             + facts.lines("because", preview.verdict?.decision == .deny ? nil : reason)
-        return [heading, report.changes(of: plan, []), decision].paragraphs + [""]
+        return [heading, report.changes(of: plan, preview.differences), decision].paragraphs + [""]
     }
 
     private static func answer(of preview: PlanPreview) -> (text: String, reason: String?, style: Terminal.Style) {

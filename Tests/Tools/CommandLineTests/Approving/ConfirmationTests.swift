@@ -1,3 +1,4 @@
+import ArgumentParser
 import Differences
 import InterlockAPI
 import Synchronization
@@ -48,5 +49,18 @@ struct ConfirmationTests {
     func unverified() {
         #expect(!confirms(isVerified: false, typing: ["y"]))
         #expect(confirms(isVerified: false, typing: ["x"]))
+    }
+
+    @Test("--yes covers a change that could not be shown only with its digest")
+    func yes() throws {
+        var difference = ChangeDifference(change: "scale", lines: [])
+        let (plain, named) = (
+            try AnswerOptions.parse(["x", "-y"]), try AnswerOptions.parse(["x", "--digest", "3f2a9c013f2a"])
+        )
+        #expect(!plain.needsQuestion(.given, .approve, [difference]))
+        difference.isVerified = false
+        #expect(
+            plain.needsQuestion(.given, .approve, [difference]) && !plain.needsQuestion(.given, .deny, [difference]))
+        #expect(!named.needsQuestion(.given, .approve, [difference]))
     }
 }

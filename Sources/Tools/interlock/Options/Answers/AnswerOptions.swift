@@ -59,7 +59,8 @@ struct AnswerOptions: ParsableArguments {
                 report.terminal.lines(report.preview(check.draft, differences: differences))
             }
             if let reason = check.reason, !check.isWritten { throw CommandExit.error(reason) }
-            guard consent == .given || Self.confirms(check.draft, differences, confirmation) else {
+            guard !needsQuestion(consent, verb, differences) || Self.confirms(check.draft, differences, confirmation)
+            else {
                 throw CommandExit.error("nothing was written")
             }
             let given = try await session.write(check.draft)
@@ -73,6 +74,14 @@ struct AnswerOptions: ParsableArguments {
             }
             await showOutcome(of: check.draft.object, digest: check.draft.digest, session)
         }
+    }
+
+    /// `--yes` does not cover a change that could not be shown, unless the user has named its digest.
+    func needsQuestion(_ consent: Consent, _ verb: AnswerVerb, _ differences: [ChangeDifference]) -> Bool {
+        guard consent == .given else { return true }
+        guard verb != .deny, let warning = Confirmation.warning(about: differences) else { return false }
+        if digest != nil { Terminal.writeError("interlock: warning: \(warning)") }
+        return digest == nil
     }
 
     /// Waits for the controller, to say whether the change starts or who is still missing.

@@ -70,7 +70,7 @@ struct SignedAnswer {
             return confirmation.approves(
                 draft.object.summary, of: draft.object, differences: differences, question: question)
         }
-        guard consent == .given || confirms() else {
+        guard !answer.needsQuestion(consent, verb, differences) || confirms() else {
             throw CommandExit.error("nothing was signed")
         }
         let armored = try await program.sign(draft.statement.text, with: key)
