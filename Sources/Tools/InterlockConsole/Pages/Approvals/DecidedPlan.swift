@@ -1,3 +1,4 @@
+import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
@@ -64,7 +65,8 @@ extension GuardedObject {
         guard let approvals, let plan else { return [] }
         return approvals.given.filter { answer in
             answer.counts
-                || (approvals.used.contains(answer.source) && DigestText.begins(plan.digest, with: answer.digest))
+                || (approvals.used.contains(UsedApproval.mark(of: answer))
+                    && DigestText.begins(plan.digest, with: answer.digest))
         }
     }
 }
