@@ -60,6 +60,7 @@ struct DecisionTests {
         let lines = WhyReport(terminal: narrow).origin(of: GuardedObject(task))
         #expect(lines.allSatisfy { $0.count <= 80 })
         #expect(lines.flatMap { $0.split(separator: " ") }.filter { $0.hasPrefix("word") }.map(String.init) == words)
+        #expect(narrow.wrapped(String(repeating: "語", count: 50), indent: 12).map(\.count) == [34, 16])
     }
 
     @Test("after an approval, the user learns who is missing, or that the change starts")

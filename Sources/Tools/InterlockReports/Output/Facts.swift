@@ -19,9 +19,9 @@ struct Facts {
     }
 
     /// A line that does not wrap, so that it can be copied.
-    func command(_ name: String, _ arguments: String) -> String {
-        label(name) + Invocation.command(printable(arguments))
-    }
+    func unbroken(_ name: String, _ text: String) -> String { label(name) + printable(text) }
+
+    func command(_ name: String, _ arguments: String) -> String { unbroken(name, Invocation.command(arguments)) }
 
     private func label(_ name: String) -> String {
         "  " + (name.isEmpty ? "" : terminal.styled(name, .dim))
@@ -30,22 +30,26 @@ struct Facts {
 }
 
 extension Terminal {
-    /// The whole text, made safe, in lines that fit behind `indent` columns. A word that is longer stays whole.
+    /// The whole text, made safe, in lines that fit behind `indent` columns.
+    ///
+    /// Even a long word is broken. If the terminal broke it, a text could put what looks like a fact at the margin.
     func wrapped(_ text: String, indent: Int) -> [String] {
         let text = printable(text, limit: .max)
         guard let width else { return [text] }
         let room = max(20, width - indent)
-        var lines: [String] = []
-        var length = 0
-        for word in text.split(separator: " ", omittingEmptySubsequences: false) {
-            if lines.isEmpty || length + 1 + word.count > room {
-                lines.append(String(word))
-                length = word.count
-            } else {
-                lines[lines.count - 1] += " " + word
-                length += 1 + word.count
+        var (lines, rest) = ([String](), text[...])
+        repeat {
+            var (end, used) = (rest.startIndex, 0)
+            while end < rest.endIndex,
+                end == rest.startIndex || used + DifferenceReport.width(of: String(rest[end])) <= room
+            {
+                used += DifferenceReport.width(of: String(rest[end]))
+                end = rest.index(after: end)
             }
-        }
+            let space = end == rest.endIndex ? nil : rest[...end].lastIndex(of: " ")
+            lines.append(String(rest[..<(space ?? end)]))
+            rest = rest[(space.map(rest.index(after:)) ?? end)...]
+        } while !rest.isEmpty
         return lines
     }
 

@@ -109,7 +109,7 @@ package struct DifferenceReport {
         return rows
     }
 
-    private static func width(of text: String) -> Int { text.unicodeScalars.reduce(0) { $0 + width(of: $1) } }
+    static func width(of text: String) -> Int { text.unicodeScalars.reduce(0) { $0 + width(of: $1) } }
 
     /// In columns. Where terminals disagree, the larger number.
     private static func width(of scalar: Unicode.Scalar) -> Int {

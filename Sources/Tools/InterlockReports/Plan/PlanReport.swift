@@ -49,7 +49,7 @@ package struct PlanReport {
 
     func approvals(of summary: PlanSummary) -> [String] { facts.lines("approvals", summary.approvals.text) }
 
-    func digest(of summary: PlanSummary) -> [String] { facts.lines("digest", summary.digest) }
+    func digest(of summary: PlanSummary) -> [String] { [facts.unbroken("digest", summary.digest)] }
 
     /// Once a rule denies, it does not matter which others would ask.
     private func rules(of summary: PlanSummary) -> [String] {
