@@ -750,9 +750,73 @@ spec:
                               to:
                                 description: Value after the change. Missing if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
+                              fromDigest:
+                                description: Digest of the whole value before. Present only if from is shortened.
+                                type: string
+                              toDigest:
+                                description: Digest of the whole value after. Present only if to is shortened.
+                                type: string
                             required:
                             - path
                           x-kubernetes-list-type: atomic
+                        omitted:
+                          description: Number of changed fields that are not listed. The last entry of fields then only repeats this number.
+                          type: integer
+                          format: int64
+                        remainder:
+                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          type: object
+                          properties:
+                            fields:
+                              description: Fields with their whole values after the change.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  path:
+                                    description: JSON pointer to the field.
+                                    type: string
+                                  from:
+                                    description: Value before the change. Missing if the field is new.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  to:
+                                    description: Value after the change. Missing if the change removes the field.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  fromDigest:
+                                    description: Digest of the whole value before. Present only if from is shortened.
+                                    type: string
+                                  toDigest:
+                                    description: Digest of the whole value after. Present only if to is shortened.
+                                    type: string
+                                required:
+                                - path
+                              x-kubernetes-list-type: atomic
+                            missing:
+                              description: Number of further fields, which are too large or could be secret.
+                              type: integer
+                              format: int64
+                          required:
+                          - missing
+                        impliedReplicas:
+                          description: 'For a pool that gets or loses spec.replicas: its number of nodes without that field.'
+                          type: object
+                          properties:
+                            value:
+                              description: Number of nodes.
+                              type: integer
+                              format: int64
+                            field:
+                              description: 'Field of the pool that gives the number: floor or initialReplicas.'
+                              type: string
+                          required:
+                          - value
+                          - field
+                        digest:
+                          description: Digest of the target's whole content before and after the change.
+                          type: string
+                        requestDigest:
+                          description: Digest of the spec or data that the task had for this change.
+                          type: string
                       required:
                       - name
                       - kind
@@ -787,6 +851,151 @@ spec:
                       - reason
                     x-kubernetes-list-type: atomic
                     maxItems: 3
+                  explanation:
+                    description: The plan in words, and what it does to budgets.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan that is explained.
+                        type: string
+                      cause:
+                        description: Why the plan has its impact.
+                        type: string
+                      changes:
+                        description: What each change does, in order.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the change.
+                              type: string
+                            action:
+                              description: What is done to which object, such as Grow pool h100.
+                              type: string
+                            detail:
+                              description: Rest of the sentence, with sizes and fields.
+                              type: string
+                            loss:
+                              description: What no later change brings back. Missing if the change can be undone.
+                              type: string
+                          required:
+                          - name
+                          - action
+                        x-kubernetes-list-type: atomic
+                      lease:
+                        description: How long the changes last. Missing if the task has no lease.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      onFailure:
+                        description: What the task does after a failure. Missing for a direct edit.
+                        type: string
+                        enum:
+                        - Rollback
+                        - Hold
+                      hourlyOfJobs:
+                        description: Part of the added hourly cost that ends with the Jobs.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      worstCasePeriod:
+                        description: Time for which the worst case counts the added hourly cost.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      rules:
+                        description: Why rules in CEL ask, warn or deny.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            rule:
+                              description: Rule, as policy/rule.
+                              type: string
+                            message:
+                              description: The rule's own words. Missing if it has none.
+                              type: string
+                            facts:
+                              description: Parts of the expression that decided, with their values.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            expression:
+                              description: Expression of the rule. A long one is shortened.
+                              type: string
+                          required:
+                          - rule
+                          - expression
+                        x-kubernetes-list-type: atomic
+                      budgets:
+                        description: Limits of the matching budgets, before and after the plan.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            policy:
+                              description: GuardPolicy with the budget.
+                              type: string
+                            window:
+                              description: 'What is limited: Task, Hour, Day or Month.'
+                              type: string
+                            scope:
+                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              type: string
+                            currency:
+                              description: Currency of the amounts.
+                              type: string
+                            limit:
+                              description: Amount of the budget.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            before:
+                              description: Amount that is spent and committed without the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            after:
+                              description: Amount that is spent and committed with the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            lasting:
+                              description: Cost of a whole day or month with the plan, if that exceeds the limit.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unreservedHourly:
+                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            closedUntil:
+                              description: Until when that budget has closed these pools.
+                              type: string
+                              format: date-time
+                            problem:
+                              description: Why the amounts are not known.
+                              type: string
+                          required:
+                          - policy
+                          - window
+                          - currency
+                          - limit
+                        x-kubernetes-list-type: atomic
+                      budgetsAt:
+                        description: When the amounts of the budgets were computed.
+                        type: string
+                        format: date-time
+                    required:
+                    - digest
+                    - cause
                 required:
                 - digest
                 - impact
@@ -932,6 +1141,9 @@ spec:
                           format: int64
                         from:
                           description: Approvers, as text.
+                          type: string
+                        obstacle:
+                          description: Why no approval can count now, such as an unknown requester.
                           type: string
                       required:
                       - rule
@@ -2696,6 +2908,10 @@ spec:
                       type: string
                       minLength: 1
                       maxLength: 8192
+                    message:
+                      description: 'Why these changes need approval, for the approvers. An edit of it makes no approval invalid. Maximum: 1024 characters.'
+                      type: string
+                      maxLength: 1024
                     quorum:
                       description: 'Number of different people in from who must approve. Default: 1. From 1 to 32.'
                       type: integer
@@ -3045,23 +3261,23 @@ spec:
                         required:
                         - file
                       format:
-                        description: "Format of the messages. Interlock is a signed JSON document. Slack is text for Slack's incoming webhooks. Default: Interlock."
+                        description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a workflow of Microsoft Teams. Default: Interlock."
                         type: string
                         enum:
                         - Interlock
                         - Slack
+                        - Teams
                         default: Interlock
                     x-kubernetes-validations:
                     - rule: has(self.url) != has(self.urlFrom)
                       message: set either url or urlFrom
                   after:
-                    description: 'How long a change may wait before Interlock sends a message. Default: 15m.'
+                    description: 'How long a change may wait before Interlock sends a message. Default: 0s for Slack and Teams, otherwise 15m.'
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
-                    default: 15m
                 required:
                 - webhook
               autonomy:
@@ -3141,23 +3357,23 @@ spec:
                             required:
                             - file
                           format:
-                            description: "Format of the messages. Interlock is a signed JSON document. Slack is text for Slack's incoming webhooks. Default: Interlock."
+                            description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a workflow of Microsoft Teams. Default: Interlock."
                             type: string
                             enum:
                             - Interlock
                             - Slack
+                            - Teams
                             default: Interlock
                         x-kubernetes-validations:
                         - rule: has(self.url) != has(self.urlFrom)
                           message: set either url or urlFrom
                       after:
-                        description: 'How long a change may wait before Interlock sends a message. Default: 15m.'
+                        description: 'How long a change may wait before Interlock sends a message. Default: 0s for Slack and Teams, otherwise 15m.'
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                           message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
-                        default: 15m
                     required:
                     - webhook
               verification:
@@ -3635,11 +3851,11 @@ spec:
     additionalPrinterColumns:
     - name: Class
       type: string
-      jsonPath: .spec.gpuClass
-      description: GPU class of the nodes. Empty if the pool lists several.
+      jsonPath: .spec['gpuClass','gpuClasses']
+      description: GPU class of the nodes, or their classes.
     - name: Want
       type: integer
-      jsonPath: .spec.replicas
+      jsonPath: .spec['replicas','initialReplicas']
       description: Nodes or GPUs that the spec requests. Empty if only tasks set the number.
     - name: Admitted
       type: integer
@@ -5470,9 +5686,73 @@ spec:
                               to:
                                 description: Value after the change. Missing if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
+                              fromDigest:
+                                description: Digest of the whole value before. Present only if from is shortened.
+                                type: string
+                              toDigest:
+                                description: Digest of the whole value after. Present only if to is shortened.
+                                type: string
                             required:
                             - path
                           x-kubernetes-list-type: atomic
+                        omitted:
+                          description: Number of changed fields that are not listed. The last entry of fields then only repeats this number.
+                          type: integer
+                          format: int64
+                        remainder:
+                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          type: object
+                          properties:
+                            fields:
+                              description: Fields with their whole values after the change.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  path:
+                                    description: JSON pointer to the field.
+                                    type: string
+                                  from:
+                                    description: Value before the change. Missing if the field is new.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  to:
+                                    description: Value after the change. Missing if the change removes the field.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  fromDigest:
+                                    description: Digest of the whole value before. Present only if from is shortened.
+                                    type: string
+                                  toDigest:
+                                    description: Digest of the whole value after. Present only if to is shortened.
+                                    type: string
+                                required:
+                                - path
+                              x-kubernetes-list-type: atomic
+                            missing:
+                              description: Number of further fields, which are too large or could be secret.
+                              type: integer
+                              format: int64
+                          required:
+                          - missing
+                        impliedReplicas:
+                          description: 'For a pool that gets or loses spec.replicas: its number of nodes without that field.'
+                          type: object
+                          properties:
+                            value:
+                              description: Number of nodes.
+                              type: integer
+                              format: int64
+                            field:
+                              description: 'Field of the pool that gives the number: floor or initialReplicas.'
+                              type: string
+                          required:
+                          - value
+                          - field
+                        digest:
+                          description: Digest of the target's whole content before and after the change.
+                          type: string
+                        requestDigest:
+                          description: Digest of the spec or data that the task had for this change.
+                          type: string
                       required:
                       - name
                       - kind
@@ -5507,6 +5787,151 @@ spec:
                       - reason
                     x-kubernetes-list-type: atomic
                     maxItems: 3
+                  explanation:
+                    description: The plan in words, and what it does to budgets.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan that is explained.
+                        type: string
+                      cause:
+                        description: Why the plan has its impact.
+                        type: string
+                      changes:
+                        description: What each change does, in order.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the change.
+                              type: string
+                            action:
+                              description: What is done to which object, such as Grow pool h100.
+                              type: string
+                            detail:
+                              description: Rest of the sentence, with sizes and fields.
+                              type: string
+                            loss:
+                              description: What no later change brings back. Missing if the change can be undone.
+                              type: string
+                          required:
+                          - name
+                          - action
+                        x-kubernetes-list-type: atomic
+                      lease:
+                        description: How long the changes last. Missing if the task has no lease.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      onFailure:
+                        description: What the task does after a failure. Missing for a direct edit.
+                        type: string
+                        enum:
+                        - Rollback
+                        - Hold
+                      hourlyOfJobs:
+                        description: Part of the added hourly cost that ends with the Jobs.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      worstCasePeriod:
+                        description: Time for which the worst case counts the added hourly cost.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      rules:
+                        description: Why rules in CEL ask, warn or deny.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            rule:
+                              description: Rule, as policy/rule.
+                              type: string
+                            message:
+                              description: The rule's own words. Missing if it has none.
+                              type: string
+                            facts:
+                              description: Parts of the expression that decided, with their values.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            expression:
+                              description: Expression of the rule. A long one is shortened.
+                              type: string
+                          required:
+                          - rule
+                          - expression
+                        x-kubernetes-list-type: atomic
+                      budgets:
+                        description: Limits of the matching budgets, before and after the plan.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            policy:
+                              description: GuardPolicy with the budget.
+                              type: string
+                            window:
+                              description: 'What is limited: Task, Hour, Day or Month.'
+                              type: string
+                            scope:
+                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              type: string
+                            currency:
+                              description: Currency of the amounts.
+                              type: string
+                            limit:
+                              description: Amount of the budget.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            before:
+                              description: Amount that is spent and committed without the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            after:
+                              description: Amount that is spent and committed with the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            lasting:
+                              description: Cost of a whole day or month with the plan, if that exceeds the limit.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unreservedHourly:
+                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            closedUntil:
+                              description: Until when that budget has closed these pools.
+                              type: string
+                              format: date-time
+                            problem:
+                              description: Why the amounts are not known.
+                              type: string
+                          required:
+                          - policy
+                          - window
+                          - currency
+                          - limit
+                        x-kubernetes-list-type: atomic
+                      budgetsAt:
+                        description: When the amounts of the budgets were computed.
+                        type: string
+                        format: date-time
+                    required:
+                    - digest
+                    - cause
                 required:
                 - digest
                 - impact
@@ -5652,6 +6077,9 @@ spec:
                           format: int64
                         from:
                           description: Approvers, as text.
+                          type: string
+                        obstacle:
+                          description: Why no approval can count now, such as an unknown requester.
                           type: string
                       required:
                       - rule
@@ -7639,9 +8067,73 @@ spec:
                               to:
                                 description: Value after the change. Missing if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
+                              fromDigest:
+                                description: Digest of the whole value before. Present only if from is shortened.
+                                type: string
+                              toDigest:
+                                description: Digest of the whole value after. Present only if to is shortened.
+                                type: string
                             required:
                             - path
                           x-kubernetes-list-type: atomic
+                        omitted:
+                          description: Number of changed fields that are not listed. The last entry of fields then only repeats this number.
+                          type: integer
+                          format: int64
+                        remainder:
+                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          type: object
+                          properties:
+                            fields:
+                              description: Fields with their whole values after the change.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  path:
+                                    description: JSON pointer to the field.
+                                    type: string
+                                  from:
+                                    description: Value before the change. Missing if the field is new.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  to:
+                                    description: Value after the change. Missing if the change removes the field.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  fromDigest:
+                                    description: Digest of the whole value before. Present only if from is shortened.
+                                    type: string
+                                  toDigest:
+                                    description: Digest of the whole value after. Present only if to is shortened.
+                                    type: string
+                                required:
+                                - path
+                              x-kubernetes-list-type: atomic
+                            missing:
+                              description: Number of further fields, which are too large or could be secret.
+                              type: integer
+                              format: int64
+                          required:
+                          - missing
+                        impliedReplicas:
+                          description: 'For a pool that gets or loses spec.replicas: its number of nodes without that field.'
+                          type: object
+                          properties:
+                            value:
+                              description: Number of nodes.
+                              type: integer
+                              format: int64
+                            field:
+                              description: 'Field of the pool that gives the number: floor or initialReplicas.'
+                              type: string
+                          required:
+                          - value
+                          - field
+                        digest:
+                          description: Digest of the target's whole content before and after the change.
+                          type: string
+                        requestDigest:
+                          description: Digest of the spec or data that the task had for this change.
+                          type: string
                       required:
                       - name
                       - kind
@@ -7676,6 +8168,151 @@ spec:
                       - reason
                     x-kubernetes-list-type: atomic
                     maxItems: 3
+                  explanation:
+                    description: The plan in words, and what it does to budgets.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan that is explained.
+                        type: string
+                      cause:
+                        description: Why the plan has its impact.
+                        type: string
+                      changes:
+                        description: What each change does, in order.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the change.
+                              type: string
+                            action:
+                              description: What is done to which object, such as Grow pool h100.
+                              type: string
+                            detail:
+                              description: Rest of the sentence, with sizes and fields.
+                              type: string
+                            loss:
+                              description: What no later change brings back. Missing if the change can be undone.
+                              type: string
+                          required:
+                          - name
+                          - action
+                        x-kubernetes-list-type: atomic
+                      lease:
+                        description: How long the changes last. Missing if the task has no lease.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      onFailure:
+                        description: What the task does after a failure. Missing for a direct edit.
+                        type: string
+                        enum:
+                        - Rollback
+                        - Hold
+                      hourlyOfJobs:
+                        description: Part of the added hourly cost that ends with the Jobs.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      worstCasePeriod:
+                        description: Time for which the worst case counts the added hourly cost.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      rules:
+                        description: Why rules in CEL ask, warn or deny.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            rule:
+                              description: Rule, as policy/rule.
+                              type: string
+                            message:
+                              description: The rule's own words. Missing if it has none.
+                              type: string
+                            facts:
+                              description: Parts of the expression that decided, with their values.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            expression:
+                              description: Expression of the rule. A long one is shortened.
+                              type: string
+                          required:
+                          - rule
+                          - expression
+                        x-kubernetes-list-type: atomic
+                      budgets:
+                        description: Limits of the matching budgets, before and after the plan.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            policy:
+                              description: GuardPolicy with the budget.
+                              type: string
+                            window:
+                              description: 'What is limited: Task, Hour, Day or Month.'
+                              type: string
+                            scope:
+                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              type: string
+                            currency:
+                              description: Currency of the amounts.
+                              type: string
+                            limit:
+                              description: Amount of the budget.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            before:
+                              description: Amount that is spent and committed without the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            after:
+                              description: Amount that is spent and committed with the plan.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            lasting:
+                              description: Cost of a whole day or month with the plan, if that exceeds the limit.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unreservedHourly:
+                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            closedUntil:
+                              description: Until when that budget has closed these pools.
+                              type: string
+                              format: date-time
+                            problem:
+                              description: Why the amounts are not known.
+                              type: string
+                          required:
+                          - policy
+                          - window
+                          - currency
+                          - limit
+                        x-kubernetes-list-type: atomic
+                      budgetsAt:
+                        description: When the amounts of the budgets were computed.
+                        type: string
+                        format: date-time
+                    required:
+                    - digest
+                    - cause
                 required:
                 - digest
                 - impact
@@ -7821,6 +8458,9 @@ spec:
                           format: int64
                         from:
                           description: Approvers, as text.
+                          type: string
+                        obstacle:
+                          description: Why no approval can count now, such as an unknown requester.
                           type: string
                       required:
                       - rule
@@ -8571,6 +9211,43 @@ spec:
                   required:
                   - amount
                 maxItems: 32
+                x-kubernetes-list-type: atomic
+              daily:
+                description: 'Only in the ledger of the whole cluster: the days of each pool and agent. Maximum: 200 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace of the pool.
+                      type: string
+                    pool:
+                      description: Name of the pool, or kind/name of a workload.
+                      type: string
+                    agent:
+                      description: Agent that added the nodes.
+                      type: string
+                    amounts:
+                      description: 'Amount on each day from the first of the period, rounded down to a millionth. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                    remainders:
+                      description: 'Rest of each amount in 3600ths of a millionth. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: integer
+                        format: int64
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - namespace
+                  - pool
+                maxItems: 200
                 x-kubernetes-list-type: atomic
               accounts:
                 description: Money spent by each pool, agent and task.
