@@ -177,6 +177,11 @@ def kueue(text):
     return only_if(".Values.kueue.enabled", text)
 
 
+def roles(text):
+    account = "kind: ServiceAccount\nmetadata:\n  name: interlock\n"
+    return after(text, account, optional("annotations", ".Values.serviceAccount.annotations", 2))
+
+
 def defaults():
     """Templates cannot read values.yaml, so they get a copy."""
     text = re.sub(r"^ *#.*\n", "", (CHART / "values.yaml").read_text(), flags=re.M)
@@ -198,7 +203,7 @@ def templates():
     controller = (MANIFESTS / "deployment/controller.yaml").read_text()
     return {
         "crds.yaml": definitions("---\n".join(read("crds"))),
-        "rbac.yaml": "---\n".join(map(placed, read("rbac"))),
+        "rbac.yaml": roles("---\n".join(map(placed, read("rbac")))),
         "lease.yaml": placed((MANIFESTS / "deployment/lease.yaml").read_text()),
         "controller.yaml": deployment(controller),
         "validating.yaml": "---\n".join(map(placed, read("admission/validating"))),

@@ -11,6 +11,7 @@ check_chart() {
     check "the schema refuses misspelled keys and wrong types" chart_refuses_mistakes
     check "values that cannot work together are refused with their names" chart_refuses_combinations
     check "every file that a flag names is mounted" chart_mounts_files
+    check "values sign in to AWS, Prometheus and the collector, with secrets only in files" chart_sign_in
     check "a flag of a value replaces the old one" chart_replaces_flags
     check "the journal's volume is a claim that stays, unless values say otherwise" chart_journal_volume
     check "the example's patch adds the same journal as its values" patch_equals_values
@@ -167,6 +168,12 @@ journal.volume.storageClass $JOURNAL,journal.volume.storageClass=fast,journal.vo
 journal.bucket.credentialsSecret $JOURNAL,journal.bucket.url=s3://audit
 journal.bucket.url $JOURNAL,journal.bucket.region=eu-west-1
 https:// prometheus.url=http://prometheus,prometheus.tokenSecret=reader
+https:// prometheus.url=http://prometheus,prometheus.user=a,prometheus.passwordSecret=reader
+prometheus.passwordSecret prometheus.url=https://prometheus,prometheus.user=a
+prometheus.headerSecrets prometheus.url=https://prometheus,prometheus.headers.X-Api-Key=a
+prometheus.sigv4 prometheus.url=https://prometheus,prometheus.tokenSecret=reader,prometheus.sigv4=true,aws.podIdentity=true
+aws.roleARN prometheus.url=https://prometheus,prometheus.sigv4=true
+role $JOURNAL,journal.bucket.url=s3://audit,journal.bucket.credentialsSecret=bucket,aws.roleARN=arn:a
 traces.endpoint traces.headersSecret=collector
 spans.tokenSecret spans.enabled=true
 spans.enabled extraArgs={--otlp-listen=0.0.0.0:4318},networkPolicy.metricsFrom[0].ipBlock.cidr=192.0.2.0/24
@@ -196,6 +203,35 @@ chart_mounts_files() {
 --otlp-token-file senders token
 FILES
     same variables "bucket bucket bucket collector" "$(spec 'containers[0].env[*].valueFrom.secretKeyRef.name')"
+}
+
+chart_sign_in() {
+    local expected file
+    cat >"$work/sign-in.yaml" <<'VALUES'
+serviceAccount: {annotations: {example.com/owner: platform}}
+aws: {roleARN: "arn:aws:iam::1:role/interlock", region: eu-west-1, caSecret: amazon}
+journal: {enabled: true, keySecret: key, bucket: {url: "s3://audit", checksums: false}}
+prometheus:
+  url: https://mimir.example.com/prometheus
+  headers: {X-Scope-OrgID: platform, X-Team: ml}
+  headerSecrets: {X-Api-Key: gateway}
+  user: 1234567
+  passwordSecret: reader
+traces: {endpoint: "https://collector", protocol: http/protobuf, caSecret: ca, clientSecret: client, resourceAttributes: {team: "a b,c"}}
+console: {url: "https://interlock.example.com"}
+VALUES
+    render --values "$work/sign-in.yaml" >"$work/signed-in.yaml"
+    for expected in 'example.com/owner: platform' 'audience: sts.amazonaws.com' 'value: arn:aws:iam::1:role/interlock' \
+        'value: when_required' --prometheus-header=X-Scope-OrgID=platform --prometheus-header=X-Team=ml --prometheus-user=1234567 \
+        --prometheus-header-file=X-Api-Key=/ 'secretName: gateway' 'value: http/protobuf' 'value: team=a%20b%2Cc' \
+        --console-url=https://interlock.example.com; do
+        grep -qF -- "$expected" "$work/signed-in.yaml" || { echo "missing: $expected"; return 1; }
+    done
+    while read -r file; do
+        grep -q -- "mountPath: ${file%/*}$" "$work/signed-in.yaml" || { echo "not mounted: $file"; return 1; }
+    done < <(grep -o '/var/run/interlock/[a-z0-9-]*/[a-z.]*' "$work/signed-in.yaml")
+    same flags "--prometheus-url=http://amp --prometheus-allow-http --prometheus-sigv4" "$(pod 'spec.containers[0].args[*]' \
+        --set prometheus.url=http://amp,prometheus.sigv4=true,prometheus.allowHTTP=true,aws.podIdentity=true | grep -o -- '--prom.*')"
 }
 
 chart_replaces_flags() {

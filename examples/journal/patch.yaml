@@ -6,6 +6,7 @@
 - {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal=/var/lib/interlock/journal}
 - {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal-key=/var/run/interlock/journal-signing-key/key}
 - {op: add, path: /spec/template/spec/containers/0/args/-, value: "--journal-bucket=s3://audit/interlock"}
+- {op: add, path: /spec/template/spec/containers/0/args/-, value: --journal-region=eu-west-1}
 - op: add
   path: /spec/template/spec/containers/0/envFrom
   value: [{secretRef: {name: interlock-journal-bucket}}]

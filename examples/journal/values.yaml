@@ -5,4 +5,6 @@ journal:
   keySecret: interlock-journal-key
   bucket:
     url: s3://audit/interlock
+    region: eu-west-1
+    # On EKS, set aws.roleARN or aws.podIdentity instead.
     credentialsSecret: interlock-journal-bucket

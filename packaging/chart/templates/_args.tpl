@@ -14,7 +14,12 @@
 {{/* The arguments that values ask for, as YAML. The Deployment has them in an annotation, to tell them from those of other tools. */}}
 {{- define "interlock.valueArgs" -}}
 {{- $values := .Values -}}
-{{- $set := dict "--prometheus-url" $values.prometheus.url "--otlp-endpoint" $values.traces.endpoint -}}
+{{- $set := dict "--prometheus-url" $values.prometheus.url "--otlp-endpoint" $values.traces.endpoint "--console-url" $values.console.url -}}
+{{- with $values.prometheus -}}
+{{- /* Grafana Cloud's users are numbers, which Helm would print as 1.234567e+06. */ -}}
+{{- $user := kindIs "string" .user | ternary .user (int64 .user) -}}
+{{- $set = merge $set (dict "--prometheus-user" (and .user (toString $user)) "--prometheus-region" .region) -}}
+{{- end -}}
 {{- if $values.journal.enabled -}}
 {{- $_ := set $set "--journal" (include "interlock.journalFolder" .) -}}
 {{- $_ := set $set "--journal-retention" $values.journal.retention -}}
@@ -25,13 +30,17 @@
 {{- end -}}
 {{- if $values.spans.enabled }}{{ $_ := set $set "--otlp-listen" "[::]:4318" }}{{ end -}}
 {{- range include "interlock.secrets" . | fromYamlArray -}}
-{{- $_ := set $set .flag (list .folder .key | compact | join "/") -}}
+{{- if .flag }}{{ $_ := set $set .flag (list .folder .key | compact | join "/") }}{{ end -}}
 {{- end -}}
 {{- $args := list -}}
 {{- range $name, $value := $set }}{{ if $value }}{{ $args = append $args (printf "%s=%s" $name $value) }}{{ end }}{{ end -}}
-{{- if $values.notifications.allowHTTP -}}
-{{- $args = append $args "--escalation-allow-http" -}}
-{{- $_ := set $set "--escalation-allow-http" true -}}
+{{- $switches := dict "--escalation-allow-http" $values.notifications.allowHTTP "--prometheus-allow-http" $values.prometheus.allowHTTP "--prometheus-sigv4" $values.prometheus.sigv4 -}}
+{{- range $name, $isOn := $switches -}}
+{{- if $isOn }}{{ $args = append $args $name }}{{ $_ := set $set $name true }}{{ end -}}
+{{- end -}}
+{{- range $name, $value := $values.prometheus.headers }}{{ $args = append $args (printf "--prometheus-header=%s=%s" $name $value) }}{{ end -}}
+{{- range include "interlock.secrets" . | fromYamlArray -}}
+{{- if .header }}{{ $args = append $args (printf "--prometheus-header-file=%s=%s/%s" .header .folder .key) }}{{ end -}}
 {{- end -}}
 {{- $ended := include "interlock.endedJournalFlags" . | fromYamlArray -}}
 {{- range include "interlock.flagsOf" $values.extraArgs | fromYamlArray -}}

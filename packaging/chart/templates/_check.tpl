@@ -8,6 +8,16 @@
 {{- end -}}
 {{- end -}}
 
+{{- $hasBucketKeys := and $values.journal.enabled $values.journal.bucket.url $values.journal.bucket.credentialsSecret -}}
+{{- $hasRole := or $values.aws.roleARN $values.aws.podIdentity (hasKey $values.serviceAccount.annotations "eks.amazonaws.com/role-arn") -}}
+{{- $hasKeys := or $hasBucketKeys $hasRole -}}
+{{- range $values.extraEnv -}}
+{{- if regexMatch "^AWS_(ACCESS_KEY_ID|WEB_IDENTITY_TOKEN_FILE|SHARED_CREDENTIALS_FILE|CONTAINER_CREDENTIALS_.*)$" .name }}{{ $hasKeys = true }}{{ end -}}
+{{- end -}}
+{{- if and $hasBucketKeys $hasRole -}}
+{{- fail "the keys in journal.bucket.credentialsSecret would be used in place of the role; remove it, or the role in aws or serviceAccount.annotations" -}}
+{{- end -}}
+
 {{- with $values.journal -}}
 {{- if and (kindIs "invalid" .enabled) (or .keySecret .retention .volume.existingClaim .volume.emptyDir .bucket.url) -}}
 {{- fail "the journal has values, but is neither on nor off; set journal.enabled" -}}
@@ -22,10 +32,8 @@
 {{- if and .volume.existingClaim .volume.storageClass -}}
 {{- fail "journal.volume.storageClass is for a new claim; remove it, or journal.volume.existingClaim" -}}
 {{- end -}}
-{{- $hasKeys := .bucket.credentialsSecret -}}
-{{- range $values.extraEnv }}{{ if eq .name "AWS_ACCESS_KEY_ID" }}{{ $hasKeys = true }}{{ end }}{{ end -}}
 {{- if and .bucket.url (not $hasKeys) -}}
-{{- fail "journal.bucket.url needs keys; set journal.bucket.credentialsSecret to a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY" -}}
+{{- fail "journal.bucket.url needs keys; set aws.roleARN or aws.podIdentity, or journal.bucket.credentialsSecret to a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY" -}}
 {{- end -}}
 {{- if and (kindIs "invalid" .bucket.url) (or .bucket.region .bucket.endpoint .bucket.credentialsSecret) -}}
 {{- fail "journal.bucket has values, but names no bucket; set journal.bucket.url" -}}
@@ -34,13 +42,39 @@
 {{- end -}}
 
 {{- with $values.prometheus -}}
-{{- if and (or .tokenSecret .caSecret) (not (hasPrefix "https://" .url)) -}}
-{{- fail "prometheus.tokenSecret and prometheus.caSecret are only used with TLS; set prometheus.url to an address with https://" -}}
+{{- $isSecure := hasPrefix "https://" .url -}}
+{{- if and (or .tokenSecret .headers .headerSecrets .user .passwordSecret .sigv4 .allowHTTP) (not .url) -}}
+{{- fail "prometheus has values, but names no server; set prometheus.url" -}}
+{{- end -}}
+{{- if and .caSecret (not $isSecure) -}}
+{{- fail "prometheus.caSecret is only used with TLS; set prometheus.url to an address with https://" -}}
+{{- end -}}
+{{- if and (or .tokenSecret .passwordSecret .headerSecrets .sigv4) (not $isSecure) (not .allowHTTP) -}}
+{{- fail "credentials are sent to Prometheus only with TLS; set prometheus.url to an address with https://, or prometheus.allowHTTP=true" -}}
+{{- end -}}
+{{- if ne (empty .user) (empty .passwordSecret) -}}
+{{- fail "prometheus.user and prometheus.passwordSecret need each other; set both" -}}
+{{- end -}}
+{{- if gt (list .tokenSecret .passwordSecret .sigv4 | compact | len) 1 -}}
+{{- fail "Prometheus gets only one of prometheus.tokenSecret, prometheus.passwordSecret and prometheus.sigv4; choose one" -}}
+{{- end -}}
+{{- if and .region (not .sigv4) -}}
+{{- fail "prometheus.region is that of a signature; remove it, or set prometheus.sigv4=true" -}}
+{{- end -}}
+{{- if and .sigv4 (not $hasKeys) -}}
+{{- fail "prometheus.sigv4 needs keys; set aws.roleARN or aws.podIdentity" -}}
+{{- end -}}
+{{- range $name, $_ := .headers -}}
+{{- if regexMatch "(?i)auth|cookie|key|password|secret|token" $name -}}
+{{- fail (printf "the header %s looks like a secret, and every reader of the pod could see it; move it to prometheus.headerSecrets" $name) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 
-{{- if and $values.traces.headersSecret (not $values.traces.endpoint) -}}
-{{- fail "traces.headersSecret has no collector to go to; set traces.endpoint" -}}
+{{- with $values.traces -}}
+{{- if and (or .headersSecret .protocol .caSecret .clientSecret .resourceAttributes) (not .endpoint) -}}
+{{- fail "traces has values, but no collector to go to; set traces.endpoint" -}}
+{{- end -}}
 {{- end -}}
 
 {{- with $values.spans -}}
