@@ -177,7 +177,8 @@ let package = Package(
         Layer.tools.library(
             "InterlockCheck",
             [
-                "Controllers", "DevCluster", "Evidence", "Gate", "InterlockAPI", "InterlockClient", "InterlockReports",
+                "Controllers", "DevCluster", "Differences", "Summaries", "Evidence", "Gate", "InterlockAPI",
+                "InterlockClient", "InterlockReports",
                 "JSON", "KubeCEL", "KubeCore", "Machines", "Terraform", "Text", "YAML", system,
             ], settings: quickly),
         .target(

@@ -2,6 +2,8 @@
 package struct CheckInput: Sendable {
     var subjects: [SourceText] = []
     var policies: [SourceText] = []
+    /// The same files before the change; nil if they are not given.
+    var base: [SourceText]?
     var plans: [PlanInput] = []
     /// The configuration of the plans, if the user named it.
     var source: TerraformSource?
@@ -9,15 +11,19 @@ package struct CheckInput: Sendable {
     private(set) var skipped: [InputFiles.SkippedFile] = []
 
     /// For excerpts in the report.
-    package var texts: [SourceText] { subjects + policies + (source?.texts ?? []) }
+    package var texts: [SourceText] { subjects + policies + (base ?? []) + (source?.texts ?? []) }
 
     package init(subjects: [SourceText] = [], policies: [SourceText] = []) {
         self.subjects = subjects
         self.policies = policies
     }
 
-    package init(files: [String], policies: [String], plans: [String], source: String? = nil) throws {
-        let all = try InputFiles(reading: files)
+    package init(files: [String], policies: [String], plans: [String], source: String? = nil, base: [String] = [])
+        throws
+    {
+        // A change may add the first file, or delete the last.
+        let all = try InputFiles(reading: files, allowsEmptyFolders: !base.isEmpty)
+        self.base = base.isEmpty ? nil : try InputFiles(reading: base, allowsEmptyFolders: true).texts
         let names = Set(all.texts.map(\.name))
         subjects = all.texts
         // A file that is in both is checked, and its policies apply anyway.
@@ -37,11 +43,14 @@ package struct CheckInput: Sendable {
     }
 
     package func report(_ set: ManifestSet, live: LiveSide?, settings: CheckSettings) -> CheckReport {
-        var judge = CheckJudge(set, live: live, settings: settings)
+        let base = base.map { BaseSide($0, defaultNamespace: settings.namespace) }
+        var judge = CheckJudge(set, live: live, base: base, settings: settings)
         var report = CheckReport()
+        report.comparison = base != nil ? .base : live != nil ? .cluster : .nothing
         report.changes = judge.judgeAll()
         for plan in plans { report.changes.append(judge.judge(plan, from: source)) }
-        report.remarks = set.findings + InputFiles.SkippedFile.notes(skipped) + judge.remarks
+        report.remarks =
+            set.findings + InputFiles.SkippedFile.notes(skipped) + (base?.remarks(on: set) ?? []) + judge.remarks
         if !policies.isEmpty, judge.policyCount == 0, !set.findings.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(
@@ -51,6 +60,7 @@ package struct CheckInput: Sendable {
                     place: SourcePlace(source: policies[0].name)))
         }
         report.policyCount = judge.policyCount
+        report.unchanged = judge.unchanged
         return report
     }
 }

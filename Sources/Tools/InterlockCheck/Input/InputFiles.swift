@@ -17,6 +17,7 @@ package struct InputFiles {
     private var read: Set<String> = []
     private var folder = ""
     private let purpose: Purpose
+    private var allowsEmptyFolders: Bool = false
 
     /// Selects files in a folder. A file that the user names can have any name.
     package enum Purpose: String {
@@ -49,8 +50,9 @@ package struct InputFiles {
     }
 
     /// Reads each file once, in the order of `paths` and then of the names.
-    package init(reading paths: [String], for purpose: Purpose = .manifests) throws {
+    package init(reading paths: [String], for purpose: Purpose = .manifests, allowsEmptyFolders: Bool = false) throws {
         self.init(for: purpose)
+        self.allowsEmptyFolders = allowsEmptyFolders
         for path in paths { try add(path) }
     }
 
@@ -84,7 +86,7 @@ package struct InputFiles {
         let before = texts.count
         folder = path
         try addFolder(path, depth: 0)
-        if texts.count == before, !hasRead(in: path) {
+        if texts.count == before, !allowsEmptyFolders, !hasRead(in: path) {
             throw ClientError(
                 .invalid, "\(printable(path)): this folder contains no file that ends in \(purpose.rawValue)")
         }

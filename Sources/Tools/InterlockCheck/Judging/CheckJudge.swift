@@ -9,6 +9,7 @@ import KubeCore
 struct CheckJudge {
     let set: ManifestSet
     let live: LiveSide?
+    let base: BaseSide?
     let settings: CheckSettings
     let policies: PolicySet
     private let prices: PriceTable
@@ -21,10 +22,13 @@ struct CheckJudge {
     private var gpuCommitments: Commitments?
     private(set) var unknownNamespaces: Set<String> = []
     private(set) var ignoresPrices = false
+    /// How many objects the base has in the same form.
+    var unchanged: Int = 0
 
-    init(_ set: ManifestSet, live: LiveSide?, settings: CheckSettings) {
+    init(_ set: ManifestSet, live: LiveSide?, base: BaseSide? = nil, settings: CheckSettings) {
         self.set = set
         self.live = live
+        self.base = base
         self.settings = settings
         // A file replaces the cluster's object of the same name.
         let named = Set(set.policies.map(\.name))
@@ -67,7 +71,7 @@ struct CheckJudge {
 
     // MARK: Changes
 
-    /// Checks agents, then pools, then NodePools, then tasks, each in the order of the files.
+    /// Checks agents, then pools, then NodePools, then tasks, each in the order of the files, and last what the base loses.
     mutating func judgeAll() -> [CheckedChange] {
         func rank(_ subject: ManifestSet.Subject) -> Int {
             switch subject.content {
@@ -76,12 +80,26 @@ struct CheckJudge {
             case .task: 2
             }
         }
-        let ordered = set.subjects.enumerated().sorted {
+        countBasePools()
+        let earlierNodePools = countBaseNodePools()
+        let changed = set.subjects.filter { base?.has($0) != true }
+        unchanged += set.subjects.count - changed.count
+        let ordered = changed.enumerated().sorted {
             (rank($0.element), $0.offset) < (rank($1.element), $1.offset)
         }
         let first = ordered.filter { rank($0.element) < 2 }.map { judge($0.element) }
-        let nodePools = judgeNodePools()
-        return first + nodePools + ordered.dropFirst(first.count).map { judge($0.element) }
+        let nodePools = judgeNodePools(after: earlierNodePools)
+        let tasks = ordered.dropFirst(first.count).map { judge($0.element) }
+        return first + nodePools + tasks + (base?.deleted(in: set) ?? []).map { judge(deletionOf: $0) }
+    }
+
+    private mutating func countBasePools() {
+        for subject in base?.set.subjects ?? [] {
+            guard case .pool(let pool) = subject.content else { continue }
+            commitments[subject.key] = Commitments.Pool(
+                key: subject.key, labels: subject.labels, namespaceLabels: labels(ofNamespace: subject.key.namespace),
+                admitted: pool.spec)
+        }
     }
 
     private mutating func judge(_ subject: ManifestSet.Subject) -> CheckedChange {
@@ -114,7 +132,7 @@ struct CheckJudge {
             answer: .invalid)
         let change = TargetChange(
             name: "spec", kind: TargetKind(rawValue: subject.kind) ?? .gpuNodePool, target: subject.key.name,
-            targetUID: "given", labels: (subject.json[path: "metadata", "labels"]?.objectValue ?? [:]).stringValues,
+            targetUID: "given", labels: subject.labels,
             operation: .delete, before: subject.json["spec"], after: nil)
         let request = ChangeRequest(
             uid: "given", namespace: subject.key.namespace,
@@ -134,13 +152,16 @@ struct CheckJudge {
         case .pool:
             let pool = try GPUNodePool(json: settled(subject))
             let status = live?.snapshot.pools[subject.key]?.status
+            var admitted = status?.admitted
+            if case .pool(let earlier)? = base?.earlier(subject)?.content { admitted = earlier.spec }
             return PlannedManifest(
-                pool: pool, admitted: status?.admitted, scaling: status?.scaling ?? [],
+                pool: pool, admitted: admitted, scaling: status?.scaling ?? [],
                 unapproved: status?.unapproved ?? [], requester: settings.requester,
                 namespaceLabels: labels)
         case .agent:
             let agent = try AgentConfig(json: settled(subject))
-            let admitted = live?.snapshot.agents[subject.key]?.status.admitted
+            var admitted = live?.snapshot.agents[subject.key]?.status.admitted
+            if case .agent(let earlier)? = base?.earlier(subject)?.content { admitted = earlier.spec }
             return PlannedManifest(
                 agent: agent, admitted: admitted, requester: settings.requester, namespaceLabels: labels)
         }
@@ -148,7 +169,11 @@ struct CheckJudge {
 
     /// The object after its manifest is applied.
     private func settled(_ subject: ManifestSet.Subject) -> JSONValue {
-        guard let live = live?.objects[subject.title] else { return subject.json }
+        guard let live = live?.objects[subject.title] else {
+            var json = subject.json
+            if base?.earlier(subject) != nil { json["metadata"]?["uid"] = "given" }
+            return json
+        }
         var json = TaskOwnedFields.kept(of: live, in: subject.json, written: subject.object.value)
         json["metadata"]?["uid"] = live[path: "metadata", "uid"]
         return json
@@ -183,8 +208,13 @@ struct CheckJudge {
         if let sensitive {
             all.add(sensitive.outcomes)
             assessment = assess(request, all).concealed(as: assessment, resources: sensitive.resources)
+            // It quotes values.
+            assessment.plan.explanation = nil
         }
         checked.plan = assessment.plan
+        checked.targets = outcomes[.cost]
+        checked.hasRequester = settings.requester != nil
+        checked.hasSensitivePools = sensitive != nil
         checked.verdict.rules += assessment.verdict.rules
         checked.advisories = assessment.advisories
         checked.subjects = assessment.subjects
@@ -218,6 +248,7 @@ struct CheckJudge {
         gpuCommitments = gpuContext?.commitments
         let conditional = Set(policies.policies.filter { $0.spec?.matchConditions.isEmpty == false }.map(\.name))
         var assessment = assess(outcomes[.cost], in: context)
+        let dearest = assessment
         if gpuContext != nil || outcomes[.gpus] != outcomes[.cost] {
             assessment.add(assess(outcomes[.gpus], in: gpuContext ?? context), of: .gpus, conditional: conditional)
         }
@@ -226,6 +257,14 @@ struct CheckJudge {
         }
         for choice in outcomes.choices {
             assessment.add(assess([choice], in: context), of: nil, conditional: conditional)
+        }
+        if settings.explains {
+            var request = request
+            request.changes = outcomes[.cost]
+            assessment.plan.explanation = Gate.explain(dearest, of: request, in: context)
+            // Another mix of machines has the higher impact, for a cause of its own.
+            if assessment.plan.impact != dearest.plan.impact { assessment.plan.explanation?.cause = "" }
+            if live == nil { assessment.plan.explanation?.forgetSpending() }
         }
         if !outcomes.wordings.isEmpty { assessment.reword(outcomes.wordings) }
         leaveOutPrices(of: request, in: &assessment)

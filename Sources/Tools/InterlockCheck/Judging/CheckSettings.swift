@@ -21,6 +21,8 @@ package struct CheckSettings: Sendable {
     var agent: RequestingAgent?
     /// Whether costs are not checked without a PriceBook. The cluster may have one.
     package var allowsNoPrices: Bool
+    /// Whether plans get the words and budgets of a summary. A check then takes about twice as long.
+    package var explains: Bool = false
 
     package init(
         namespace: String = "default", namespaceLabels: [String: String]? = nil, region: String? = nil,

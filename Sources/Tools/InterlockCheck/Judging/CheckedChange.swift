@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 
 /// The result for one object or Terraform plan.
@@ -24,6 +25,10 @@ package struct CheckedChange: Sendable {
     /// The required approvals.
     package var approvals = ApprovalStatus()
     package var findings: [Finding] = []
+    /// What the plan's changes do, without sensitive values. For a NodePool in a chart or plan, its dearest mix of machines.
+    package var targets: [TargetChange] = []
+    var hasRequester: Bool = false
+    var hasSensitivePools: Bool = false
 
     var title: String { namespace.isEmpty ? "\(kind) \(name)" : "\(kind) \(namespace)/\(name)" }
 }

@@ -28,10 +28,10 @@ package enum ReplayReport {
             )
         }
         if replay.avoided > .zero {
-            lines.append("The denied changes add \(replay.avoided) \(replay.currency) per hour.")
+            lines.append("The denied changes add \(replay.avoided.text) \(replay.currency) per hour.")
         }
         if replay.held > .zero {
-            lines.append("Changes for \(replay.held) \(replay.currency) per hour would have waited for people.")
+            lines.append("Changes for \(replay.held.text) \(replay.currency) per hour would have waited for people.")
         }
         return lines
     }

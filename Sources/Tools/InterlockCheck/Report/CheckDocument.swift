@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockReports
 import JSON
 import KubeCore
+import Summaries
 
 /// `check -o json`, as docs/check.md describes it. Members are only added, and never removed or changed.
 package enum CheckDocument {
@@ -13,8 +14,9 @@ package enum CheckDocument {
                 "text": .string(report.summary), "policies": report.policyCount.json,
                 "changes": report.changes.count.json, "allowed": report.count(.allowed).json,
                 "approvalNeeded": report.count(.approvalNeeded).json, "denied": report.count(.denied).json,
-                "invalid": report.count(.invalid).json,
+                "invalid": report.count(.invalid).json, "unchanged": report.unchanged.json,
             ],
+            "cost": CheckCost(report.changes).json,
             "changes": .array(report.changes.map(json)), "findings": .array(report.findings.map(json)),
         ]
     }
@@ -32,6 +34,9 @@ package enum CheckDocument {
             document["cost"] = plan.cost?.json
             // The digest is omitted: the plan of the cluster has another one, and only that can be approved.
             document["changes"] = plan.changes.json
+            var summary = change.summary?.json
+            summary?["digest"] = nil
+            document["summary"] = summary
         }
         return .object(document)
     }

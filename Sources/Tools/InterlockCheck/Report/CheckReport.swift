@@ -11,11 +11,19 @@ package struct CheckReport: Sendable {
         case invalid = "Invalid"
     }
 
+    /// What says how the objects of the files were before.
+    enum Comparison: Sendable {
+        case nothing, base, cluster
+    }
+
     /// In the order of the checks.
     package var changes: [CheckedChange] = []
     /// Findings about the input as a whole.
     var remarks: [Finding] = []
     var policyCount = 0
+    var comparison: Comparison = .nothing
+    /// The objects that were not checked, because the base has them in the same form.
+    var unchanged: Int = 0
 
     package init() {}
 
@@ -62,9 +70,23 @@ package struct CheckReport: Sendable {
         let waiting = count(.approvalNeeded)
         if waiting > 0 { parts.append(NumberText.count(waiting, "needs approval", plural: "need approval")) }
         if count(.allowed) > 0 { parts.append("\(count(.allowed)) allowed") }
-        let plans = changes.count { $0.kind == "TerraformPlan" }
+        let plans = changes.count { $0.kind == CheckedChange.terraformPlan }
         let noun = plans == changes.count && plans > 0 ? "plan" : "change"
         let head = "\(NumberText.count(changes.count, noun)) checked against \(policies)"
-        return parts.isEmpty ? "\(head): no findings" : "\(head): \(parts.joined(separator: ", "))"
+        let same =
+            unchanged == 0 ? "" : "; \(NumberText.count(unchanged, "object is", plural: "objects are")) as in the base"
+        return "\(head): \(parts.isEmpty ? "no findings" : parts.joined(separator: ", "))\(same)"
+    }
+
+    /// Says what the sum of all costs is compared with.
+    var costTitle: String {
+        if !changes.isEmpty, changes.allSatisfy({ $0.kind == CheckedChange.terraformPlan }) {
+            return "Cost against Terraform's state"
+        }
+        return switch comparison {
+        case .base: "Cost against the base"
+        case .cluster: "Cost against the cluster"
+        case .nothing: "Cost, with every object of the files as new"
+        }
     }
 }

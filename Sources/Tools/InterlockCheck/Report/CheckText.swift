@@ -15,7 +15,9 @@ package struct CheckText {
     }
 
     package func lines(of report: CheckReport) -> [String] {
-        report.findings.flatMap(lines) + [summary(of: report)]
+        let hasCost = report.comparison == .base && report.answer != .invalid
+        let cost = hasCost ? [printable("\(report.costTitle): \(CheckCost(report.changes).text).")] : []
+        return report.findings.flatMap(lines) + cost + [summary(of: report)]
     }
 
     private func summary(of report: CheckReport) -> String {

@@ -96,7 +96,7 @@ struct JournalReadersTests {
             #expect(stricter.differences.contains { $0.entry.object.name == "more" && $0.after == .deny })
             // Two more nodes of 8 GPUs, at 10 each.
             #expect(stricter.avoided == Money(160))
-            #expect(ReplayReport.lines(stricter).contains("The denied changes add 160 USD per hour."))
+            #expect(ReplayReport.lines(stricter).contains("The denied changes add 160.00 USD per hour."))
         }
     }
 

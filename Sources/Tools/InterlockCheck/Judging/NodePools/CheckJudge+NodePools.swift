@@ -1,21 +1,29 @@
+import Gate
 import InterlockAPI
 import KubeCore
 import Machines
 import Terraform
 
 extension CheckJudge {
-    /// Checks each NodePool of the files as a new pool.
-    mutating func judgeNodePools() -> [CheckedChange] {
+    /// Checks each NodePool of the files against the one of its name in the base, or else as a new pool.
+    ///
+    /// - Parameter earlier: those of the base.
+    mutating func judgeNodePools(after earlier: [NamedNodePool]) -> [CheckedChange] {
         var changes: [CheckedChange] = []
-        var repeats: [String: Int] = [:]
+        var used = Set(earlier.map(\.target))
+        var left = Dictionary(grouping: earlier, by: \.name)
         for manifest in set.nodePools {
             for entry in manifest.entries {
                 let name = manifest.name(of: entry)
-                // Pools of the same name add up, also with a GPUNodePool.
-                if isCommitted(name) { repeats[name] = repeats[name] ?? 1 }
-                repeats[name, default: 0] += 1
-                let count = repeats[name, default: 1]
-                changes.append(judge(entry, of: manifest, name: name, target: count == 1 ? name : "\(name) (\(count))"))
+                let same = left[name]?.firstIndex { $0.entry.pool.spec == entry.pool.spec }
+                let old = (same ?? left[name]?.indices.first).flatMap { left[name]?.remove(at: $0) }
+                guard same == nil else {
+                    unchanged += 1
+                    continue
+                }
+                let target = old?.target ?? freeTarget(named: name, among: &used)
+                let new = NamedNodePool(manifest: manifest, entry: entry, target: target)
+                changes.append(judge(new, from: old, isDeleted: false))
             }
             guard let clause = manifest.unread else { continue }
             let object = manifest.object
@@ -26,22 +34,32 @@ extension CheckJudge {
             conclude(&checked) { _ in object.place }
             changes.append(checked)
         }
-        return changes
+        // A pool that could not be read is not deleted.
+        guard set.isComplete, set.nodePools.allSatisfy({ $0.unread == nil }) else { return changes }
+        let deleted = Set(left.values.joined().map(\.target))
+        return changes + earlier.filter { deleted.contains($0.target) }.map { judge($0, from: $0, isDeleted: true) }
     }
 
-    private mutating func judge(
-        _ entry: NodePoolManifest.Entry, of manifest: NodePoolManifest, name: String, target: String
-    ) -> CheckedChange {
+    private mutating func judge(_ pool: NamedNodePool, from old: NamedNodePool?, isDeleted: Bool) -> CheckedChange {
+        let (manifest, entry, target) = (pool.manifest, pool.entry, pool.target)
         var checked = CheckedChange(
-            kind: "NodePool", namespace: "", name: name, place: manifest.place(of: entry), answer: .allowed)
+            kind: "NodePool", namespace: "", name: pool.name, place: manifest.place(of: entry), answer: .allowed)
         let governor = entry.pool.spec.name.flatMap(governor(ofNodePool:))
-        guard let edit = NodePoolEdit(name: target, before: nil, after: entry.pool.spec, in: market, governor: governor)
-        else {
-            return checked
-        }
+        guard
+            let edit = NodePoolEdit(
+                name: target, before: old?.entry.pool.spec, after: isDeleted ? nil : entry.pool.spec, in: market,
+                governor: governor)
+        else { return checked }
         var outcomes = edit.outcomes
         outcomes.wordings += ["\(settings.namespace)/\(target)", target].map { ("GPUNodePool \($0)", checked.title) }
         judge(request(uid: "nodepool"), outcomes: outcomes, &checked)
+        if let spec = pool.spec, old == nil || old?.spec != nil {
+            // Readers know the manifest, not the mix that stands for it.
+            checked.targets = [
+                TargetChange(
+                    name: "spec", kind: .gpuNodePool, target: target, before: old?.spec, after: isDeleted ? nil : spec)
+            ]
+        }
         let whole = checked.place
         let size = manifest.place(of: entry.pool.size, in: entry, isKey: true)
         checked.findings += remarks(on: edit, at: size, about: checked.title)

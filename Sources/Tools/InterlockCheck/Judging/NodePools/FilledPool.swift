@@ -95,7 +95,8 @@ struct FilledPool: Equatable {
             return "\(share.nodes) × \(spec.instanceType ?? spec.gpuClass) \(spec.capacityType.rawValue)"
                 + (isAssumed ? " at the price of \(spec.region)" : "")
         }
-        return "at most \(parts.joined(separator: ", ")) and \(Money(millionths: Int64(clamping: total))) \(currency) "
+        return
+            "at most \(parts.joined(separator: ", ")) and \(Money(millionths: Int64(clamping: total)).text) \(currency) "
             + "per hour (\(machines.joined(separator: ", ")))"
     }
 }

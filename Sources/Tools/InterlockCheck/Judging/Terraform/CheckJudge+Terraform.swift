@@ -9,7 +9,8 @@ extension CheckJudge {
     mutating func judge(_ input: PlanInput, from source: TerraformSource? = nil) -> CheckedChange {
         let place = SourcePlace(source: input.name)
         var checked = CheckedChange(
-            kind: "TerraformPlan", namespace: settings.namespace, name: input.name, place: place, answer: .invalid)
+            kind: CheckedChange.terraformPlan, namespace: settings.namespace, name: input.name, place: place,
+            answer: .invalid)
         switch input.content {
         case .failure(let error):
             checked.findings.append(

@@ -9,10 +9,11 @@ struct CheckCommand: AsyncParsableCommand {
         commandName: "check",
         abstract: "Check manifests and Terraform plans against policies, in CI or before a commit.",
         discussion: """
-            Gives the same verdict as the controller, and names the rules and approvers. Without a cluster, every object counts as \
-            new. The command writes nothing.
+            Gives the same verdict as the controller, and names the rules and approvers. Without a cluster or --base, every object \
+            counts as new. The command writes nothing.
 
-              interlock check -f deploy/ --policy policies/
+              interlock check deploy/ --policy policies/
+              interlock check deploy/ --base ../main/deploy/ --policy policies/ -o markdown
               interlock check -f nodepools/ --policy policies/ --region us-east-1
               kustomize build overlays/prod | interlock check -f - --policy policies/
               terraform show -json plan.tfplan | interlock check --terraform - --policy policies/ --namespace-label env=prod
@@ -27,6 +28,9 @@ struct CheckCommand: AsyncParsableCommand {
             Exit codes: 0 allowed, 1 invalid input, 2 approval needed, 3 denied. If several apply, the first of 1, 3 and 2.
             """)
 
+    @Argument(help: ArgumentHelp("Files or folders to check, as with -f.", valueName: "path"))
+    var paths: [String] = []
+
     @Option(
         name: [.customShort("f"), .customLong("filename")],
         help: ArgumentHelp(
@@ -37,6 +41,14 @@ struct CheckCommand: AsyncParsableCommand {
         name: .long, parsing: .upToNextOption,
         help: ArgumentHelp("Files or folders with policies, prices and namespaces.", valueName: "path"))
     var policy: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "The same files before the change, as on the base branch of a pull request. Repeatable.",
+            discussion:
+                "Their objects count as admitted. Only what differs is checked, and what is missing is deleted.",
+            valueName: "path"))
+    var base: [String] = []
 
     @Option(
         help: ArgumentHelp(
@@ -96,21 +108,38 @@ struct CheckCommand: AsyncParsableCommand {
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = CheckFormat.text
 
+    @Option(
+        help: ArgumentHelp(
+            "The most bytes of -o markdown, or 0 for no limit. The comment says what it leaves out.", valueName: "bytes"
+        ))
+    var commentSize = CheckComment.usualBytes
+
+    private var subjects: [String] { files + paths }
+
     func validate() throws {
-        if files.isEmpty, policy.isEmpty, terraform.isEmpty {
+        if subjects.isEmpty, policy.isEmpty, terraform.isEmpty {
             throw ValidationError("there is nothing to check: name files with -f, or a plan with --terraform")
         }
         if source != nil, terraform.isEmpty {
             throw ValidationError("--source needs the plan in --terraform")
         }
         if region?.isEmpty == true { throw ValidationError("--region needs a name, such as us-east-1") }
-        if (files + policy + terraform).count(where: { $0 == "-" }) > 1 {
+        if !base.isEmpty, subjects.isEmpty {
+            throw ValidationError("--base needs the files after the change; name them with -f")
+        }
+        if !base.isEmpty, connection.kubeconfig != nil || connection.context != nil {
+            throw ValidationError("--base and the cluster both say what exists before the change; use only one of them")
+        }
+        guard commentSize == 0 || commentSize >= CheckComment.leastBytes else {
+            throw ValidationError("--comment-size must be 0, or at least \(CheckComment.leastBytes)")
+        }
+        if (subjects + base + policy + terraform).count(where: { $0 == "-" }) > 1 {
             throw ValidationError("standard input can be read only once, so use - only once")
         }
     }
 
     func run() async throws {
-        let input = try CheckInput(files: files, policies: policy, plans: terraform, source: source)
+        let input = try CheckInput(files: subjects, policies: policy, plans: terraform, source: source, base: base)
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         var report = CheckReport()
         if connection.kubeconfig != nil || connection.context != nil {
@@ -129,6 +158,8 @@ struct CheckCommand: AsyncParsableCommand {
         switch output {
         case .text: CheckText(terminal: terminal, texts: input.texts).lines(of: report).forEach { terminal.line($0) }
         case .json: print(DocumentText.of(CheckDocument.json(report)))
+        case .yaml: print(DocumentText.yaml(of: CheckDocument.json(report)))
+        case .markdown: print(CheckComment.text(report, limit: commentSize == 0 ? nil : commentSize))
         case .sarif: print(DocumentText.of(SARIFDocument.json(report)))
         case .junit: print(JUnitDocument.text(report))
         }
@@ -136,12 +167,14 @@ struct CheckCommand: AsyncParsableCommand {
     }
 
     private func settings(namespace: String, isLive: Bool) -> CheckSettings {
-        CheckSettings(
+        var settings = CheckSettings(
             namespace: namespace,
             namespaceLabels: namespaceLabels.isEmpty
                 ? nil : Dictionary(namespaceLabels.map { ($0.key, $0.value) }) { _, last in last },
             region: region, requester: user, groups: groups.isEmpty ? nil : groups, now: now?.time ?? .systemNow(),
             allowsUnknown: allowUnknown || !failOnUnknown, failsOnUnread: failOnUnread, allowsNoPrices: !isLive)
+        settings.explains = !base.isEmpty || [.json, .yaml, .markdown].contains(output)
+        return settings
     }
 }
 
@@ -149,6 +182,8 @@ struct CheckCommand: AsyncParsableCommand {
 enum CheckFormat: String, ExpressibleByArgument, CaseIterable {
     case text
     case json
+    case yaml
+    case markdown
     case sarif
     case junit
 }

@@ -1,0 +1,64 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// The files before a change, as the base branch of a pull request has them. What they declare counts as admitted.
+struct BaseSide {
+    let set: ManifestSet
+
+    /// Its policies and prices decide nothing.
+    init(_ texts: [SourceText], defaultNamespace: String) {
+        var set = ManifestSet(defaultNamespace: defaultNamespace)
+        set.add(texts, for: .subjects)
+        self.set = set
+    }
+
+    func earlier(_ subject: ManifestSet.Subject) -> ManifestSet.Subject? {
+        set.subject(ofKind: subject.kind, subject.key)
+    }
+
+    /// Whether nothing that the gate sees has changed.
+    func has(_ subject: ManifestSet.Subject) -> Bool {
+        guard let earlier = earlier(subject) else { return false }
+        return earlier.json["spec"] == subject.json["spec"] && earlier.labels == subject.labels
+    }
+
+    /// The pools and agents that `head` no longer has. Removing a task's file undoes nothing.
+    func deleted(in head: ManifestSet) -> [ManifestSet.Subject] {
+        guard head.isComplete else { return [] }
+        return set.subjects.filter { $0.kind != AgentTask.kind.kind && head.subject(ofKind: $0.kind, $0.key) == nil }
+    }
+
+    /// What a reader must know about the comparison. An error in the base is only a warning, because the change may mend it.
+    func remarks(on head: ManifestSet) -> [Finding] {
+        func warning(_ message: String, at place: SourcePlace = SourcePlace(source: "")) -> Finding {
+            Finding(level: .warning, rule: "check/base", message: message, place: place)
+        }
+        let unread = set.findings.filter { $0.level == .invalid && $0.rule != "manifest/empty" }.map {
+            warning(
+                "the base cannot be read here, so its object counts as new: \($0.message)",
+                at: SourcePlace(source: $0.place.description))
+        }
+        guard head.isComplete else { return unread }
+        let policies = set.policies.filter { old in
+            !head.policies.contains { $0.name == old.name && $0.spec == old.spec }
+        }
+        let books = set.books.filter { old in
+            !head.books.contains { $0.metadata.name == old.metadata.name && $0.spec == old.spec }
+        }
+        return unread
+            + (policies.map { "GuardPolicy \($0.name)" } + books.map { "PriceBook \($0.metadata.name)" }).map {
+                warning("\($0) of the base is changed or removed, and its old form does not count in this check")
+            }
+    }
+}
+
+extension ManifestSet {
+    /// False if an object could not be read. It would look deleted.
+    var isComplete: Bool { !findings.contains { $0.level == .invalid } }
+}
+
+extension ManifestSet.Subject {
+    var labels: [String: String] { (json[path: "metadata", "labels"]?.objectValue ?? [:]).stringValues }
+}
