@@ -96,7 +96,7 @@ let package = Package(
 
         Layer.network.systemLibrary("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev", yum: "libcurl-devel"),
         Layer.network.systemLibrary("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", yum: "zlib-devel"),
-        Layer.network.library("MCP", ["JSON"], settings: quickly),
+        Layer.network.library("MCP", ["JSON", "Text"], settings: quickly),
         Layer.network.library("OpenTelemetry", ["JSON", "Protobuf", "Text"]),
         Layer.network.library("TLS", ["COpenSSL", nioCore]),
         Layer.network.library("HTTP", ["CCurl"]),
@@ -202,8 +202,10 @@ let package = Package(
         Layer.tools.library(
             "InterlockAgentTools",
             [
-                "Controllers", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "InterlockCheck", "InterlockClient",
-                "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "MCP", system,
+                "Controllers", "Cryptography", "DevCluster", "Differences", "Gate", "HTTP", "HTTPServer",
+                "InterlockAPI",
+                "InterlockCheck", "InterlockClient", "InterlockReports", "JSON", "KubeClient", "KubeCore",
+                "KubeRuntime", "MCP", "Summaries", "Text", system,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockPrices",

@@ -34,12 +34,14 @@ async def scale(client: Client, pool: str, nodes: int) -> str:
     state = await ask(
         client,
         "request_change",
+        # With the same key, a call that got no answer can be repeated.
+        key=f"inc-4211-{pool}-{nodes}",
         objective="Bring checkout p95 back under 800 ms",
         justification="SLO breach INC-4211",
         changes=changes(),
     )
     while state.get("hasEnded") is False:
-        state = await ask(client, "wait_for_change", name=state["name"])
+        state = await ask(client, "wait_for_change", name=state["name"], seconds=30)
     return f"{nodes} nodes: {state.get('state', 'not requested')}"
 
 

@@ -15,3 +15,23 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [gpunodepools, agentconfigs]
   verbs: [get, list, watch]
+---
+# Lets an agent read the workloads that it asks to change, so that check_change can count their GPUs. It is a role of its own, because
+# the environment of a pod can contain credentials. Bind it in a namespace, beside interlock-agent.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: interlock-workload-reader
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [apps]
+  resources: [deployments, statefulsets]
+  verbs: [get, list]
+- apiGroups: [autoscaling]
+  resources: [horizontalpodautoscalers]
+  verbs: [get, list]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get]

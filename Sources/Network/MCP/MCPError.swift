@@ -21,6 +21,15 @@ public struct MCPError: Error, Sendable, Hashable {
         self.data = data
     }
 
+    static func unsupported(_ revision: String, supported: [String]) -> MCPError {
+        MCPError(
+            .unsupportedRevision, "revision \(revision.prefix(40)) is not supported",
+            data: ["supported": .array(supported.map(JSONValue.string)), "requested": .string(revision)])
+    }
+
+    /// For bytes that are no message.
+    public init(_ error: JSONError) { self.init(.invalidJSON, "the message is not valid JSON: \(error)") }
+
     var json: JSONValue {
         var error: JSONObject = ["code": .integer(code.rawValue), "message": .string(message)]
         error["data"] = data

@@ -9,6 +9,10 @@ public struct MCPServer: Sendable {
     public static let earlierRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
     /// For every transport.
     public static let maximumMessageBytes = 1 << 20
+    /// The only revision with batches, and the one of a request over HTTP that names none.
+    static let batchRevision = "2025-03-26"
+    /// The calls of a batch run at the same time.
+    static let maximumBatch = 32
 
     let name: String
     let version: String
@@ -23,13 +27,40 @@ public struct MCPServer: Sendable {
         self.tools = tools
     }
 
-    /// The answer to a message; nil for notifications and for answers of the client.
+    /// The answer to a message or a batch; nil for notifications and for answers of the client.
     public func answer(_ message: JSONValue) async -> JSONValue? {
+        guard let batch = message.arrayValue else { return await answer(one: message) }
+        if let problem = Self.problem(withBatch: batch) { return Self.message(.null, error: problem) }
+        let answers = await withTaskGroup(of: (Int, JSONValue?).self) { group in
+            for (index, message) in batch.enumerated() { group.addTask { (index, await answer(one: message)) } }
+            var answers = [JSONValue?](repeating: nil, count: batch.count)
+            for await (index, answer) in group { answers[index] = answer }
+            return answers.compactMap(\.self)
+        }
+        return answers.isEmpty ? nil : .array(answers)
+    }
+
+    private static func problem(withBatch batch: [JSONValue]) -> MCPError? {
+        guard (1...maximumBatch).contains(batch.count) else {
+            return MCPError(.invalidRequest, "a batch has 1 to \(maximumBatch) messages")
+        }
+        guard batch.allSatisfy({ MCPRequest.revision(of: $0) == nil && $0["method"] != "initialize" }) else {
+            return MCPError(.invalidRequest, "only revision \(batchRevision) has batches, and only after initialize")
+        }
+        return nil
+    }
+
+    private func answer(one message: JSONValue) async -> JSONValue? {
+        let id = MCPRequest.id(of: message)
         guard let method = message["method"]?.stringValue else {
             let isAnswer = message["result"] != nil || message["error"] != nil
-            return isAnswer ? nil : Self.message(.null, error: MCPError(.invalidRequest, "a request needs a method"))
+            return isAnswer ? nil : Self.message(id, error: MCPError(.invalidRequest, "a request needs a method"))
         }
-        guard let id = message["id"], !id.isNull else { return nil }
+        guard message["id"] != nil else { return nil }
+        guard !id.isNull, message["jsonrpc"] == "2.0" else {
+            let rule = "a request needs jsonrpc 2.0, and a string or an integer as its id"
+            return Self.message(id, error: MCPError(.invalidRequest, rule))
+        }
         do throws(MCPError) {
             let request = try MCPRequest(method, message["params"])
             var result = try await result(of: request)
@@ -69,7 +100,7 @@ public struct MCPServer: Sendable {
             if request.isCurrent { (result["ttlMs"], result["cacheScope"]) = (3_600_000, "private") }
             return result
         case "tools/call": return try await call(request.parameters)
-        default: throw MCPError(.unknownMethod, "there is no method \(request.method)")
+        default: throw MCPError(.unknownMethod, "there is no method \(request.method.prefix(80))")
         }
     }
 
@@ -78,7 +109,7 @@ public struct MCPServer: Sendable {
             let names = tools.map(\.name).joined(separator: ", ")
             throw MCPError(.invalidParameters, "there is no such tool; the tools are \(names)")
         }
-        let arguments = parameters["arguments"]?.objectValue ?? [:]
+        let arguments = try MCPRequest.object(parameters["arguments"], named: "arguments")
         if let problem = tool.problem(with: arguments) { return Self.failure(problem) }
         let trace = parameters["_meta"]?["traceparent"]?.stringValue
         switch await tool.call(MCPTool.Call(arguments: arguments, traceParent: trace)) {

@@ -1,9 +1,11 @@
 """An agent asks over MCP, and a model proposes changes. check.py runs this, too."""
 
+import http.client
 import json
 import os
 import subprocess
 import sys
+import urllib.parse
 
 from model import scripted
 from stage import EXAMPLE, INTERLOCK, stage, wait
@@ -26,22 +28,30 @@ def as_agent(place):
         place.approve("agenttask/" + wait("the agent's task", name).split("/")[1], "INC-4213")
         output = agent.communicate(timeout=60)[0]
         assert output.strip().endswith("nodes: Succeeded"), output
-    with step("clients of earlier revisions work, too"):
+    with step("clients of earlier revisions work, and calls are answered after the end of the input"):
+        pools = {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "list_pools"}}
         messages = [
-            {"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"protocolVersion": "2025-06-18"}},
+            {"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"protocolVersion": "2025-03-26"}},
             {"jsonrpc": "2.0", "method": "notifications/initialized"},
-            {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "list_pools"}},
+            [pools, {"jsonrpc": "2.0", "id": 3, "method": "tools/call", "params": {"name": "list_budgets"}}],
         ]
-        process = subprocess.Popen(
-            [INTERLOCK, "mcp", *options], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        for message in messages:
-            process.stdin.write(json.dumps(message) + "\n")
-        process.stdin.flush()
-        answers = sorted((json.loads(process.stdout.readline()) for _ in range(2)), key=lambda a: a["id"])
-        process.stdin.close()
-        assert process.wait(2) == 0
-        assert answers[0]["result"]["protocolVersion"] == "2025-06-18"
-        assert answers[1]["result"]["structuredContent"]["pools"][0]["name"] == "h100-checkout"
+        lines = "".join(json.dumps(message) + "\n" for message in messages)
+        ended = subprocess.run([INTERLOCK, "mcp", *options], input=lines, capture_output=True, text=True, check=True)
+        first, batch = sorted(map(json.loads, ended.stdout.splitlines()), key=lambda answer: isinstance(answer, list))
+        assert first["result"]["protocolVersion"] == "2025-03-26"
+        assert batch[0]["result"]["structuredContent"]["pools"][0]["name"] == "h100-checkout"
+        assert batch[1]["result"]["structuredContent"]["budgets"][0]["maxHourly"].startswith("700")
+    with step("over HTTP, a token that the API server does not know gets 401"):
+        command = [INTERLOCK, "mcp", "--listen", "127.0.0.1:0", *options]
+        with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as server:
+            try:
+                address = urllib.parse.urlsplit(server.stderr.readline().split()[-1])
+                connection = http.client.HTTPConnection(address.netloc)
+                connection.request("POST", address.path, json.dumps(messages[0]), {"Authorization": "Bearer expired"})
+                answer = connection.getresponse()
+                assert (answer.status, answer.getheader("WWW-Authenticate")) == (401, 'Bearer error="invalid_token"')
+            finally:
+                server.terminate()
 
 
 def scale(nodes):

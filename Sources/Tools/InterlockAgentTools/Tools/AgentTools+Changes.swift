@@ -2,41 +2,40 @@ import InterlockAPI
 import InterlockCheck
 import InterlockClient
 import JSON
+import KubeClient
 import KubeCore
+import KubeRuntime
 import MCP
 
 extension AgentTools {
     /// The gate's answer, from the rules of the cluster.
-    func check(_ call: MCPTool.Call) async throws -> JSONObject {
+    func check(_ call: MCPTool.Call) async throws -> CheckAnswer {
         let task = try RequestedTask(call, agent: agent, namespace: session.namespace)
-        let check = try await ChangeCheck(session)
-        guard let change = check.result(of: task) else {
-            var answer: JSONObject = [
-                "answer": "Denied", "reasons": [.string(check.problems(of: task) ?? "the change cannot be read")],
-            ]
-            answer["wouldPass"] = check.alternatives(to: task)
-            return answer
+        let check = try await ChangeCheck(session, as: knownCaller).reading(targetsOf: task)
+        guard let change = check.explaining.result(of: task) else {
+            throw ClientError(.invalid, check.problems(of: task) ?? "the change cannot be read")
         }
-        var answer: JSONObject = ["answer": .string(change.answer.rawValue)]
-        answer["reasons"] = .array(change.findings.map { .string($0.message) })
-        answer["cost"] = change.plan?.cost?.json
-        if !change.approvals.needed.isEmpty { answer["approvers"] = change.approvals.needed.json }
-        if change.answer != .allowed { answer["wouldPass"] = check.alternatives(to: task) }
-        answer["caveat"] = check.caveat?.json
-        return answer
+        return CheckAnswer(
+            change: change,
+            differences: check.differences(of: change),
+            alternatives: change.answer == .allowed ? [] : check.sizes(insteadOf: task), caveat: check.caveat)
     }
 
-    /// Creates the task, and waits a moment for the first answer.
-    func request(_ call: MCPTool.Call) async throws -> JSONObject {
-        let name = try await create(try RequestedTask(call, agent: agent, namespace: session.namespace))
-        let found = try await session.wait(
-            for: AgentTask.kind, namespace: session.namespace, name: name, limit: .seconds(10)
-        ) { json in
-            let phase = json?[path: "status", "phase"]?.stringValue
-            return json == nil || (phase != nil && phase != TaskPhase.planning.rawValue)
+    /// Creates the task unless an earlier call did, and waits a moment for the first answer.
+    func request(_ call: MCPTool.Call) async throws -> TaskState {
+        let end = ContinuousClock.now + .seconds(WaitingTime.usual)
+        for argument in ["objective", "justification"] { _ = try ToolArguments.text(argument, in: call) }
+        let requested = try RequestedTask(call, agent: agent, namespace: session.namespace)
+        let identity = try RequestIdentity(
+            key: call.arguments[RequestIdentity.argument], spec: try requested.spec, user: try await caller().user)
+        let (task, isRepeated) = try await createOnce(requested, identity)
+        var state = TaskState(task: await planned(task, until: end), isRepeated: isRepeated)
+        if isRepeated, identity.key == nil {
+            state.note = "you asked for the same before, and this is that task; to ask again, give a new key"
         }
-        var state = try self.state(found.object, name)
-        if state["state"] == TaskPhase.denied.json { state["wouldPass"] = try await alternatives(to: call) }
+        if state.task.presentPhase == .denied, requested.pool != nil {
+            state.alternatives = await alternatives(to: requested, until: end + .seconds(1))
+        }
         return state
     }
 
@@ -46,62 +45,47 @@ extension AgentTools {
         return created[path: "metadata", "name"]?.stringValue ?? ""
     }
 
-    /// Nil if the agent may not read the rules. Then the reasons must do.
-    private func alternatives(to call: MCPTool.Call) async throws -> JSONValue? {
-        let task = try RequestedTask(call, agent: agent, namespace: session.namespace)
+    private func createOnce(
+        _ requested: RequestedTask, _ identity: RequestIdentity
+    ) async throws -> (task: AgentTask, isRepeated: Bool) {
+        var latest: AgentTask?
+        if identity.key == nil {
+            latest = try await objects(AgentTask.self, labelled: identity.selector)
+                .filter { $0.isRequested(by: identity.user) }
+                .max { ($0.metadata.creationTimestamp ?? "") < ($1.metadata.creationTimestamp ?? "") }
+            if let latest, RequestIdentity.isRepetition(of: latest, now: .systemNow()) { return (latest, true) }
+        }
+        let name = identity.name(after: latest)
         do {
-            return try await ChangeCheck(session).alternatives(to: task)
-        } catch  where ClientError(error).kind == .forbidden {
-            return nil
+            let created = try await session.create(identity.marked(requested, name: name).json, fieldManager: "mcp")
+            return (try AgentTask(json: created), false)
+        } catch let error as APIError where error.isAlreadyExists {
+            let existing = try await task(named: name)
+            try identity.confirm(existing)
+            return (existing, true)
         }
     }
 
-    func state(of call: MCPTool.Call) async throws -> JSONObject {
-        let name = try Self.name(in: call)
-        return try state(try await session.find(AgentTask.kind, namespace: session.namespace, name: name), name)
+    /// The task after the controller's first answer, or at `end`.
+    ///
+    /// It has been written, and the agent must learn that: after a failed wait, it is the task as it was.
+    func planned(_ task: AgentTask, until end: ContinuousClock.Instant) async -> AgentTask {
+        (try? await changed(task, until: end) { $0.presentPhase != .planning || $0.isObserved && $0.status.isHeld })
+            ?? task
     }
 
-    /// Clients give up after a minute, so this returns before, and says when to ask again.
-    func wait(for call: MCPTool.Call) async throws -> JSONObject {
-        let name = try Self.name(in: call)
-        let before = try await session.find(AgentTask.kind, namespace: session.namespace, name: name)
-        let phase = before?[path: "status", "phase"]
-        guard let current = phase?.stringValue, TaskPhase(rawValue: current)?.isEnd != true else {
-            return try state(before, name)
+    /// Empty if the agent may not read the rules, or they are not read in time. Then the reasons must do.
+    private func alternatives(to task: RequestedTask, until end: ContinuousClock.Instant) async -> [Alternative] {
+        await withTaskGroup(of: [Alternative]?.self) { group in
+            group.addTask {
+                try? await ChangeCheck(session, as: knownCaller).reading(targetsOf: task).sizes(insteadOf: task)
+            }
+            group.addTask {
+                try? await Task.sleep(until: end)
+                return nil
+            }
+            defer { group.cancelAll() }
+            return (await group.next() ?? nil) ?? []
         }
-        let found = try await session.wait(
-            for: AgentTask.kind, namespace: session.namespace, name: name, limit: .seconds(45)
-        ) { $0?[path: "status", "phase"] != phase }
-        return try state(found.object, name)
-    }
-
-    private static func name(in call: MCPTool.Call) throws -> String {
-        guard let name = call.arguments["name"]?.stringValue, !name.isEmpty else {
-            throw ClientError(.invalid, "name must be the name that request_change returned")
-        }
-        return name
-    }
-
-    /// What an agent needs to know about its task, and no more.
-    private func state(_ json: JSONValue?, _ name: String) throws -> JSONObject {
-        guard let json else {
-            throw ClientError(.notFound, "there is no task \(printable(name)) in namespace \(session.namespace)")
-        }
-        let task = try AgentTask(json: json)
-        let status = task.status
-        var state: JSONObject = [
-            "name": .string(name), "state": .string((status.phase ?? .planning).rawValue),
-            "hasEnded": .bool(status.phase?.isEnd == true),
-        ]
-        state["message"] = status.message?.json
-        let reasons = (status.verdict?.rules ?? []).filter { $0.decision != .allow }.map(\.message)
-        if !reasons.isEmpty, status.admission == nil { state["reasons"] = reasons.json }
-        state["cost"] = status.plan?.cost?.json
-        state["waitsFor"] = status.needs?.json
-        state["leaseUntil"] = status.lease?.until?.json
-        if status.phase?.isEnd != true {
-            state["askAgainAfterSeconds"] = status.phase == .awaitingApproval ? 60 : 5
-        }
-        return state
     }
 }

@@ -1,11 +1,8 @@
-import Gate
 import InterlockAPI
 import InterlockClient
-import InterlockReports
 import JSON
 import KubeClient
 import KubeCore
-import KubeRuntime
 import MCP
 
 /// What an agent can ask Interlock, with the agent's own rights.
@@ -13,6 +10,8 @@ package struct AgentTools: Sendable {
     package let session: ClusterSession
     /// The name of its AgentConfig; nil if each request names it.
     package let agent: String?
+    /// The user of the session, where the API server has just named it.
+    var knownCaller: Caller?
 
     package init(session: ClusterSession, agent: String?) {
         self.session = session
@@ -23,56 +22,98 @@ package struct AgentTools: Sendable {
         MCPServer(
             name: "interlock", version: InterlockVersion.text,
             instructions: """
-                Interlock decides on changes to infrastructure. Find out with check_change what a change costs and whether it would \
-                pass. Ask for it with request_change. If people must approve it, wait_for_change waits up to 45 seconds; call it \
-                again later, or do other work. A denied change has reasons, and often a smaller change that would pass.
-                """,
-            tools: [
-                MCPTool(
-                    "list_pools",
-                    "Lists the GPU node pools with their size and hourly cost. With sizeIn GPUs, replicas, floor and ceiling count GPUs."
-                ) { _ in
-                    await answer { try await pools() }
-                },
-                MCPTool("list_prices", "Lists the prices of GPUs, instance types and models.") { _ in
-                    await answer { try await prices() }
-                },
-                MCPTool("list_budgets", "Lists this month's budgets with the money that is left.") { _ in
-                    await answer { try await budgets() }
-                },
-                MCPTool("list_rules", "Lists the policies for this namespace in words.") { _ in
-                    await answer { try await rules() }
-                },
-                MCPTool(
-                    "check_change",
-                    "Says what a change would cost, whether it would pass, and who would have to approve it. Changes nothing.",
-                    arguments: RequestedTask.arguments, required: ["changes"]
-                ) { call in await answer { try await check(call) } },
-                MCPTool(
-                    "request_change",
-                    "Asks for a change. Interlock carries it out when the policies and approvers allow it.",
-                    arguments: RequestedTask.arguments, required: ["objective", "justification", "changes"],
-                    isReadOnly: false
-                ) { call in await answer { try await request(call) } },
-                MCPTool(
-                    "get_change", "Says how a requested change stands.", arguments: Self.name, required: ["name"]
-                ) { call in await answer { try await state(of: call) } },
-                MCPTool(
-                    "wait_for_change", "Waits until a requested change has another state, for 45 seconds at most.",
-                    arguments: Self.name, required: ["name"]
-                ) { call in await answer { try await wait(for: call) } },
-            ])
+                Interlock decides on changes to infrastructure. whoami says who you are and what you can spend, and get_object \
+                reads what you want to change. Find out with check_change what a change costs and whether it would pass. Ask for \
+                it with request_change, and give it a key, so that you can repeat the call safely. Then call wait_for_change until \
+                hasEnded is true; if people must approve, do other work in between. A denied change has reasons, and often a \
+                smaller change that would pass.
+                """, tools: readingTools + requestingTools + taskTools)
     }
 
-    private static let name: JSONObject = [
-        "name": ["type": "string", "description": "The name that request_change returned."]
-    ]
+    private var readingTools: [MCPTool] {
+        [
+            tool(
+                "whoami", "Says who you are, which agents you may act as, and what is left of your budgets.",
+                answer: Identity.shape
+            ) { _ in try await identity() },
+            tool(
+                "list_pools",
+                "Lists the GPU node pools with their size and hourly cost. With sizeIn GPUs, replicas, floor and ceiling count GPUs.",
+                answer: PoolList.shape
+            ) { _ in try await objects(GPUNodePool.self) },
+            tool("list_prices", "Lists the prices of GPUs, instance types and models.", answer: Self.priceShape) { _ in
+                try await objects(PriceBook.self)
+            },
+            tool("list_budgets", "Lists your budgets with the money that is left.", answer: BudgetList.shape) { _ in
+                try await budgets(of: try await standing())
+            },
+            tool("list_rules", "Lists the policies for you in this namespace in words.", answer: Self.ruleShape) { _ in
+                try await rules(for: try await standing())
+            },
+            tool(
+                "get_object",
+                "Reads an object of your namespace, such as a Deployment or a GPUNodePool. Never a Secret.",
+                arguments: ToolArguments.object, answer: Self.objectShape
+            ) { try await object(named: $0.arguments) },
+        ]
+    }
 
-    private func answer(_ body: () async throws -> JSONObject) async -> MCPTool.Answer {
-        do {
-            return .result(try await body())
-        } catch {
-            return .failure(roleAdvice(after: error) ?? ClientError(error).message)
+    private var requestingTools: [MCPTool] {
+        [
+            tool(
+                "check_change",
+                "Says what a request would change and cost, whether it would pass, and who would have to approve it. Changes nothing.",
+                arguments: ToolArguments.check, answer: CheckAnswer.shape
+            ) { try await check($0) },
+            tool(
+                "request_change",
+                """
+                Asks for a change. Interlock carries it out when the policies and approvers allow it. verify checks the result, \
+                and onFailure Rollback takes the change back if a check fails.
+                """, arguments: ToolArguments.request, answer: TaskState.shape, effect: .writes(isIdempotent: false)
+            ) { try await request($0) },
+        ]
+    }
+
+    private var taskTools: [MCPTool] {
+        [
+            tool(
+                "get_change", "Says how a requested change stands.", arguments: ToolArguments.task,
+                answer: TaskState.shape
+            ) { TaskState(task: try await task(named: try ToolArguments.name(in: $0))) },
+            tool(
+                "wait_for_change",
+                "Waits a few seconds for a requested change to get another state, and says how it stands.",
+                arguments: ToolArguments.wait, answer: TaskState.shape
+            ) { try await wait(for: $0) },
+            tool("list_changes", "Lists the changes that you requested.", answer: TaskList.shape) { _ in
+                try await ownTasks()
+            },
+            tool(
+                "cancel_change", "Withdraws a change of yours that has not begun, or ends your lease early.",
+                arguments: ToolArguments.withdrawal, answer: Withdrawal.shape, effect: .writes(isIdempotent: true)
+            ) { try await withdraw($0) },
+            tool(
+                "renew_lease",
+                "Asks to keep the nodes of your lease for a new time. It is judged like a new request; the old lease goes on meanwhile.",
+                arguments: ToolArguments.renewal, answer: TaskState.shape, effect: .writes(isIdempotent: true)
+            ) { try await renew($0) },
+        ]
+    }
+
+    private func tool<Answer>(
+        _ name: String, _ description: String, arguments: ToolArguments = ToolArguments(), answer shape: Shape<Answer>,
+        effect: MCPTool.Effect = .reads, _ body: @escaping @Sendable (MCPTool.Call) async throws -> Answer
+    ) -> MCPTool {
+        MCPTool(
+            name, description, arguments: arguments.schemas, required: arguments.required, examples: arguments.examples,
+            output: shape.schema, effect: effect
+        ) { call in
+            do {
+                return .result(shape.object(try await body(call)))
+            } catch {
+                return .failure(roleAdvice(after: error) ?? ClientError(error).message)
+            }
         }
     }
 
@@ -87,86 +128,7 @@ package struct AgentTools: Sendable {
             """
     }
 
-    private func objects<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {
-        let place = Resource.kind.isNamespaced ? session.namespace : ""
-        let list = try await session.client.listAll(
-            Resource.kind, namespace: place, options: ListOptions(limit: 500, dropsManagedFields: true))
-        return try list.objects.map { json in try Resource(json: json) }
-    }
-
-    /// Everything that the tools list, for a model.
-    package func facts() async throws -> String {
-        let facts = [
-            ("Pools", try await pools()), ("Prices", try await prices()), ("Budgets", try await budgets()),
-            ("Rules", try await rules()),
-        ]
-        return facts.map { "\($0): \(JSONValue.object($1).text())" }.joined(separator: "\n")
-    }
-
-    private func pools() async throws -> JSONObject {
-        let pools = try await objects(GPUNodePool.self)
-        return [
-            "pools": .array(
-                pools.map { pool in
-                    let spec = pool.status.admitted ?? pool.spec
-                    var members: JSONObject = [
-                        "name": .string(pool.metadata.name), "region": .string(spec.region), "floor": spec.floor.json,
-                    ]
-                    members["gpuClass"] = spec.onlyGPUClass?.json
-                    if spec.countsGPUs {
-                        members["sizeIn"] = PoolUnit.gpus.json
-                        members["gpus"] = spec.desiredReplicas.json
-                        members["existingGPUs"] = pool.status.existingSize?.json
-                    } else {
-                        members["gpusPerNode"] = spec.gpusPerNode.json
-                        members["nodes"] = spec.desiredReplicas.json
-                    }
-                    if spec.isMixed {
-                        members["gpuClasses"] = spec.allGPUClasses.json
-                        members["instanceTypes"] = spec.allInstanceTypes.json
-                        members["capacityTypes"] = spec.allCapacityTypes.json
-                    }
-                    members["governs"] = spec.referenceTitle?.json
-                    members["ceiling"] = spec.ceiling?.json
-                    members["hourlyCost"] = pool.status.admittedHourlyCost?.json
-                    members["existingNodes"] = pool.status.nodes?.json
-                    members["existingHourlyCost"] = pool.status.nodes == nil ? nil : pool.status.hourlyCost?.json
-                    members["state"] = pool.status.conditions[ConditionType.ready]?.reason.json
-                    return .object(members)
-                })
-        ]
-    }
-
-    private func prices() async throws -> JSONObject {
-        ["priceBooks": .array(try await objects(PriceBook.self).map(\.spec.json))]
-    }
-
-    private func budgets() async throws -> JSONObject {
-        let now = Timestamp.systemNow()
-        let ledgers = try await objects(SpendLedger.self).filter { ledger in
-            ledger.metadata.name != SpendLedger.workloadsName && (ledger.spec.start.map { $0 <= now } ?? true)
-                && (ledger.spec.end.map { now < $0 } ?? true)
-        }
-        return [
-            "budgets": .array(
-                ledgers.map { ledger in
-                    var members: JSONObject = ["currency": .string(ledger.spec.currency)]
-                    members["policy"] = ledger.spec.policy?.json
-                    members["spent"] = ledger.status.spent?.json
-                    members["committed"] = ledger.status.committed?.json
-                    members["budget"] = ledger.status.budget?.json
-                    members["left"] = ledger.status.left?.json
-                    return .object(members)
-                })
-        ]
-    }
-
-    private func rules() async throws -> JSONObject {
-        let policies = try await objects(GuardPolicy.self).map { PolicySet.compile($0) }
-            .filter { $0.covers(namespace: session.namespace, labels: nil) }
-        return [
-            "policies": .array(
-                policies.compactMap(PolicySummary.init).map { .string($0.lines.joined(separator: "\n")) })
-        ]
+    func caller() async throws -> Caller {
+        if let knownCaller { knownCaller } else { try await session.caller() }
     }
 }

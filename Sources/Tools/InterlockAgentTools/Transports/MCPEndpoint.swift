@@ -27,42 +27,40 @@ package struct MCPEndpoint: Sendable {
         // Agents are no web pages. A page that somebody opens must not reach this server.
         guard request.headers["Origin"] == nil else { return .text(403, "Web pages cannot use this server.\n") }
         guard request.path == "/mcp" else { return .text(404, "The only path is /mcp.\n") }
-        guard request.method == "POST" else { return .text(405, "Use POST.\n") }
+        guard request.method == "POST" else { return Self.refusal(405, "Use POST.", header: "Allow", "POST") }
         guard let token = request.bearerToken else {
-            var response = HTTPServer.Response.text(401, "Send your Kubernetes token as Authorization: Bearer TOKEN.\n")
-            response.headers["WWW-Authenticate"] = "Bearer"
-            return response
+            return Self.refusal(
+                401, "Send your Kubernetes token as Authorization: Bearer TOKEN.", header: "WWW-Authenticate", "Bearer")
         }
         let namespace = request.query("namespace") ?? connection.namespace
         guard NamespaceName.isValid(namespace) else { return .text(400, NamespaceName.problem + "\n") }
-        let message: JSONValue
-        do throws(JSONError) {
-            message = try JSONValue(parsing: request.body)
+        return await ClusterSession.connected(by: connection.acting(with: token)) { session in
+            await answer(request, in: session.inNamespace(namespace))
+        }
+    }
+
+    private func answer(_ request: HTTPServer.Request, in session: ClusterSession) async -> HTTPServer.Response {
+        var tools = AgentTools(session: session, agent: agent)
+        do {
+            tools.knownCaller = try await session.caller()
         } catch {
-            return Self.response(
-                400, MCPServer.message(.null, error: MCPError(.invalidJSON, "the message is not valid JSON: \(error)")))
+            // Clients renew a token only after a 401. Any other failure comes again in the tool, where the agent reads it.
+            if ClientError(error).kind == .unauthenticated {
+                return Self.refusal(
+                    401, "The API server does not accept this token; send a new one.", header: "WWW-Authenticate",
+                    #"Bearer error="invalid_token""#)
+            }
         }
-        if let problem = MCPHeaders.problem({ request.headers[$0] }, of: message) {
-            return Self.response(400, MCPServer.message(message["id"] ?? .null, error: problem))
-        }
-        let answer = await ClusterSession.connected(by: connection.acting(with: token)) { session in
-            await AgentTools(session: session.inNamespace(namespace), agent: agent).server.answer(message)
-        }
-        guard let answer else { return HTTPServer.Response(status: 202) }
-        return Self.response(Self.status(of: answer), answer)
-    }
-
-    private static func status(of answer: JSONValue) -> Int {
-        switch answer[path: "error", "code"]?.integerValue {
-        case nil: 200
-        case MCPError.Code.unknownMethod.rawValue?: 404
-        default: 400
-        }
-    }
-
-    private static func response(_ status: Int, _ message: JSONValue) -> HTTPServer.Response {
-        HTTPServer.Response(
-            status: status, headers: ["Content-Type": "application/json", "Cache-Control": "no-store"],
+        let reply = await tools.server.reply(to: request.body) { request.headers[$0] }
+        guard let message = reply.message else { return HTTPServer.Response(status: reply.status) }
+        return HTTPServer.Response(
+            status: reply.status, headers: ["Content-Type": "application/json", "Cache-Control": "no-store"],
             body: .bytes(message.bytes()))
+    }
+
+    private static func refusal(_ status: Int, _ text: String, header: String, _ value: String) -> HTTPServer.Response {
+        var response = HTTPServer.Response.text(status, text + "\n")
+        response.headers[header] = value
+        return response
     }
 }

@@ -107,7 +107,9 @@ extension CheckJudge {
                 }
                 return nil
             }
-            return TargetStates(before: before, after: reading.object)
+            var states = TargetStates(before: before, after: reading.object)
+            states.denial = live?.targets[change.target].flatMap { ManifestOwnership.denial(of: change, on: $0) }
+            return states
         }
     }
 

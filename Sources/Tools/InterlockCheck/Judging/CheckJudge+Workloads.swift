@@ -10,12 +10,12 @@ extension CheckJudge {
         NamespaceObjects((set.others[namespace] ?? []) + (live?.others[namespace] ?? []))
     }
 
-    /// A target that may have pods, before and after the change; nil if neither the files nor the cluster have it.
+    /// A target of another kind, before and after the change; nil if neither the files nor the cluster have it.
     func workload(_ change: TaskChange, in namespace: String) -> TargetStates? {
-        guard change.target.kind != .configMap, let before = others(in: namespace).object(change.target) else {
-            return nil
-        }
-        let after = change.spec.map { Self.merged(["spec": .object($0)], into: before) }
+        let kind = change.target.kind
+        let known = kind == .configMap ? live?.targets[change.target] : others(in: namespace).object(change.target)
+        guard let before = known else { return nil }
+        let after = change.content.map { Self.merged([kind.contentField: .object($0)], into: before) }
         return TargetStates(before: before, after: change.operation == .delete ? nil : after)
     }
 

@@ -10,7 +10,9 @@ package struct LiveSide: Sendable {
     /// The current objects of the manifests, by kind and key.
     var objects: [String: JSONValue] = [:]
     /// What the workloads that tasks change depend on, by namespace.
-    var others: [String: [JSONValue]] = [:]
+    package var others: [String: [JSONValue]] = [:]
+    /// For a check of one task: its targets as they are, with the owners of their fields.
+    package var targets: [ChangeTarget: JSONValue] = [:]
     /// What a verdict may miss, because the user may not read all namespaces.
     package var caveat: String?
 

@@ -65,14 +65,25 @@ struct UserFixture: Sendable {
 
     /// The result of a tool that the agent calls over MCP.
     func tool(_ name: String, _ arguments: JSONValue = [:]) async throws -> JSONValue {
-        let session = ClusterSession(client: try place.sandbox.server.person("agent-bot"), namespace: namespace)
+        let result = try await call(name, arguments, as: "agent-bot")
+        try #require(result["isError"] != true, "\(name): \(result)")
+        return try #require(result["structuredContent"])
+    }
+
+    /// What a tool says that must not work.
+    func failure(of name: String, _ arguments: JSONValue, as user: String = "agent-bot") async throws -> String {
+        let result = try await call(name, arguments, as: user)
+        try #require(result["isError"] == true, "\(name): \(result)")
+        return try #require(result["content"]?[0]?["text"]?.stringValue)
+    }
+
+    private func call(_ name: String, _ arguments: JSONValue, as user: String) async throws -> JSONValue {
+        let session = ClusterSession(client: try place.sandbox.server.person(user), namespace: namespace)
         let answer = await AgentTools(session: session, agent: place.agent).server.answer([
             "jsonrpc": "2.0", "id": 1, "method": "tools/call",
             "params": ["name": .string(name), "arguments": arguments],
         ])
-        let result = try #require(answer?["result"], "\(String(describing: answer))")
-        try #require(result["isError"] != true, "\(name): \(result)")
-        return try #require(result["structuredContent"])
+        return try #require(answer?["result"], "\(String(describing: answer))")
     }
 
     static func scaling(to replicas: Int64) -> JSONValue {

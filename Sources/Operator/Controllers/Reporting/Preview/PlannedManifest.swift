@@ -9,6 +9,8 @@ public struct TargetStates: Sendable {
     public var before: JSONValue?
     /// Nil if the change deletes it.
     public var after: JSONValue?
+    /// Why the change cannot be written, such as a field that a manifest owns.
+    public var denial: String?
 
     public init(before: JSONValue?, after: JSONValue?) {
         self.before = before
@@ -95,7 +97,7 @@ public enum PlannedManifest: Sendable {
         let before = try snapshot(change, states.before)
         let after = try snapshot(change, states.after)
         let denials = (after?.unavailable ?? []).map { "\(change.target.title): \($0)" }
-        return .planned(change, live: before, after: after, denials: denials)
+        return .planned(change, live: before, after: after, denials: denials + [states.denial].compactMap(\.self))
     }
 
     private static func leased(

@@ -16,6 +16,8 @@ struct OwnershipConflict: Sendable, Hashable {
 
     var owners: [Owner]
 
+    init(owners: [Owner]) { self.owners = owners }
+
     /// Nil if the status is not an ownership conflict.
     init?(_ status: Status) {
         guard status.hasCode(.conflict) else { return nil }
@@ -74,7 +76,12 @@ struct OwnershipConflict: Sendable, Hashable {
     /// Fields that kubectl applied come from a manifest. The API server then names no version, or the manager has its
     /// own name.
     private static func isManual(_ manager: String, _ rest: Substring) -> Bool {
-        guard rest.contains(" using "), manager != "kubectl-client-side-apply" else { return false }
+        rest.contains(" using ") && isOfPerson(manager)
+    }
+
+    /// Whether an update by this manager is an edit by hand.
+    static func isOfPerson(_ manager: String) -> Bool {
+        guard manager != "kubectl-client-side-apply" else { return false }
         return ["kubectl", "oc", "k9s"].contains(manager) || manager.hasPrefix("kubectl-")
     }
 

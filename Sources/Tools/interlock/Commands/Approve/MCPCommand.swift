@@ -8,8 +8,8 @@ struct MCPCommand: AsyncParsableCommand {
         commandName: "mcp",
         abstract: "Let an agent ask for changes over the Model Context Protocol.",
         discussion: """
-            The agent sees pools, prices, budgets and rules, learns what a change would cost and whether it would pass, asks for \
-            it, and waits for the answer. It uses the credentials of the kubeconfig, and can do nothing that they do not allow.
+            The agent sees objects, prices, budgets and rules, learns what a change would cost and whether it would pass, asks for \
+            it, waits for the answer, and can withdraw or renew its own tasks. It uses the credentials of the kubeconfig, and can do nothing that they do not allow.
 
               interlock mcp --kubeconfig agent.kubeconfig --agent slo-keeper -n checkout
               interlock mcp --listen 127.0.0.1:8090

@@ -1,4 +1,6 @@
+import DevCluster
 import InterlockAPI
+import InterlockCheck
 import InterlockClient
 import JSON
 import KubeCore
@@ -6,50 +8,21 @@ import MCP
 
 /// The AgentTask that an agent describes, with the fields of its spec.
 package struct RequestedTask {
-    static let arguments: JSONObject = [
-        "agent": ["type": "string", "description": "Your AgentConfig. Not needed if the server knows it."],
-        "objective": ["type": "string", "description": "What the change is for, such as: checkout p95 under 800 ms."],
-        "justification": ["type": "string", "description": "Why now, such as an incident or a measurement."],
-        "lease": ["type": "string", "description": "How long you need it, such as 2h. Then it ends by itself."],
-        "changes": [
-            "type": "array", "minItems": 1, "description": "The changes, applied in this order.",
-            "items": [
-                "type": "object", "required": ["target"],
-                "properties": [
-                    "target": [
-                        "type": "object", "required": ["kind", "name"],
-                        "properties": [
-                            "apiVersion": ["type": "string"], "kind": ["type": "string"], "name": ["type": "string"],
-                        ],
-                    ],
-                    "operation": ["type": "string", "enum": ["Apply", "Delete"]],
-                    "spec": [
-                        "type": "object",
-                        "description":
-                            "Only the fields to change, such as {\"replicas\": 4} of a GPUNodePool: nodes, or GPUs if it has sizeIn GPUs.",
-                    ],
-                ],
-            ],
-        ],
-    ]
-
     package var json: JSONValue
 
+    /// - Throws: `ClientError` of the kind `invalid` for all that the API server would refuse in the spec.
     init(_ call: MCPTool.Call, agent: String?, namespace: String) throws {
-        var spec = call.arguments
+        var arguments = call.arguments
+        arguments[RequestIdentity.argument] = nil
+        var spec = try TaskSchema.spec(from: arguments)
         spec["agent"] = spec["agent"] ?? agent.map(JSONValue.string)
         guard spec["agent"]?.stringValue?.isEmpty == false else {
-            throw ClientError(.invalid, "argument agent is missing; name your AgentConfig")
+            throw ClientError(.invalid, "argument agent is missing; name your AgentConfig, which whoami lists")
         }
         guard let changes = spec["changes"]?.arrayValue, !changes.isEmpty else {
             throw ClientError(.invalid, "changes must be a list with at least one change")
         }
-        spec["changes"] = .array(
-            changes.enumerated().map { index, change in
-                guard var members = change.objectValue else { return change }
-                members["name"] = members["name"] ?? .string("change-\(index + 1)")
-                return .object(members)
-            })
+        spec["changes"] = .array(changes.enumerated().map { Self.completed($1, number: $0 + 1) })
         for member in ["objective", "justification"] where spec[member] == nil { spec[member] = "not given" }
         let prefix = spec["agent"]?.stringValue ?? ""
         var metadata: JSONObject = ["generateName": .string("\(prefix)-"), "namespace": .string(namespace)]
@@ -58,6 +31,27 @@ package struct RequestedTask {
             "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
             "metadata": .object(metadata), "spec": .object(spec),
         ]
+        let faults = ManifestSet.schemas.read(json)?.faults ?? []
+        guard faults.isEmpty else {
+            let sentences = faults.prefix(5).map { "\(Self.argument(at: $0.field)): \($0.message)" }
+            throw ClientError(.invalid, printable(sentences.joined(separator: "; ")))
+        }
+    }
+
+    private static func completed(_ change: JSONValue, number: Int) -> JSONValue {
+        guard var members = change.objectValue else { return change }
+        members["name"] = members["name"] ?? .string("change-\(number)")
+        if change[path: "target", "kind"] == "Job" { members["operation"] = members["operation"] ?? "Run" }
+        return .object(members)
+    }
+
+    /// The agent has written the members of the spec, and no spec.
+    private static func argument(at field: String) -> Substring {
+        field.hasPrefix("spec.") ? field.dropFirst("spec.".count) : "the request"
+    }
+
+    var spec: AgentTaskSpec {
+        get throws { try AgentTaskSpec(json: json["spec"] ?? [:]) }
     }
 
     /// The same with another number of nodes; nil if the task does something else than to scale one pool.

@@ -1,0 +1,87 @@
+import Gate
+import InterlockAPI
+
+/// The budgets that apply to an agent, with what is left of each.
+struct BudgetList: Sendable {
+    struct Entry: Sendable {
+        let policy: String
+        let budget: Budget
+        let limits: [Limit]
+        /// This month's account of the whole policy, if the budget is one amount for all.
+        let ledger: SpendLedgerStatus?
+
+        /// The monthly limit, if only one applies.
+        var month: Limit? {
+            let months = limits.filter { $0.outlook.window == .month }
+            return months.count == 1 ? months[0] : nil
+        }
+    }
+
+    struct Limit: Sendable {
+        var outlook: BudgetOutlook
+        /// False if pools that the agent may not read can count, too.
+        var isComplete: Bool
+    }
+
+    let entries: [Entry]
+
+    /// - Parameters:
+    ///   - ledgers: those of the present month.
+    ///   - onlyNamespace: the only one whose pools the outlooks count; nil if they count all.
+    init(_ outlooks: [BudgetOutlook], policies: [CompiledPolicy], ledgers: [SpendLedger], onlyNamespace: String?) {
+        entries = policies.sorted { $0.name < $1.name }.compactMap { policy in
+            let own = outlooks.filter { $0.policy == policy.name }
+            guard let spec = policy.spec, let budget = spec.budget, !own.isEmpty else { return nil }
+            let isShared = budget.per == .policy
+            let ledger = ledgers.first {
+                isShared && $0.spec.policy == policy.name && $0.spec.currency == budget.currency
+            }
+            let missesPools = isShared && onlyNamespace.map { spec.match.namespaces != [$0] } == true
+            let limits = own.map { Limit($0, missesPools: missesPools, ledger: ledger?.status) }
+            return Entry(policy: policy.name, budget: budget, limits: limits, ledger: ledger?.status)
+        }
+    }
+
+    static let member = Shape<BudgetList>.Member.list("budgets", "Those that your changes can count to.", of: entry) {
+        $0.entries
+    }
+    static let shape = Shape<BudgetList>([member])
+
+    private static let entry = Shape<Entry>([
+        .always("policy", "Name of the policy.") { $0.policy },
+        .always("currency", "Currency of all amounts.") { $0.budget.currency },
+        .always("per", "Who has these amounts: all together, or each namespace, agent or task.") { $0.budget.per },
+        .optional("maxHourly", "Limit of the cost per hour.") { $0.budget.maxHourly },
+        .optional("maxDaily", "Limit of a day.") { $0.budget.maxDaily },
+        .optional("maxPerTask", "Limit of what one task adds per hour.") { $0.budget.maxPerTask },
+        .optional("budget", "Limit of the month.") { $0.budget.maxMonthly },
+        .optional("spent", "Spent this month.") { $0.month?.outlook.spent ?? $0.ledger?.spent },
+        .optional("committed", "To be spent this month.") { $0.month?.outlook.committed ?? $0.ledger?.committed },
+        .optional("left", "Left this month.") { $0.month?.outlook.left },
+        .list("limits", "Each limit with what is left of it.", of: limit) { $0.limits },
+    ])
+
+    private static let limit = Shape<Limit>([
+        .always("window", "Task, Hour, Day or Month.") { $0.outlook.window.rawValue },
+        .optional("of", "The namespace, agent or task that has it.") { $0.outlook.of },
+        .always("limit", "The amount.") { $0.outlook.limit },
+        .optional("spent", "Spent in the day or month.") { $0.outlook.spent },
+        .optional("committed", "Admitted: per hour, or until the day or month ends.") { $0.outlook.committed },
+        .optional("left", "What is left. Missing if it is not known.") { $0.outlook.left },
+        .optional("problem", "Why it is not known.") { $0.outlook.problem },
+        .optional("caveat", "Why less may be left.") { (limit: Limit) -> String? in
+            limit.isComplete ? nil : "pools of other namespaces can count, too, and you may not read them"
+        },
+    ])
+}
+
+extension BudgetList.Limit {
+    /// The controller counts the month of all namespaces in the ledger.
+    fileprivate init(_ outlook: BudgetOutlook, missesPools: Bool, ledger: SpendLedgerStatus?) {
+        self.init(outlook: outlook, isComplete: !missesPools || outlook.window == .task)
+        guard missesPools, outlook.window == .month, let ledger, ledger.budget == outlook.limit, ledger.left != nil
+        else { return }
+        (self.outlook.spent, self.outlook.committed, self.outlook.left) = (ledger.spent, ledger.committed, ledger.left)
+        (self.outlook.problem, isComplete) = (nil, true)
+    }
+}

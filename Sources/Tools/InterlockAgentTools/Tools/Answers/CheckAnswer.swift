@@ -1,0 +1,52 @@
+import Differences
+import InterlockAPI
+import InterlockCheck
+import JSON
+import Summaries
+
+/// What would become of a request.
+struct CheckAnswer: Sendable {
+    let change: CheckedChange
+    let differences: [ChangeDifference]
+    let alternatives: [Alternative]
+    let caveat: String?
+
+    /// The digest covers the UID of a task, so nobody can ever approve the one of a check.
+    private var summaryJSON: JSONValue? { change.summary?.json.merging(patch: ["digest": .null]) }
+
+    private typealias Member = Shape<CheckAnswer>.Member
+
+    private static let difference = Shape<ChangeDifference>([
+        .always("change", "Name of the change.") { $0.change },
+        .always("text", "Lines of YAML: those with - go, and those with + come.") {
+            $0.unifiedLines.joined(separator: "\n")
+        },
+    ])
+
+    static let shape = Shape<CheckAnswer>([
+        .always("answer", "Allowed, ApprovalNeeded or Denied.") { $0.change.answer.rawValue },
+        .always("reasons", "Why it is denied or needs approval, and warnings.") { $0.change.findings.map(\.message) },
+        .optional("impact", "How much harm it can do.") { $0.change.plan?.impact },
+        .optional("cost", "Cost of the plan.") { $0.change.plan?.cost },
+        Member.always("approvers", "Who would have to approve.") { $0.change.approvals.needed }.unlessEmpty,
+        Alternative.member { $0.alternatives },
+        .summary { $0.summaryJSON },
+        .list("differences", "What each change does to its object.", of: difference) { $0.differences },
+        .optional("caveat", "What this answer may miss.") { $0.caveat },
+    ])
+}
+
+/// A smaller size of a pool that would pass.
+struct Alternative: Sendable, Hashable {
+    let replicas: Int
+    let needsApproval: Bool
+
+    static let shape = Shape<Alternative>([
+        .always("replicas", "Size of the pool.") { $0.replicas },
+        .always("needsApproval", "Whether people would have to approve it.") { $0.needsApproval },
+    ])
+
+    static func member<Root>(_ alternatives: @escaping @Sendable (Root) -> [Alternative]) -> Shape<Root>.Member {
+        Shape<Root>.Member.list("wouldPass", "Smaller sizes that would pass.", of: shape, alternatives).unlessEmpty
+    }
+}

@@ -1,0 +1,85 @@
+import InterlockAPI
+import InterlockClient
+import KubeCore
+
+/// What an agent may do with a task. The admission policies decide for every client; these rules are stricter, and say what to
+/// do instead.
+extension AgentTask {
+    /// The admission policies prove this annotation.
+    func isRequested(by user: String) -> Bool {
+        metadata.annotations[InterlockKey.requestedBy]?.utf8.elementsEqual(user.utf8) == true
+    }
+
+    var createdAt: Timestamp? { metadata.creationTimestamp.flatMap(Timestamp.init(parsing:)) }
+
+    /// Whether the status is about the present spec.
+    var isObserved: Bool { status.observedGeneration == metadata.generation }
+
+    /// After an edit, the status has the phase of the run before until the controller has seen it.
+    var presentPhase: TaskPhase { isObserved ? status.phase ?? .planning : .planning }
+
+    var hasEnded: Bool { presentPhase.isEnd }
+
+    /// The end of the lease; nil unless the task holds nodes now.
+    func leaseEnd(at now: Timestamp) -> Timestamp? {
+        guard let lease = status.lease, lease.endedAt == nil, status.phase?.isFailure != true else { return nil }
+        return lease.until.flatMap { now < $0 ? $0 : nil }
+    }
+
+    /// Whether changes have begun and not ended. A halt or a person may have stopped them halfway.
+    private var isUnderWay: Bool {
+        let isAdmitted = status.admission != nil && status.phase?.isEnd != true
+        return status.phase?.isInProgress == true || isAdmitted || !status.interrupted.isEmpty && !hasEnded
+            || !status.endingJobs.isEmpty
+    }
+
+    /// Throws unless `user` may delete the task.
+    ///
+    /// - Parameter endsLease: whether the agent has said that it gives up the nodes.
+    func confirmWithdrawal(by user: String, endsLease: Bool, at now: Timestamp) throws(ClientError) {
+        try confirmAtRest(for: user, "withdraw")
+        if let end = leaseEnd(at: now) {
+            guard !endsLease else { return }
+            throw ClientError(
+                .conflict,
+                "task \(metadata.name) holds nodes until \(end); to give them up now, call again with endLease true")
+        }
+        guard status.phase?.isEnd != true else {
+            throw ClientError(
+                .conflict,
+                """
+                task \(metadata.name) has ended as \(status.phase?.rawValue ?? "") and stays as a record; to take a change \
+                back, request the earlier values
+                """)
+        }
+    }
+
+    /// Throws unless `user` may ask for a new term of the task's lease.
+    func confirmRenewal(by user: String, at now: Timestamp) throws(ClientError) {
+        try confirmAtRest(for: user, "renew")
+        guard leaseEnd(at: now) != nil else {
+            throw ClientError(.conflict, "task \(metadata.name) holds no lease now; ask for one with request_change")
+        }
+        guard !spec.changes.contains(where: { $0.operation == .run }) else {
+            throw ClientError(
+                .conflict, "a renewal would run the Jobs of task \(metadata.name) again; request a new lease instead")
+        }
+    }
+
+    func confirmRequester(_ user: String, _ verb: String) throws(ClientError) {
+        guard isRequested(by: user) else {
+            throw ClientError(
+                .forbidden, "you can \(verb) only your own tasks, and somebody else asked for \(metadata.name)")
+        }
+    }
+
+    private func confirmAtRest(for user: String, _ verb: String) throws(ClientError) {
+        try confirmRequester(user, verb)
+        guard !isUnderWay else {
+            throw ClientError(
+                .conflict,
+                "you cannot \(verb) task \(metadata.name), because its changes have begun; wait until it ends, or ask a person"
+            )
+        }
+    }
+}

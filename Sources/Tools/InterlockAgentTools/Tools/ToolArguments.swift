@@ -1,0 +1,68 @@
+import InterlockClient
+import JSON
+import MCP
+
+/// What a tool takes. Each argument that is not required can be null, for clients in strict mode.
+struct ToolArguments: Sendable {
+    var schemas: JSONObject = [:]
+    var required: [String] = []
+    var examples: [JSONObject] = []
+
+    static let check = ToolArguments(ofTaskRequiring: ["changes"])
+    static let request = ToolArguments(ofTaskRequiring: ["objective", "justification", "changes"])
+
+    static let object = ToolArguments(
+        schemas: [
+            "apiVersion": [
+                "type": ["string", "null"],
+                "description": "Such as apps/v1. Not needed for GPUNodePool and AgentConfig.",
+            ],
+            "kind": ["type": "string", "description": "Such as Deployment."],
+            "name": ["type": "string", "description": "Name of the object."],
+        ], required: ["kind", "name"])
+
+    static let task = ToolArguments(schemas: ["name": name], required: ["name"])
+    static let wait = ToolArguments(schemas: ["name": name, "seconds": WaitingTime.schema], required: ["name"])
+
+    static let withdrawal = ToolArguments(
+        schemas: [
+            "name": name,
+            "endLease": [
+                "type": ["boolean", "null"],
+                "description": "Must be true if the task holds a lease. Its nodes are then drained, even if pods run.",
+            ],
+        ], required: ["name"])
+
+    static let renewal = ToolArguments(
+        schemas: [
+            "name": name,
+            "lease": ["type": "string", "description": "How long, such as 2h. It counts from the new admission."],
+            "justification": [
+                "type": "string", "description": "Why you need more time. Give a new one for each renewal.",
+            ],
+        ], required: ["name", "lease", "justification"])
+
+    private static let name: JSONValue = ["type": "string", "description": "The name that request_change returned."]
+
+    static func name(in call: MCPTool.Call) throws(ClientError) -> String {
+        guard let name = call.arguments["name"]?.stringValue, name.wholeMatch(of: /[a-z0-9][-a-z0-9.]{0,252}/) != nil
+        else {
+            throw ClientError(.invalid, "name must be the name that request_change returned")
+        }
+        return name
+    }
+
+    static func text(_ argument: String, in call: MCPTool.Call) throws(ClientError) -> String {
+        guard let text = call.arguments[argument]?.stringValue, !text.isEmpty else {
+            throw ClientError(.invalid, "\(argument) must be a text that is not empty")
+        }
+        return text
+    }
+}
+
+extension ToolArguments {
+    fileprivate init(ofTaskRequiring required: [String]) {
+        self.init(schemas: TaskSchema.arguments(requiring: required), required: required, examples: RequestExamples.all)
+        schemas[RequestIdentity.argument] = RequestIdentity.schema
+    }
+}
