@@ -119,7 +119,7 @@ struct EscalationCardTests {
         let first = try #require(occasions().first)
         #expect(first.receivers[destination]?.due == Self.now)
         #expect(first.escalation.message.hasPrefix("25% of new sessions get revision new, until"))
-        #expect(first.escalation.command == "kubectl interlock promote ops -n ml")
+        #expect(first.escalation.command == "kubectl interlock agent promote ops -n ml")
         rollout.step += 2
         #expect(occasions().first?.topic != first.topic)
         rollout.phase = .progressing

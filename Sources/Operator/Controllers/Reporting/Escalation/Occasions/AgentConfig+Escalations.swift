@@ -21,7 +21,7 @@ extension AgentConfig {
                 rolls it back\(metrics.joined())
                 """)
         escalation.agent = metadata.name
-        escalation.command = "kubectl interlock promote \(metadata.name) -n \(metadata.namespace)"
+        escalation.command = "kubectl interlock agent promote \(metadata.name) -n \(metadata.namespace)"
         let topic = "\(rollout.revision) \(rollout.startedAt?.description ?? "") \(rollout.step)"
         return [EscalationOccasion(escalation, topic: topic, routes: routes) { since + $0.after }]
     }
