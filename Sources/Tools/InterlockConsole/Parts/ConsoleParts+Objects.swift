@@ -68,13 +68,17 @@ extension ConsoleParts {
             HTML(cost.monthlyDelta.map { "\($0.signedText) a month" } ?? total ?? ""), style: style)
     }
 
-    /// A dot for each approval that is needed, and the number in words.
-    static func approvals(_ approvals: PlanSummary.Approvals) -> HTML {
+    /// A dot for each approval that is needed. It needs words beside it.
+    static func dots(_ approvals: PlanSummary.Approvals) -> HTML {
         let dots = (0..<min(max(0, approvals.quorum), 6)).map {
             HTML("span", ["class": $0 < approvals.have ? "given" : nil])
         }
-        return HTML([
-            HTML("span", ["class": "dots", "aria-hidden": "true"], dots), " \(approvals.have) of \(approvals.quorum)",
+        return HTML("span", ["class": "dots", "aria-hidden": "true"], dots)
+    }
+
+    static func approvals(_ approvals: PlanSummary.Approvals) -> HTML {
+        HTML([
+            dots(approvals), " \(approvals.have) of \(approvals.quorum)",
             HTML("span", ["class": "unseen"], " approvals"),
         ])
     }

@@ -25,7 +25,7 @@ struct DecisionPanel {
         let content = [
             HTML(
                 "header", [:], HTML("h2", [:], object.unreviewed == nil ? "Decision" : "Review"),
-                HTML("div", [:], summary.approvals.quorum > 0 ? ConsoleParts.approvals(summary.approvals) : "")),
+                HTML("div", [:], ConsoleParts.dots(summary.approvals))),
             object.unreviewed.map(emergency) ?? HTML("p", [:], HTML(summary.approvals.text)),
             answers.isEmpty ? "" : HTML("ul", ["class": "results"], answers.map(answer)), action,
         ]

@@ -2,6 +2,7 @@ import Evidence
 import HTML
 import InterlockAPI
 import InterlockClient
+import JSON
 import KubeCore
 
 /// What happened to a task, a pool or an agent, the earliest first.
@@ -21,7 +22,10 @@ enum ObjectTimeline {
         )
         var acts = try journal.acts(filter)
         var entries: [JournalEntry] = []
-        while let act = try acts.next() { if act.entry.object.uid == object.metadata.uid { entries.append(act.entry) } }
+        while let entry = try acts.next()?.entry {
+            // The gate's input is kept for replays. What it decided is an act of its own.
+            if entry.object.uid == object.metadata.uid, entry.act != ActName.judged { entries.append(entry) }
+        }
         let calls = try journal.calls(of: object)
         let known = Set(entries.map(\.id))
         let own = entries.isEmpty ? fromStatus : entries.map(moment)
@@ -58,7 +62,12 @@ enum ObjectTimeline {
     }
 
     private static func moment(_ entry: JournalEntry) -> ConsoleParts.Moment {
-        moment(entry.act, at: entry.at, by: entry.by, entry.message)
+        // The message of a verdict has the rules' conditions in CEL. The page has them in words.
+        let verdict = entry.details["verdict"]?["decision"]?.stringValue.map { decision in
+            ConsoleParts.words(ofState: decision)
+                + (entry.policies.isEmpty ? "" : ": " + entry.policies.joined(separator: ", "))
+        }
+        return moment(entry.act, at: entry.at, by: entry.by, verdict ?? entry.message)
     }
 
     private static func moment(_ act: String, at: Timestamp, by: String? = nil, _ message: String?)

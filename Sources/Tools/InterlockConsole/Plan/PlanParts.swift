@@ -17,11 +17,12 @@ struct PlanParts {
             switch summary.undo.kind {
             case .automatic: ("By itself", .good)
             case .possible: ("Possible", .plain)
-            case .impossible: ("Not possible", .danger)
+            case .impossible: summary.impact == .destructive ? ("Not possible", .danger) : ("Not fully", .wait)
             }
+        let notes = summary.cost?.notes ?? []
         return HTML([
             Tile.row([impact, cost, term, Tile(label: "Undo", value: undo, note: summary.undo.text, tone: tone)]),
-            HTML((summary.cost?.notes ?? []).map(ConsoleParts.quiet)),
+            notes.isEmpty ? "" : ConsoleParts.quiet("About the cost: \(notes.joined(separator: "; "))."),
         ])
     }
 

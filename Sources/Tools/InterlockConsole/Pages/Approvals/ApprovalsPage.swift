@@ -81,7 +81,7 @@ struct ApprovalsPage {
         }
         let address = PageAddress(
             object.path, query: ["plan": String(DigestText.digits(of: summary.digest).prefix(12))])
-        let time = item.expires.map { HTML(["ends ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
+        let time = item.expires.map { HTML(["expires ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
         return HTML(
             "li", ["class": summary.impact == .destructive ? "destructive" : nil],
             HTML("div", ["class": "impact"], ConsoleParts.impact(summary.impact)),

@@ -30,7 +30,7 @@ struct TaskPage {
         let result = object.isWaiting ? nil : object.message.map { ConsoleParts.notice(tone, HTML($0)) }
         let layout = plan.layout(
             above: [ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card],
-            below: [progress.steps, progress.checks, timeline], side: [undo, request])
+            below: [progress.steps, progress.checks], side: [undo, request])
         return ConsolePage(
             title: task.spec.objective.isEmpty ? metadata.name : task.spec.objective,
             section: plan.isOpen ? .approvals : .tasks,
@@ -40,7 +40,7 @@ struct TaskPage {
             below: plan.sentence,
             tools: plan.isOpen
                 ? [HTML("a", ["class": "button to-decision", "href": "#decision"], "Go to the decision")] : [],
-            content: plan.notices + [progress.stages, result ?? "", layout], binding: plan.binding)
+            content: plan.notices + [progress.stages, result ?? "", layout, timeline], binding: plan.binding)
     }
 
     private var request: HTML {

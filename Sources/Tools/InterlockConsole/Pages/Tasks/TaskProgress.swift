@@ -96,6 +96,7 @@ struct TaskProgress {
         let limits = [
             check.min.map { "at least \($0)" }, check.max.map { "at most \($0)" },
             check.noWorseThan.map { "at most \($0) worse than before" }, check.period.map { "for \($0)" },
+            check.timeout.map { "within \($0)" }, check.job?.pool.map { "on pool \($0)" },
             status?.baseline.map { "before: \($0)" }, status?.value.map { "measured: \($0)" },
         ].compactMap(\.self)
         // A Job that checks is code that runs, so it is shown whole.
