@@ -142,9 +142,6 @@ public final class InterlockController: Service {
         return true
     }
 
-    /// For a time of day that has jumped, while the clock for delays has not.
-    package func reconcileAll() { controllers.enqueueAll { _ in true } }
-
     /// Runs until the service group shuts down or the task is cancelled.
     public func run() async {
         await withDiscardingTaskGroup { group in

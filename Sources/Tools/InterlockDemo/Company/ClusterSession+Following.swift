@@ -10,7 +10,9 @@ extension ClusterSession {
     func followAll(_ kind: ResourceKind, logger: Logger, _ body: (JSONValue) async throws -> Void) async {
         while !Task.isCancelled {
             do {
-                for try await event in try await client.watch(kind) {
+                for try await event in try await client.watch(
+                    kind, options: WatchOptions(timeout: CompanyStage.watchTimeout))
+                {
                     switch event {
                     case .added(let object), .modified(let object): try await body(object.value)
                     case .deleted, .bookmark, .error: break

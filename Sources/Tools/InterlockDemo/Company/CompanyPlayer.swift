@@ -1,3 +1,4 @@
+import Controllers
 import InterlockAPI
 import InterlockClient
 import JSON
@@ -21,7 +22,10 @@ struct CompanyPlayer {
 
     func play(_ entry: CompanyScript.Entry) async throws {
         do {
-            if let time = entry.time { try await stage.travel(to: time) }
+            if let time = entry.time {
+                try await stage.travel(to: time)
+                try await stage.countSpend()
+            }
             try await play(entry.step)
         } catch {
             let failure = ClientError(error)
@@ -50,14 +54,19 @@ struct CompanyPlayer {
         guard let verb = AnswerVerb(rawValue: answer.verb) else {
             throw ClientError(.invalid, "\(printable(answer.verb)) is no answer; write approve, deny or breakglass")
         }
-        if let after = answer.after { try await stage.travel(to: stage.time.now + after.duration) }
+        if let after = answer.after {
+            try await stage.travel(to: stage.time.now + after.duration)
+            try await stage.countSpend()
+        }
         try await stage.session(of: answer.by).inNamespace(subject.key.namespace).answer(
             verb, to: GuardedReference(kind: subject.kind, name: subject.key.name), digest: nil,
             justification: answer.says)
         // An answer has the time at which the controller saw it.
         try await stage.wait(until: "\(subject.title) has the answer of \(printable(answer.by))") {
-            let object = try GuardedObject(json: try await read(subject), kind: subject.kind)
-            return !object.isWaiting || object.approvals?.given.contains { $0.by == answer.by } == true
+            let object = try await read(subject)
+            let given = object[path: "status", "approvals", "given"]?.arrayValue ?? []
+            return given.contains { $0["by"] == .string(answer.by) }
+                || GuardedFacts(object).state(of: subject.kind) != TaskPhase.awaitingApproval.rawValue
         }
     }
 
@@ -70,8 +79,9 @@ struct CompanyPlayer {
         if let time {
             // A busy machine needs longer for each stride, and then more strides.
             for stride in 1...(Self.strides * 4) {
-                if try await stage.holds(within: .milliseconds(25 * stride), hasReached) { return }
+                if try await stage.holds(within: .milliseconds(20 * stride), hasReached) { return }
                 try await stage.travel(to: stage.time.now + time / Self.strides)
+                stage.controller.reconcile(subject.kind, subject.key)
             }
         }
         if try await stage.holds(within: CompanyStage.patience, hasReached) { return }

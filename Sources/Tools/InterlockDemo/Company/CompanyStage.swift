@@ -14,6 +14,9 @@ import SSHSignature
 
 /// An API server, the real controller and the simulations around them, all in this process and at one time of day.
 final class CompanyStage: Sendable {
+    /// The longest that the API server grants. Shorter watches would end with each jump of the time.
+    static let watchTimeout = Duration.seconds(86_400)
+
     let time: PastTime
     let prometheus = SimulatedPrometheus()
     let journal: JournalFolder
@@ -31,7 +34,7 @@ final class CompanyStage: Sendable {
         self.time = time
         journal = JournalFolder(folder.appending(path: "journal").path)
         try FileManager.default.createDirectory(atPath: journal.path, withIntermediateDirectories: false)
-        // Watches resume after each jump of the time.
+        // Watches resume after a jump of days.
         let lasting = Duration.seconds(400 * 86_400)
         cluster = DevCluster(
             configuration: .init(
@@ -56,9 +59,11 @@ final class CompanyStage: Sendable {
             admissionGrace: .zero)
         configuration.prometheus = PrometheusAccess(url: "http://127.0.0.1:\(try await metricsServer.start().port)")
         configuration.journal = JournalSettings(folder: journal, key: try PrivateKey(SigningKey(.ed25519)))
+        let client = try Self.session(of: "controller", among: sessions).client
         controller = InterlockController(
-            client: try Self.session(of: "controller", among: sessions).client, configuration: configuration,
-            now: { time.now }, logger: logger)
+            access: APIClusterClient(client),
+            sources: APIClientInformers(client, watchTimeout: Self.watchTimeout, logger: logger),
+            events: APIEventSink(client), configuration: configuration, now: { time.now }, logger: logger)
     }
 
     func session(of user: String) throws -> ClusterSession { try Self.session(of: user, among: sessions) }
