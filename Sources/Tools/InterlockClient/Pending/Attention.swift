@@ -27,7 +27,7 @@ extension GuardedObject {
         switch attention {
         case .approval?: summary?.headline ?? ""
         case .promotion?: "Promote or roll back the new revision of agent \(metadata.name)"
-        case .stalled?: summary?.headline ?? metadata.name
+        case .stalled?: "Stalled: \(summary?.headline ?? metadata.name)"
         case .review?: "Review the emergency approval by \(unreviewed?.by ?? "")"
         case nil: ""
         }

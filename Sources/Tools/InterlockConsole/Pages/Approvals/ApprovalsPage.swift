@@ -97,10 +97,12 @@ struct ApprovalsPage {
             case .review?: (ConsoleParts.badge("Emergency", .danger), object.summary?.headline)
             case .stalled?, .approval?, nil: (ConsoleParts.badge("Stalled", .danger), object.message)
             }
+        // The badge says that it is stalled.
+        let headline = object.attention == .stalled ? object.summary?.headline : nil
         let time = object.unreviewed?.reviewBy.map { HTML(["due ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
         return HTML(
             "li", [:], HTML("div", ["class": "impact"], badge),
-            what(object.attentionText, at: object.path, about: [object.metadata.namespace, detail ?? ""]),
+            what(headline ?? object.attentionText, at: object.path, about: [object.metadata.namespace, detail ?? ""]),
             ConsoleParts.lines("", time, style: "answers"))
     }
 
