@@ -1,4 +1,5 @@
 import Gate
+import InterlockAPI
 import JSON
 import KubeCore
 
