@@ -9,13 +9,26 @@ extension Planner {
         self.init(
             objective: goal.objective, agent: goal.agent, namespace: session.namespace,
             ask: { try await model.answer(to: $0, progress: $1) },
-            judge: { check.judgement(of: goal.request($0)) })
+            judge: { try await check.judgement(of: goal.request($0)) })
     }
 }
 
 extension ChangeCheck {
     /// What the gate says, with what would pass instead.
-    func judgement(of task: RequestedTask) -> Planner.Judgement {
+    ///
+    /// - Throws: what the model cannot correct, such as an API server that does not answer.
+    func judgement(of task: RequestedTask) async throws -> Planner.Judgement {
+        do {
+            return try await reading(targetsOf: task).judgement(ofRead: task)
+        } catch {
+            guard let mistake = error as? ClientError, [.invalid, .notFound, .forbidden].contains(mistake.kind) else {
+                throw error
+            }
+            return .fails(mistake.message)
+        }
+    }
+
+    private func judgement(ofRead task: RequestedTask) -> Planner.Judgement {
         let change = result(of: task)
         if let change, change.answer != .denied { return .passes(change) }
         let denials = (change?.findings ?? []).filter { $0.level == .denied }.map(\.message).joined(separator: "; ")

@@ -62,9 +62,9 @@ package struct Planner {
             case .cutOff where wasCutOff: throw cutOff(at: allowed)
             case .cutOff: last = "the answer was cut off, because it was too long"
             case .complete:
-                switch await outcome(of: answer, tried: &tried) {
-                case .success(let result): return result
-                case .failure(let error): last = error.message
+                switch try await outcome(of: answer, tried: &tried) {
+                case .end(let result): return result
+                case .mistake(let message): last = message
                 }
             }
             wasCutOff = reply.ending == .cutOff
@@ -76,24 +76,27 @@ package struct Planner {
         return .nothing("none of \(limits.calls) proposals can pass; last: \(last)")
     }
 
-    /// The end of the search, or what the model must correct.
-    private func outcome(of answer: AnswerText, tried: inout Set<JSONValue>) async
-        -> Swift.Result<
-            Result, ProposalError
-        >
-    {
-        do {
-            switch try Proposal(answer, objective: objective, agent: agent, namespace: namespace) {
-            case .none(let reason): return .success(.nothing("the model has no proposal: \(reason)"))
-            case .task(let task):
-                let note = tried.insert(task.proposed).inserted ? "" : "; you proposed exactly this before"
-                switch try await judge(task) {
-                case .passes(let change): return .success(.found(task, change))
-                case .fails(let reason): return .failure(ProposalError(message: reason + note))
-                }
-            }
+    private enum Outcome {
+        case end(Result)
+        /// What the model must correct.
+        case mistake(String)
+    }
+
+    private func outcome(of answer: AnswerText, tried: inout Set<JSONValue>) async throws -> Outcome {
+        let proposal: Proposal
+        do throws(ProposalError) {
+            proposal = try Proposal(answer, objective: objective, agent: agent, namespace: namespace)
         } catch {
-            return .failure(error as? ProposalError ?? ProposalError(message: "\(error)"))
+            return .mistake(error.message)
+        }
+        switch proposal {
+        case .none(let reason): return .end(.nothing("the model has no proposal: \(reason)"))
+        case .task(let task):
+            let note = tried.insert(task.proposed).inserted ? "" : "; you proposed exactly this before"
+            switch try await judge(task) {
+            case .passes(let change): return .end(.found(task, change))
+            case .fails(let reason): return .mistake(reason + note)
+            }
         }
     }
 
