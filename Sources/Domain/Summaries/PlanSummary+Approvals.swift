@@ -29,6 +29,10 @@ extension PlanSummary.Approvals {
         let open = missing.reduce(0) { $0 + $1.count }
         quorum = min(have, Self.most) + open
         obstacle = needs.lazy.compactMap(\.obstacle).first
+        if have == 0, missing.count == 1, obstacle == nil {
+            text = "0 of \(quorum) from \(missing[0].from)"
+            return
+        }
         let parts = missing.map { "\($0.count)\(have > 0 && missing.count == 1 ? " more" : "") of \($0.from)" }
         let given = approvedBy.isEmpty ? "" : "\(approvedBy.inWords) approved; "
         let rest =

@@ -45,7 +45,7 @@ extension PlanSummary {
         }
         (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
         term = Term(plan, lease: explanation.lease)
-        cost = plan.cost.map { Cost($0, of: plan, term: term, explanation) }
+        cost = plan.cost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
         undo = Undo(plan, explanation)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []

@@ -11,7 +11,7 @@ extension PlanSummary.Cost {
         let hasJobs = plan.changes.contains { $0.operation == .run }
         text = "\(hourlyDelta.signedText) \(currency) an hour"
         if term != .permanent {
-            total = cost.worstCase
+            total = cost.worstCase.map { max($0, explanation.totalOfJobs ?? .zero) }
             text += total.map { ", at most \($0.text) in all" } ?? ", without a limit in all"
         } else if !hasJobs || explanation.worstCasePeriod != nil {
             // A plan of an earlier release does not say which part ends with its Jobs.
@@ -22,11 +22,22 @@ extension PlanSummary.Cost {
         if let jobs = explanation.hourlyOfJobs, term == .permanent {
             notes.append("\(jobs.text) \(currency) an hour end with the Jobs, and are not in the month")
         }
+        if let jobs = explanation.totalOfJobs, term == .permanent {
+            notes.append("the Jobs cost at most \(jobs.text) \(currency) in all")
+        }
         if let overlap = cost.hourlyOverlap {
             notes.append("old nodes cost up to \(overlap.text) \(currency) an hour beside their replacements")
         }
         notes += plan.changes.compactMap { change in change.sum.map { "\(change.target) in sum: \($0)" } }
         notes += worstCaseNotes(assuming: cost.note, isTotal: term != .permanent)
+    }
+
+    /// Nil without such Jobs. They add nothing per hour, because the pool's nodes are paid for anyway.
+    init?(ofJobsOnPools explanation: PlanExplanation) {
+        guard let total = explanation.totalOfJobs, let currency = explanation.currency else { return nil }
+        self.init(
+            currency: currency, hourlyBefore: .zero, hourlyAfter: .zero, hourlyDelta: .zero, total: total,
+            text: "at most \(total.text) \(currency) in all, on nodes that are admitted already")
     }
 
     private func worstCaseNotes(assuming note: String?, isTotal: Bool) -> [String] {

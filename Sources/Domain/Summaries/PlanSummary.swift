@@ -48,7 +48,7 @@ package struct PlanSummary: Sendable, Hashable {
         package var hourlyDelta: Money
         /// Of a permanent change; nil for a lease or a Job, which do not last a month.
         package var monthlyDelta: Money?
-        /// The most that a lease or a Job costs until it ends; nil for a permanent change.
+        /// The most that a lease or a Job costs until it ends; nil where a cost lasts.
         package var total: Money?
         /// The most that it costs before a person can react; nil if nothing limits it.
         package var worstCase: Money?

@@ -59,6 +59,8 @@ enum FullObjects {
               lease: 6h
               onFailure: Rollback
               hourlyOfJobs: "1.50"
+              totalOfJobs: "9.20"
+              currency: USD
               worstCasePeriod: 4h
               rules: [{rule: gpu-guard/risky-or-dear, message: it is dear, facts: [the impact is High], expression: "true"}]
               budgets:

@@ -34,7 +34,7 @@ struct ApproverTests {
 
     @Test("who has approved and who is missing")
     func progress() throws {
-        #expect(try answered().summary.approvals.text == "0 of 2: 2 of platform are missing")
+        #expect(try answered().summary.approvals.text == "0 of 2 from platform")
         #expect(
             try answered(("alice", .approve)).summary.approvals.text
                 == "1 of 2: alice approved; 1 more of platform is missing")

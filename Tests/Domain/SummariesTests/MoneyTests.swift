@@ -39,6 +39,14 @@ struct MoneyTests {
         #expect(cost?.hourlyDelta == Money(120) && cost?.monthlyDelta == Money(58_400))
     }
 
+    @Test("a Job on a pool has a total, and adds nothing per hour")
+    func jobOnPool() throws {
+        var job = try Planned.job(gpus: 4)
+        job.pool = "h100"
+        let cost = try Planned([job]).summary.cost
+        #expect(cost?.total == Money(80) && cost?.hourlyDelta == .zero)
+    }
+
     @Test("a change without a price has no cost, and its budget is unknown")
     func unknown() throws {
         let summary = try Planned(

@@ -25,10 +25,13 @@ struct Planned {
         let prices = try PriceBookSpec(json: Self.yaml("{currency: USD, prices: [{gpuClass: h100, hourly: '10'}]}"))
         let compiled = PolicySet.compile(
             GuardPolicy(metadata: ObjectMeta(name: "guard"), spec: try GuardPolicySpec(json: Self.yaml(policy))))
+        let pool = Commitments.Pool(
+            key: ObjectKey(namespace: "shop", name: "h100"), labels: [:], namespaceLabels: ["env": "prod"],
+            admitted: try GPUNodePoolSpec(json: Self.pool(to: nil).before ?? .null), reserved: nil)
         let context = GateContext(
             policies: PolicySet([compiled]),
             prices: PriceTable(books: [PriceBook(metadata: ObjectMeta(name: "prices"), spec: prices)], at: Self.now),
-            commitments: Commitments(pools: []), now: Self.now)
+            commitments: Commitments(pools: [pool]), now: Self.now)
         var assessment = Gate.assess(request, in: context)
         assessment.plan.explanation = Gate.explain(assessment, of: request, in: context)
         let admission = Gate.admit(

@@ -34,7 +34,7 @@ struct SentenceTests {
             ("{}", "{}", "Leave pool h100 in shop as it is", "nothing changes", true),
             (
                 "{ceiling: 4}", "{ceiling: 8}", "Change pool h100 in shop: ceiling (4 → 8)",
-                "it changes only fields that are known to be harmless", true
+                "it changes ceiling", true
             ),
             (
                 "{encryption: {atRest: true}}", "{replicas: 3, encryption: {atRest: false}}",
@@ -83,7 +83,11 @@ struct SentenceTests {
             ("{replicas: 4}", "Scale Deployment web from 2 to 4 replicas"),
             (
                 "{template: {spec: {containers: [{name: main, image: 'web:2'}]}}}",
-                "Change Deployment web: image (web:1 → web:2)"
+                "Change Deployment web: image tag (1 → 2)"
+            ),
+            (
+                "{template: {spec: {containers: [{name: main, image: 'web:5000/other'}]}}}",
+                "Change Deployment web: image (web:1 → web:5000/other)"
             ),
             (
                 "{replicas: 3, template: {spec: {hostPID: true}}}",

@@ -26,7 +26,7 @@ struct PlanDocumentTests {
             #expect(lines.contains("  cost      +20.00 USD an hour, +14,600.00 a month"), "\(lines)")
             #expect(lines.contains { $0.hasPrefix("  budget    dear") && $0.contains("60.00 left") }, "\(lines)")
             #expect(lines.contains { $0.contains("of 25.00 USD") && $0.contains("5.00 left") }, "\(lines)")
-            #expect(lines.contains("  approvals 0 of 2: 2 of platform-approvers are missing"), "\(lines)")
+            #expect(lines.contains("  approvals 0 of 2 from platform-approvers"), "\(lines)")
             let json = PlanDocument.json(preview)
             #expect(json["summary"]?["sentence"] != nil)
             #expect(json["outlook"]?["monthlyDelta"] == "14600")

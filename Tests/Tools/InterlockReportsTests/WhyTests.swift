@@ -28,7 +28,7 @@ struct WhyTests {
         Case(
             testDescription: "an approver gets the exact commands", reader: reader(.counts(["gpu-guard/gpu-class"])),
             expected: [
-                "  next      approvals, 0 of 2: 2 of platform-approvers are missing",
+                "  next      approvals, 0 of 2 from platform-approvers",
                 "  you       interlock approve agenttask/triple-h100 -n shop --digest 3f2a9c013f2a9c013f2a9c013f2a9c01 -m \"why\"",
                 "            interlock deny agenttask/triple-h100 -n shop -m \"why\"",
             ]),

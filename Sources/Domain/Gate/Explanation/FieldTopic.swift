@@ -25,6 +25,7 @@ package enum FieldTopic {
             guard kind != .configMap, withValues.contains(topic), let only = fields[topic], only.count == 1,
                 let from = word(only[0].from), let to = word(only[0].to)
             else { return topic }
+            if topic == "image", let (old, new) = tags(from, to) { return "image tag (\(old) → \(new))" }
             return "\(topic) (\(only[0].from == nil ? "" : "\(from) → ")\(to))"
         }
     }
@@ -38,6 +39,13 @@ package enum FieldTopic {
         let named = names.count > maximumNamed + 1 ? maximumNamed : names.count
         let rest = named < names.count ? ["\(names.count - named) more fields"] : []
         return names.isEmpty ? nil : (names.prefix(named).map(text) + rest).inWords
+    }
+
+    /// Nil unless two images differ only in their tags. A colon before a slash belongs to the registry.
+    private static func tags(_ one: String, _ other: String) -> (Substring, Substring)? {
+        guard let colon = one.lastIndex(of: ":"), !one.contains("@"), other.hasPrefix(one[...colon]) else { return nil }
+        let tags = (one[colon...].dropFirst(), other.dropFirst(one[...colon].count))
+        return (tags.0 + tags.1).contains { "/:@".contains($0) } ? nil : tags
     }
 
     private static func name(of path: String, in kind: TargetKind) -> String {

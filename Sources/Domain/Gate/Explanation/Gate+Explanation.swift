@@ -35,6 +35,11 @@ extension Gate {
             explanation.hourlyOfJobs = input.estimate.hourlyOfJobs > .zero ? input.estimate.hourlyOfJobs : nil
             explanation.worstCasePeriod = input.window(of: enforced)
         }
+        let jobs = input.changes.compactMap(\.job)
+        if input.estimate.isKnown, jobs.allSatisfy({ $0.cost != nil }), let currency = jobs.compactMap(\.currency).first
+        {
+            (explanation.totalOfJobs, explanation.currency) = (jobs.compactMap(\.cost).reduce(.zero, +), currency)
+        }
         // A plan without anything to price, such as a new prompt, does nothing to a budget.
         guard assessment.plan.cost != nil || !input.estimate.isKnown else { return explanation }
         explanation.budgets = enforced.flatMap { BudgetOutlook.all(of: $0, input: input) }

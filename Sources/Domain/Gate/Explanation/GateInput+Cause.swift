@@ -1,4 +1,5 @@
 import InterlockAPI
+import Text
 
 extension GateInput {
     /// Why the plan has its impact: `it deletes a pool with 14 nodes`.
@@ -13,7 +14,9 @@ extension GateInput {
         let reasons = ImpactTable.ratings(of: first).filter { $0.impact == highest }.map { first.words(for: $0.reason) }
         let cause = "it " + reasons.withoutRepetition.inWords
         guard changes.count > 1 else { return cause }
-        return cause + " (\(first.title)" + (causing.count > 1 ? "; \(causing.count - 1) more as high)" : ")")
+        let more = NumberText.count(causing.count - 1, "other change")
+        let others = causing.count > 1 ? "; the same impact in \(more)" : ""
+        return "\(cause) (\(first.change.kind.noun) \(first.change.target))\(others)"
     }
 }
 
@@ -48,9 +51,8 @@ extension DecodedChange {
             return "changes the prompt, features or flags of an agent that is \(agent?.riskClass.rawValue ?? "")"
         case .steepWorkload: return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
         case .harmless:
-            return change.operation == .run
-                ? "runs a Job whose fields are known to be harmless"
-                : "changes only fields that are known to be harmless"
+            guard change.operation != .run else { return "runs a Job whose fields are known to be harmless" }
+            return "changes " + (FieldTopic.list(paths: differences.map(\.path), of: change.kind) ?? kindWithArticle)
         case .other: return "changes \(kindWithArticle)"
         }
     }

@@ -9,6 +9,8 @@ public struct PlanExplanation: SchemaObject {
     public var lease: DurationString?
     public var onFailure: OnFailure?
     public var hourlyOfJobs: Money?
+    public var totalOfJobs: Money?
+    public var currency: String?
     public var worstCasePeriod: DurationString?
     public var rules: [ExplainedRule] = []
     public var budgets: [BudgetEffect] = []
@@ -23,6 +25,10 @@ public struct PlanExplanation: SchemaObject {
         .optional("lease", \.lease, "How long the changes last. Missing if the task has no lease."),
         .optional("onFailure", \.onFailure, "What the task does after a failure. Missing for a direct edit."),
         .optional("hourlyOfJobs", \.hourlyOfJobs, "Part of the added hourly cost that ends with the Jobs."),
+        .optional(
+            "totalOfJobs", \.totalOfJobs,
+            "Most that all Jobs cost until their deadlines, with their share of the nodes of pools."),
+        .optional("currency", \.currency, "Currency of totalOfJobs."),
         .optional("worstCasePeriod", \.worstCasePeriod, "Time for which the worst case counts the added hourly cost."),
         .collection("rules", \.rules, "Why rules in CEL ask, warn or deny.", .atomicItems),
         .collection("budgets", \.budgets, "Limits of the matching budgets, before and after the plan.", .atomicItems),

@@ -48,14 +48,16 @@ extension Controllers {
         pools.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.awaitingAdmission(cluster.pools) : [] }
     }
 
-    /// If the trust in approvals changes, open tasks are reconciled, and also all pools and agents: their status must
-    /// prove the next requester.
-    func connect(to monitor: AdmissionPolicyMonitor, _ cluster: ClusterCache) {
-        monitor.onChange { [tasks, pools, agents, admission] _ in
+    /// If the trust in approvals changes, open tasks are reconciled, and also all pools, agents and schedules: their
+    /// status must prove the next requester.
+    func connect(to monitor: AdmissionPolicyMonitor, _ cluster: ClusterCache, schedules cache: Informer<ScheduledTask>)
+    {
+        monitor.onChange { [tasks, pools, agents, schedules, admission] _ in
             admission?.enqueue(AdmissionPolicyReconciler.key)
             for key in cluster.tasks(in: [.planning, .awaitingApproval, .applying]) { tasks.enqueue(key) }
             for pool in cluster.pools.store.objects { pools.enqueue(pool.key) }
             for agent in cluster.agents.store.objects { agents.enqueue(agent.key) }
+            for schedule in cache.store.objects { schedules.enqueue(schedule.key) }
         }
     }
 

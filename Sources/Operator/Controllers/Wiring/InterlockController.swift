@@ -107,7 +107,7 @@ public final class InterlockController: Service {
         escalations.watch(cluster)
         if let monitor {
             monitor.onChange { [escalations] _ in escalations.checkAdmissionPolicies() }
-            controllers.connect(to: monitor, cluster)
+            controllers.connect(to: monitor, cluster, schedules: schedules)
         }
         if configuration.trustsUnverifiedApprovals {
             logger.warning(

@@ -107,8 +107,23 @@ struct ScheduledTaskReconciler: Reconciler {
         reason: String, message: String
     )? {
         guard !object.spec.suspend else { return nil }
-        if let reason = Self.unprovenReason(provenance) { return (ConditionReason.unknownRequester, reason) }
-        guard context.cluster.notReadyReason() == nil else { return nil }
+        let unproven = Self.unprovenReason(provenance)
+        // The named editor is believed only for this report, so that one mistake does not hide the next.
+        var named = provenance
+        if let editor = object.metadata.annotations[InterlockKey.changedBy] { named.assumeRequester(ifUnknown: editor) }
+        let denials = named.requester == nil ? [] : denials(of: object, askedBy: named, at: now)
+        let messages = [
+            denials.isEmpty ? nil : "its tasks will be denied: \(denials.joined(separator: "; "))", unproven,
+        ]
+        guard !denials.isEmpty || unproven != nil else { return nil }
+        return (
+            unproven == nil ? ConditionReason.denied : ConditionReason.unknownRequester,
+            ReadyState.clipped(messages.compactMap(\.self).joined(separator: "; besides, "))
+        )
+    }
+
+    private func denials(of object: ScheduledTask, askedBy provenance: Provenance, at now: Timestamp) -> [String] {
+        guard context.cluster.notReadyReason() == nil else { return [] }
         var task = task(named: object.metadata.name, of: object)
         task.metadata.labels = object.spec.taskTemplate.metadata.labels
         let namespace = object.metadata.namespace
@@ -120,11 +135,8 @@ struct ScheduledTaskReconciler: Reconciler {
                 context.cluster.pools.store[ObjectKey(namespace: namespace, name: $0.target.name)]?.value
             })
         // These rules have no budgets, so what was spent does not matter.
-        let denials = prospect.denials(
+        return prospect.denials(
             in: admission.lock.assumed.gateContext(for: object.metadata.uid, spend: .nothingSpent, at: now))
-        guard !denials.isEmpty else { return nil }
-        let message = "its tasks will be denied: \(denials.joined(separator: "; "))"
-        return (ConditionReason.denied, ReadyState.clipped(message))
     }
 
     /// Who is responsible for the tasks has to be as certain as for tasks that people create.
