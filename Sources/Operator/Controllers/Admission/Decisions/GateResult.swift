@@ -98,7 +98,10 @@ struct GateResult: Sendable {
         let times =
             [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
             + [assessment.sumChangesAt]
-        let budgets: Duration? = assessment.plan.explanation?.budgets.isEmpty == false ? .seconds(600) : nil
+        // Changes come in groups, so amounts that are new are looked at soon.
+        let budgets = assessment.plan.explanation?.budgetsAt.map {
+            min(max((now - $0) * 3, .seconds(30)), .seconds(600))
+        }
         return (times.map { time in time.map { max($0 - now, .zero) } } + [retryAfter, budgets]).compactMap(\.self)
             .min()
     }
