@@ -23,6 +23,7 @@ conda_package_of() {
     helm) echo kubernetes-helm=4.2.0 ;;
     kind) echo kubernetes-kind=0.31.0 ;;
     kubectl) echo kubernetes-client=1.34.3 ;;
+    minio) echo minio-server=2025.01.20.14.49.07 ;;
     node) echo nodejs=26.10.0 ;;
     shellcheck) echo shellcheck=0.11.0 ;;
     esac

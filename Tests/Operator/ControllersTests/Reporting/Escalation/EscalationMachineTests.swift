@@ -1,3 +1,4 @@
+import InterlockAPI
 import InterlockTestKit
 import KubeCore
 import KubeRuntime
