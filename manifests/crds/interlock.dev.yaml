@@ -901,14 +901,6 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
-                      totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
-                        type: string
-                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
-                        maxLength: 20
-                      currency:
-                        description: Currency of totalOfJobs.
-                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
@@ -5845,14 +5837,6 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
-                      totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
-                        type: string
-                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
-                        maxLength: 20
-                      currency:
-                        description: Currency of totalOfJobs.
-                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
@@ -8234,14 +8218,6 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
-                      totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
-                        type: string
-                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
-                        maxLength: 20
-                      currency:
-                        description: Currency of totalOfJobs.
-                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
