@@ -303,7 +303,7 @@ struct CostStatementTests {
         #expect(
             try statement(.namespace, [stale], pools: nil).warnings == [
                 "SpendLedger interlock-all-2026-11 contains costs only until \(Self.now + .seconds(-601))",
-                "you may not read the pools and prices, so there is no forecast",
+                "you may not read the pools and prices, so there is no forecast by namespace",
             ])
         #expect(
             try statement(.policy, [ledger("a", through: nil)], policies: [policy("a", monthly: 1)]).warnings == [

@@ -39,7 +39,8 @@ struct TerminalSafetyTests {
             lines += try pendingLines(object, eligibility)
             lines += try answerLines(object, caller, eligibility, justification: text)
         }
-        lines += ObjectTable.lines([object], showsNamespaces: true, now: ApprovingFixture.now)
+        lines += ObjectTable.lines(
+            [object], showsNamespaces: true, now: ApprovingFixture.now, on: RecordedOutput().terminal)
         lines += documentLines(WhyDocument.json(for: object, broughtBy: object))
         for phase in [TaskPhase.denied, .planning, .applying] {
             var task = try AgentTask(json: json)

@@ -90,7 +90,7 @@ package struct CostStatement: Hashable {
         through = counted.map { $0.status.through ?? $0.spec.start }.compactMap(\.self).min()
         warn(ledgers, current, whole, now)
         if input == nil, grouping != .policy {
-            warnings.append("you may not read the pools and prices, so there is no forecast")
+            warnings.append("you may not read the pools and prices, so there is no forecast by \(grouping.rawValue)")
         }
         warnAboutPrices(projections.compactMap(\.self))
     }

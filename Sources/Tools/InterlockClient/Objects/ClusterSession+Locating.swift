@@ -80,7 +80,9 @@ extension ClusterSession {
         -> [Listed]
     {
         var options = ListOptions(limit: 500, content: .metadata, dropsManagedFields: true)
-        options.fieldSelector = name.map { "metadata.name=\($0)" }
+        options.fieldSelector = name.map {
+            "metadata.name=" + $0.map { "\\,=".contains($0) ? "\\\($0)" : "\($0)" }.joined()
+        }
         var found: [Listed] = []
         for kind in kinds {
             for namespace in namespaces {

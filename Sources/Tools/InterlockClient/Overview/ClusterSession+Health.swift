@@ -23,9 +23,13 @@ extension ClusterSession {
     private func controllerHealth(now: Timestamp) async throws -> DoctorFinding {
         let place = try await namespaceOfController()
         let lease = try await unlessForbidden { try await find(.lease, namespace: place, name: "interlock-controller") }
-        if let lease = lease ?? nil { return Diagnosis.leader(lease, in: place, now: now) }
-        // A single controller needs no lease, but it counts the costs each minute.
+        let leader = lease.map { Diagnosis.leader($0, in: place, now: now) }
+        if let leader, leader.state == .ok { return leader }
         let ledgers = try await unlessForbidden { try await all(SpendLedger.self) }
+        let renewed = (lease ?? nil)?[path: "spec", "renewTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        // A single controller needs no lease, but it counts the costs each minute.
+        let counted = ledgers?.compactMap(\.status.through).max()
+        if let leader, let renewed, counted.map({ $0 - renewed < .seconds(60) }) ?? true { return leader }
         return Diagnosis.counting(ledgers, now: now)
     }
 

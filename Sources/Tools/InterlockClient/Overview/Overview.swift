@@ -8,6 +8,8 @@ package struct Overview {
     package let user: String
     /// Empty for the whole cluster.
     package var namespaces: [String] = []
+    /// Whether the user asked for all namespaces, and may not read all.
+    package var isLimited: Bool = false
     package var health: [DoctorFinding] = []
     package var policies: Result<[GuardPolicy], ClientError>
     package var objects: [NamedKind: Result<[GuardedObject], ClientError>] = [:]
@@ -69,6 +71,7 @@ extension ClusterSession {
         overview.health = try await health(now: now)
         let scope = try await part { try await PendingScope(of: self).namespaces }
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
+        overview.isLimited = namespace.isEmpty && scope != .success([""])
         for kind in NamedKind.guarded {
             overview.objects[kind] = try await part { try await guarded(kind, in: try scope.get()) }
         }

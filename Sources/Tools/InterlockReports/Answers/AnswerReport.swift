@@ -60,6 +60,7 @@ package struct AnswerReport {
         if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {
             return terminal.paragraph(text + ".")
         }
+        if now.state == ConditionReason.denied, now.verdict?.decision != .deny { return ["The change is stopped."] }
         let state = "It is \(now.state) now" + (now.message.map { ": \($0)" } ?? ".")
         return terminal.paragraph(state)
     }

@@ -12,7 +12,12 @@ package enum CostDocument {
         var table = Table(
             statement.grouping.rawValue.uppercased(), "SPENT", "COMMITTED", "FORECAST", "BUDGET", "LEFT", "CURRENCY")
         table.numbers = ["SPENT", "COMMITTED", "FORECAST", "BUDGET", "LEFT"]
-        for row in statement.rows + statement.totals { table.add([row.name] + shown(row) + [row.currency]) }
+        // The total of one namespace has its name, and would repeat its row.
+        let totals = statement.totals.filter { total in
+            statement.grouping != .namespace
+                || !statement.rows.contains { ($0.name, $0.currency) == (statement.namespace, total.currency) }
+        }
+        for row in statement.rows + totals { table.add([row.name] + shown(row) + [row.currency]) }
         let through = statement.through.map { ", counted until \($0)" } ?? ""
         return [terminal.styled("\(statement.month)\(through)", .bold)] + table.lines() + notes(statement)
     }

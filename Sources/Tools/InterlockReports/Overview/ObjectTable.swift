@@ -5,15 +5,25 @@ import Summaries
 
 /// The output of `list`.
 package enum ObjectTable {
-    package static func lines(_ objects: [GuardedObject], showsNamespaces: Bool, now: Timestamp) -> [String] {
-        var table = Table((showsNamespaces ? ["NAMESPACE"] : []) + ["OBJECT", "STATE", "AGE", "WHAT"])
-        for object in objects {
-            let age = Timestamp(parsing: object.metadata.creationTimestamp ?? "").map { Age.text(max(.zero, now - $0)) }
-            table.add(
-                (showsNamespaces ? [object.metadata.namespace] : [])
-                    + [object.shortName, object.state, age ?? "", text(of: object)])
+    package static func lines(_ objects: [GuardedObject], showsNamespaces: Bool, now: Timestamp, on terminal: Terminal)
+        -> [String]
+    {
+        let texts = objects.map(text)
+        func rows(withText: Bool) -> [String] {
+            let titles = ["OBJECT", "STATE", "AGE"]
+            var table = Table((showsNamespaces ? ["NAMESPACE"] : []) + titles + (withText ? ["WHAT"] : []))
+            for (object, text) in zip(objects, texts) {
+                let created = Timestamp(parsing: object.metadata.creationTimestamp ?? "")
+                let cells = [object.shortName, object.state, created.map { Age.text(max(.zero, now - $0)) } ?? ""]
+                table.add((showsNamespaces ? [object.metadata.namespace] : []) + cells + (withText ? [text] : []))
+            }
+            return table.lines()
         }
-        return table.lines()
+        let whole = rows(withText: true)
+        guard let width = terminal.width, whole.contains(where: { $0.count > width }) else { return whole }
+        return zip(rows(withText: false), [""] + texts).flatMap { row, text in
+            [row] + (text.isEmpty ? [] : terminal.paragraph(text, indent: 2, style: .dim))
+        }
     }
 
     package static func lines(_ policies: [HaltState]) -> [String] {

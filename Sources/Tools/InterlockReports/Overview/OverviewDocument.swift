@@ -10,7 +10,7 @@ package enum OverviewDocument {
             "kind": "Overview", "server": .string(overview.server), "user": .string(overview.user),
             "health": .array(overview.health.map(\.json)),
         ]
-        if !overview.namespaces.isEmpty { document["namespaces"] = overview.namespaces.json }
+        if overview.isLimited || !overview.namespaces.isEmpty { document["namespaces"] = overview.namespaces.json }
         var unreadable = JSONObject()
         for (kind, error) in overview.unreadable { unreadable[kind.plural] = .string(error.message) }
         func list(_ name: String, _ objects: [GuardedObject], of kinds: [NamedKind]) {

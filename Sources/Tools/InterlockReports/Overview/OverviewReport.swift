@@ -18,12 +18,16 @@ package struct OverviewReport {
     }
 
     package var lines: [String] {
-        let names = overview.namespaces
-        let place =
-            names.isEmpty
-            ? "all namespaces" : "namespace\(names.count == 1 ? "" : "s") \(names.joined(separator: ", "))"
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
         return [title, overview.health.flatMap(health) + halts, waiting + running + rollouts, pools + money].paragraphs
+    }
+
+    private var place: String {
+        let names = overview.namespaces.joined(separator: ", ")
+        if overview.isLimited {
+            return names.isEmpty ? "in no namespace that you may read" : "only in \(names), where you may read"
+        }
+        return names.isEmpty ? "all namespaces" : "namespace \(names)"
     }
 
     private func health(_ finding: DoctorFinding) -> [String] {
@@ -99,7 +103,7 @@ package struct OverviewReport {
                 + (total.forecast.map { ", \(least)\($0.text) by its end" } ?? ", no forecast")
         }
         // The costs of other namespaces are in the ledgers, too.
-        let whole = costs.whole.namespace == nil && !overview.namespaces.isEmpty ? ["in the whole cluster"] : []
+        let whole = overview.isLimited ? ["in the whole cluster"] : []
         let budgets = policies.sorted { $0.status.budgetUsed ?? 0 > $1.status.budgetUsed ?? 0 }
             .compactMap { Self.budget(of: $0, costs.budgets.rows) }
         return facts.lines("month", totals.isEmpty ? ["unknown: no costs are counted yet"] : totals + whole)

@@ -63,7 +63,9 @@ package struct PendingTable {
             Column(title: "ASKED BY", aside: "asked by ") { $0.asker },
             Column(title: "IMPACT") { $0.plan.impact.rawValue },
             Column(title: "COST/H") { $0.cost },
-            Column(title: "NEEDS", aside: "needs ") { $0.needs },
+            Column(title: "NEEDS", aside: "needs ") { item in
+                item.object.summary?.approvals.obstacle == nil ? item.needs : ""
+            },
             Column(title: "AGE") { item in item.object.since.map { Age.text(now - $0) } ?? "" },
         ]
         if expires {

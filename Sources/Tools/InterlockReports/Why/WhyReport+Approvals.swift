@@ -1,12 +1,13 @@
 import Gate
 import InterlockAPI
 import InterlockClient
+import KubeCore
 import Text
 
 /// Approvals, denials and emergency approvals.
 extension WhyReport {
     func answers(of object: GuardedObject) -> [String] {
-        (object.approvals?.given ?? []).flatMap { approval in
+        (object.approvals?.given ?? []).filter { !Self.isSettled($0, on: object) }.flatMap { approval in
             var line = "by \(approval.by)"
             if let person = approval.person, person != approval.by { line += " (\(person))" }
             if let at = approval.at { line += " at \(at)" }
@@ -15,6 +16,14 @@ extension WhyReport {
             if !approval.justification.isEmpty { line += ": \(approval.justification)" }
             return facts.lines(Self.label(of: approval.answer), line) + effects(of: approval, on: object)
         }
+    }
+
+    /// Answers stay on a pool or an agent. Those from before its last admission say nothing about the plan that it has now.
+    private static func isSettled(_ approval: GivenApproval, on object: GuardedObject) -> Bool {
+        guard let plan = object.plan, let admitted = object.admittedBy?.at, let given = approval.at else {
+            return false
+        }
+        return !approval.counts && given <= admitted && !DigestText.begins(plan.digest, with: approval.digest)
     }
 
     private func effects(of approval: GivenApproval, on object: GuardedObject) -> [String] {

@@ -16,7 +16,7 @@ extension WhyReport {
             return facts.lines("next", "another approver must review the emergency approval") + (review ?? [])
         case .promotion?:
             let place = "\(object.metadata.name) -n \(object.metadata.namespace)"
-            return facts.lines("next", "a person promotes the new revision, or rolls it back") + [
+            return facts.lines("next", "an editor promotes the new revision, or rolls it back") + [
                 facts.command("", "agent promote \(place)"), facts.command("", "rollback agent/\(place)"),
             ]
         case .stalled?:

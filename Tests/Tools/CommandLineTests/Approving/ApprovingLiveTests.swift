@@ -236,6 +236,24 @@ struct ApprovingLiveTests {
         }
     }
 
+    @Test("a lease that nobody renews is a warning; one that nobody ever held is not, as without an election")
+    func health() async throws {
+        try await withCluster { people in
+            try await TestCluster(admin: .init(people.admin.client)).createNamespace("interlock-system")
+            func state(_ spec: JSONValue) async throws -> DoctorFinding.State? {
+                try await people.admin.apply([
+                    "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "spec": spec,
+                    "metadata": ["name": "interlock-controller", "namespace": "interlock-system"],
+                ])
+                return try await people.admin.health(now: ApprovingFixture.now).first?.state
+            }
+            #expect(try await state([:]) == .unknown)
+            #expect(try await state(["holderIdentity": "a", "renewTime": "2026-01-01T11:59:50.000000Z"]) == .ok)
+            #expect(try await state(["holderIdentity": "a", "renewTime": "2026-01-01T11:00:00.000000Z"]) == .problem)
+            #expect(try await people.admin.healthWarnings().first?.contains("has not renewed its lease") == true)
+        }
+    }
+
     @Test("a list has the waiting objects, and those for the caller")
     func pending() async throws {
         try await withCluster { people in

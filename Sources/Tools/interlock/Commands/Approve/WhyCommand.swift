@@ -35,7 +35,8 @@ struct WhyCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
 
     func run() async throws {
-        let address = try target.address()
+        // A pool must not stand in for a deleted task of its name.
+        let address = try journal == nil ? target.address() : target.address().withoutGuessing
         let place = try address.namespace(besides: connection.namespace)
         try await connection.withSession { session in
             let found: LocatedObject

@@ -54,7 +54,8 @@ struct ListCommand: AsyncParsableCommand {
         let isAll = session.namespace.isEmpty
         let elsewhere = "in namespace \(printable(session.namespace)); -A lists all namespaces"
         show(
-            objects.map(\.briefJSON), ObjectTable.lines(objects, showsNamespaces: isAll, now: .systemNow()),
+            objects.map(\.briefJSON),
+            ObjectTable.lines(objects, showsNamespaces: isAll, now: .systemNow(), on: output.terminal),
             empty:
                 "There are no \(kind?.plural ?? "tasks, pools or agents") \(scope.limit ?? (isAll ? "in the cluster" : elsewhere))."
         )
