@@ -2,13 +2,13 @@ import Evidence
 import HTML
 import InterlockAPI
 import InterlockClient
-import JSON
 import KubeCore
 
 /// What happened to a task, a pool or an agent, the earliest first.
 enum ObjectTimeline {
     /// An agent can report thousands of calls.
     private static let most: Int = 100
+    private static let mostOpen: Int = 8
 
     /// From the journal if the console has it, and else from the status.
     ///
@@ -23,14 +23,14 @@ enum ObjectTimeline {
         var acts = try journal.acts(filter)
         var entries: [JournalEntry] = []
         while let entry = try acts.next()?.entry {
-            // The gate's input is kept for replays. What it decided is an act of its own.
-            if entry.object.uid == object.metadata.uid, entry.act != ActName.judged { entries.append(entry) }
+            if entry.object.uid == object.metadata.uid { entries.append(entry) }
         }
         let calls = try journal.calls(of: object)
         let known = Set(entries.map(\.id))
-        let own = entries.isEmpty ? fromStatus : entries.map(moment)
+        var readable = ReadableActs()
+        let recorded = (entries + calls.calls.filter { !known.contains($0.id) }).compactMap { readable.act(of: $0) }
         return card(
-            own + calls.calls.filter { !known.contains($0.id) }.map(moment), of: object,
+            (entries.isEmpty ? fromStatus : []) + recorded.map(moment), of: object,
             warning: acts.damage.warning ?? calls.damage.warning, now: visit.now)
     }
 
@@ -38,13 +38,17 @@ enum ObjectTimeline {
         -> HTML
     {
         let sorted = moments.sorted { $0.at < $1.at }
+        // A task ends, but a pool or an agent has acts for as long as it lives.
+        let earlier = Array(sorted.suffix(most).dropLast(object.task == nil ? mostOpen : most))
         let calls = object.calls.reduce((0, 0)) { ($0.0 &+ $1.models, $0.1 &+ $1.tools) }
         return ConsoleParts.card(
             "What happened", id: "timeline",
             aside: sorted.count > most ? "The last \(most) of \(sorted.count.groupedText)" : "",
             [
                 warning.map { ConsoleParts.notice(.wait, "Warning: \($0).") } ?? "",
-                ConsoleParts.timeline(sorted.suffix(most), now: now),
+                earlier.isEmpty
+                    ? "" : ConsoleParts.more("\(earlier.count) earlier", [ConsoleParts.timeline(earlier, now: now)]),
+                ConsoleParts.timeline(Array(sorted.suffix(most).dropFirst(earlier.count)), now: now),
                 calls == (0, 0)
                     ? ""
                     : ConsoleParts.quiet(
@@ -59,15 +63,6 @@ enum ObjectTimeline {
         case ActName.changeStarted, ActName.changeApplied: .info
         default: TaskPhase(rawValue: act) == nil ? .plain : ConsoleParts.tone(ofState: act)
         }
-    }
-
-    private static func moment(_ entry: JournalEntry) -> ConsoleParts.Moment {
-        // The message of a verdict has the rules' conditions in CEL. The page has them in words.
-        let verdict = entry.details["verdict"]?["decision"]?.stringValue.map { decision in
-            ConsoleParts.words(ofState: decision)
-                + (entry.policies.isEmpty ? "" : ": " + entry.policies.joined(separator: ", "))
-        }
-        return moment(entry.act, at: entry.at, by: entry.by, verdict ?? entry.message)
     }
 
     private static func moment(_ act: String, at: Timestamp, by: String? = nil, _ message: String?)

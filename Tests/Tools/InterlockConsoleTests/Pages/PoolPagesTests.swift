@@ -25,7 +25,7 @@ struct PoolPagesTests {
               hourlyCost: "590"
               currency: USD
               activeLeases:
-              - {task: peak, taskUID: u, change: c, digest: c, replicas: 6, from: "2026-11-03T10:00:00Z", until: "2026-11-03T14:00:00Z"}
+              - {task: shop/peak, taskUID: u, change: c, digest: c, replicas: 6, from: "2026-11-03T10:00:00Z", until: "2026-11-03T14:00:00Z"}
               scaling:
               - {at: "2026-11-03T10:00:00Z", from: 2, to: 6}
               - {at: "2026-11-02T08:00:00Z", from: 3, to: 2}
@@ -71,6 +71,18 @@ struct PoolPagesTests {
         ] {
             #expect(words.contains(part), "\(part)")
         }
+    }
+
+    @Test("a lease does not show the last admission again, as if its author had acted")
+    func repeated() {
+        var readable = ReadableActs()
+        let authors = [("a", "dana"), ("a", "dana"), ("b", "bob")].map { digest, user in
+            let pool = JournalObject(kind: "GPUNodePool", namespace: "shop", name: "train", uid: "u")
+            let entry = JournalEntry(
+                act: ActName.admitted, at: PageText.now, id: "", object: pool, by: user, digest: digest)
+            return readable.act(of: entry)?.by
+        }
+        #expect(authors == ["dana", nil, "bob"])
     }
 
     @Test("the journal adds earlier steps, and the end of a lease is not laid to the task of the last admission")

@@ -48,11 +48,13 @@ struct ActivityLog {
     /// Objects of the cluster, such as policies, concern every namespace.
     mutating func add(_ journal: JournalFolder, shows: (_ namespace: String) -> Bool) throws {
         var filter = JournalFilter()
-        (filter.since, filter.kind) = (since, address["kind"])
+        // Earlier entries tell whether a later one only repeats them.
+        filter.kind = address["kind"]
+        var readable = ReadableActs()
         var acts = try journal.acts(filter)
         while let entry = try acts.next()?.entry {
             guard entry.object.namespace.isEmpty || shows(entry.object.namespace),
-                let act = ObjectAct(entry.act, at: entry.at, by: entry.by, entry.message)
+                let act = readable.act(of: entry)
             else { continue }
             add(act, of: entry.object)
         }

@@ -48,8 +48,9 @@ struct AgentPage {
                 agent.status.conditions, without: isAboutRollout ? plan.object.message : rollout?.message) + [
                     parts.edit, Tile.row(tiles),
                     parts.layout(
-                        main: release + [endpoints, parts.tasks(tasks, title: "Its tasks", all: all), timeline],
+                        main: release + [endpoints],
                         side: [panel?.html ?? "", configuration]),
+                    parts.tasks(tasks, title: "Its tasks", all: all), timeline,
                 ], binding: plan.binding + " " + (rollout?.place ?? ""))
     }
 
@@ -64,7 +65,7 @@ struct AgentPage {
                 label: "Tasks", value: counts?.all.groupedText ?? "unknown",
                 note: counts.map { "\($0.waiting.groupedText) waiting, \($0.denied.groupedText) denied" }),
             (spend ?? CurrencySums()).tile(
-                "GPUs this month", note: nil, otherwise: spend == nil ? "unknown" : "nothing"),
+                "Spend this month", note: "on GPUs", otherwise: spend == nil ? "unknown" : "nothing"),
             Tile(
                 label: "Circuit breaker", value: open.isEmpty ? "Closed" : "Open",
                 note: open.compactMap(\.until).max().map { "for another \(ConsoleParts.length($0 - plan.now))" },

@@ -28,14 +28,18 @@ struct AgentsPage {
             caption: "Agents",
             columns: [
                 .title("Agent"), .prose("New sessions get"), .short("Risk class"), .number("Tasks"), .number("Denied"),
-                .number("GPUs this month"), .short("Breaker"), .short("State"),
+                .number("Spend this month"), .short("Breaker"), .short("State"),
             ], rows: sorted[paging.range].map(row))
         let empty = ConsoleParts.empty(
             "No agents yet", "An AgentConfig names an agent, its owner and how far it may act.")
         return ConsolePage(
             title: "Agents", section: .agents, below: "Who may ask for changes \(scope), and with which model.",
             content: agents.isEmpty
-                ? [empty] : [table.html, paging.html, ConsoleParts.quiet("Deleted tasks are not counted.")])
+                ? [empty]
+                : [
+                    HTML("div", ["class": "agents"], table.html), paging.html,
+                    ConsoleParts.quiet("Deleted tasks are not counted. The spend is that of GPUs."),
+                ])
     }
 
     private func row(_ agent: AgentConfig) -> [HTML] {

@@ -36,6 +36,8 @@ struct RolloutView {
         let message = rollout.message.map {
             ConsoleParts.notice(tone, HTML($0.prefix(1).uppercased() + $0.dropFirst()))
         }
+        // The steps and the buttons say that it waits for a person.
+        let isTold = rollout.phase == .paused && !steps.isEmpty
         let aside = ConsoleParts.inline([
             rollout.startedAt.map { HTML("span", [:], "began ", ConsoleParts.time($0, now: now)) } ?? "",
             HTML(
@@ -43,7 +45,7 @@ struct RolloutView {
                 ConsoleParts.badge(ConsoleParts.words(ofState: rollout.phase.rawValue), tone)),
         ])
         return ConsoleParts.card(
-            "Rollout", id: "rollout", aside: aside, [weights, next ?? "", stepList, message ?? ""])
+            "Rollout", id: "rollout", aside: aside, [weights, next ?? "", stepList, isTold ? "" : message ?? ""])
     }
 
     private var weights: HTML {
@@ -104,7 +106,8 @@ struct RolloutView {
             let limit = limits.first { $0.name == metric.name }
             return [
                 ConsoleParts.lines(HTML("strong", [:], HTML(metric.name)), HTML(metric.message ?? "")),
-                Self.values(of: metric), HTML(limit.map(Self.text) ?? ""), Self.badge(metric.phase),
+                Self.values(of: metric, limit: limit?.max ?? limit?.min), HTML(limit.map(Self.text) ?? ""),
+                Self.badge(metric.phase),
             ]
         }
         let queries = limits.map { HTML("pre", ["class": "query"], "\($0.name): \($0.prometheus.query)") }
@@ -118,18 +121,20 @@ struct RolloutView {
             [queries.isEmpty ? "" : ConsoleParts.more("Queries", queries), table.html])
     }
 
-    /// Both revisions on one scale.
-    private static func values(of metric: RolloutMetricStatus) -> HTML {
+    /// Both revisions and the limit on one scale.
+    private static func values(of metric: RolloutMetricStatus, limit: FixedDecimal?) -> HTML {
         let sides: [(name: String, value: String?, tone: Tone)] = [
             ("Stable", metric.stableValue, .info), ("New", metric.value, .good),
         ]
-        let most = sides.compactMap { $0.value.flatMap { Double($0) } }.max() ?? 0
+        let marks = limit.map { [$0.share] } ?? []
+        let most = 1.15 * ((sides.compactMap { $0.value.flatMap { Double($0) } } + marks).max() ?? 0)
         let cells = sides.flatMap { name, value, tone -> [HTML] in
             let bar = value.flatMap { Double($0) }.map {
-                Bar(label: "\(name): \(value ?? "")", parts: [.init(amount: $0, tone: tone)], total: most).html
+                Bar(label: "\(name): \(value ?? "")", parts: [.init(amount: $0, tone: tone)], total: most, marks: marks)
+                    .html
             }
             return [
-                HTML("span", ["class": "quiet"], HTML(name)), bar ?? HTML("span"),
+                HTML("span", ["class": "quiet"], HTML(name)), bar ?? HTML("span", [:], []),
                 HTML("span", ["class": value == nil ? "quiet" : nil], HTML(value ?? "not measured")),
             ]
         }

@@ -48,14 +48,12 @@ struct HaltPage {
         let halts = policies.map { HaltState($0) }.filter(\.isHalted).sorted { $0.policy < $1.policy }
         let effective = halts.filter { $0.enforcement == .enforce }
         let isAll = policies.contains { $0.spec.halt && $0.spec.haltsEverything }
-        let state =
-            effective.isEmpty
-            ? ConsoleParts.notice(.good, "Agents can ask, and changes are admitted as the policies allow.") : ""
         return ConsolePage(
             title: isAll
                 ? "All changes are halted" : effective.isEmpty ? "Nothing is halted" : "Some changes are halted",
             section: .halt,
-            content: [state] + halts.map(card) + [ConsoleParts.columns((isAll ? [] : [start]) + [past])],
+            below: effective.isEmpty ? "A halt stops changes at once, in an emergency." : nil,
+            content: halts.map(card) + [isAll ? past : HTML("div", ["class": "split"], start, past)],
             binding: halts.map { "\($0.policy) \($0.at?.description ?? "")" }.joined(separator: " "))
     }
 
@@ -111,10 +109,16 @@ struct HaltPage {
                     ["type": "radio", "name": "policy", "value": choice.value, "checked": index == 0 ? "" : nil]),
                 ConsoleParts.lines(HTML(choice.title), HTML(choice.detail)))
         }
+        // Folded, so that the button is in view in an emergency.
+        let narrower = ConsoleParts.more(
+            "Only what one policy matches", [HTML("div", ["class": "choices"], Array(radios.dropFirst()))])
         let form = ConsoleForm.form(
             "/halt", next: ConsoleSection.halt.path,
             [
-                HTML("fieldset", ["class": "choices"], [HTML("legend", [:], "What to halt")] + radios),
+                HTML(
+                    "fieldset", ["class": "choices"],
+                    [HTML("legend", [:], "What to halt")]
+                        + (everything && !others.isEmpty ? [radios[0], narrower] : radios)),
                 ConsoleForm.reason("Reason, which people whose changes are held can read"),
                 HTML("div", [:], HTML("button", ["class": "harmful"], "Halt now")),
             ])
@@ -129,7 +133,7 @@ struct HaltPage {
                 ? "The admission policies are missing, so only the controller would refuse requests of agents." : nil,
         ]
         return ConsoleParts.card(
-            "If you halt", id: "start",
+            "Halt changes", id: "start",
             [
                 HTML(
                     "p", ["class": "sentence"],
@@ -139,13 +143,16 @@ struct HaltPage {
             ])
     }
 
-    /// `11 waiting and 2 running tasks`. For a policy these are the tasks of its namespaces, which it may not all match.
+    /// `11 waiting and 2 running tasks`. For a policy these are the tasks of its namespaces and kinds, which it may not all match.
     private func stopped(by policy: GuardPolicy?) -> String? {
         guard var tasks else { return nil }
         if let compiled = policy.map({ PolicySet.compile($0) }) {
             tasks = tasks.filter {
                 compiled.covers(namespace: $0.metadata.namespace, labels: labels?[$0.metadata.namespace])
             }
+        }
+        if let kinds = policy?.spec.match.kinds, !kinds.isEmpty {
+            tasks = tasks.filter { $0.task?.changes.contains { kinds.contains($0.target.kind) } ?? true }
         }
         let phases = tasks.compactMap { TaskPhase(rawValue: $0.state) }
         let waiting = phases.count { $0 == .awaitingApproval || $0 == .planning }

@@ -41,7 +41,7 @@ struct MoneyCards {
                 isCurrent: $0 == chosen?.policy ?? "*")
         }
         return ConsoleParts.card(
-            "The month adds up", id: "forecast", aside: budgets.isEmpty ? "" : ConsoleParts.tabs("Forecast of", tabs),
+            "Forecast", id: "forecast", aside: budgets.isEmpty ? "" : ConsoleParts.tabs("Forecast of", tabs),
             charts.flatMap { $0?.html ?? [] })
     }
 
@@ -63,7 +63,11 @@ struct MoneyCards {
             budget: nil, currency: total.currency)
     }
 
-    var budgets: HTML {
+    var budgets: HTML { Self.card("Budgets for the month", id: "budgets", monthly) }
+
+    var limits: HTML { Self.card("Budgets for a day and an hour", id: "limits", uses.filter { $0.window != .month }) }
+
+    private static func card(_ title: String, id: String, _ uses: [BudgetUse]) -> HTML {
         guard !uses.isEmpty else { return "" }
         let items = uses.map { use in
             let name = ConsoleParts.inline([
@@ -76,10 +80,11 @@ struct MoneyCards {
                 "li", ["class": "budget"], HTML("div", ["class": "spread"], name, percent), use.bar,
                 ConsoleParts.quiet(use.useText))
         }
-        let legend = Chart.legend([
-            ("Spent", Tone.info.style), ("Committed", "faint \(Tone.info.style)"), ("Alert", "mark"),
-        ])
-        return ConsoleParts.card("Budgets", id: "budgets", aside: legend, [HTML("ul", ["class": "budgets"], items)])
+        let legend = Chart.legend(
+            uses.contains { $0.committed != nil }
+                ? [("Spent", Tone.info.style), ("Committed", "faint \(Tone.info.style)"), ("Alert", "mark")]
+                : [("Used", Tone.info.style), ("Alert", "mark")])
+        return ConsoleParts.card(title, id: id, aside: legend, [HTML("ul", ["class": "budgets"], items)])
     }
 
     var breakdown: HTML {

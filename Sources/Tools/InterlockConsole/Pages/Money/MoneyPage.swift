@@ -61,7 +61,7 @@ struct MoneyPage {
             below: HTML(["What GPUs cost \(place).", isPresent ? counted ?? "" : ""]),
             tools: [months, HTML("a", ["class": "button", "href": csv.text], "Download CSV")],
             content: warnings + cards.closings + [Tile.row(tiles(statement, tightest: cards.tightest))] + byDay + [
-                outlook.isEmpty ? "" : ConsoleParts.columns(outlook), cards.breakdown,
+                outlook.isEmpty ? "" : ConsoleParts.columns(outlook), cards.breakdown, cards.limits,
             ])
     }
 
@@ -115,8 +115,8 @@ struct MoneyPage {
         return Tile(
             label: isOver ? "Over budget" : "Left",
             value: isOver ? (used - use.limit).text : (use.limit - used).roundedDown.text, unit: use.currency,
-            note: "of \(use.policy)" + (use.highest.map { " for \($0)" } ?? "")
-                + (isPresent && use.committed != nil ? ", at the month's end" : ""),
+            note: "of budget \(use.policy)" + (use.highest.map { " for \($0)" } ?? "")
+                + (isPresent && use.committed != nil ? ", by the forecast" : ""),
             tone: use.tone == .info ? .plain : use.tone)
     }
 }

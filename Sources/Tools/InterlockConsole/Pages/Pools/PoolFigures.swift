@@ -64,7 +64,7 @@ struct PoolFigures {
     func use(now: Timestamp) -> HTML {
         guard let idle = pool.status.idle else { return HTML("span", ["class": "quiet"], "not measured") }
         if let since = idle.since { return ConsoleParts.badge("Idle for \(ConsoleParts.length(now - since))", .wait) }
-        return idle.message.map(ConsoleParts.excerpt) ?? ConsoleParts.unknown
+        return idle.message.map { HTML("span", ["class": "use"], ConsoleParts.excerpt($0)) } ?? ConsoleParts.unknown
     }
 
     var cost: HTML {
@@ -91,6 +91,11 @@ struct PoolFigures {
             ? "no price for \(NumberText.count(unpriced, "pool"))" : monthly.text.map { "\($0) a month at this rate" }
         return hourly.tile(label, per: "/h", note: note, otherwise: admitted.isEmpty ? "nothing" : "unknown")
     }
+}
+
+extension ActiveLease {
+    /// Without its namespace, which is that of the pool.
+    var taskName: String { String(task.split(separator: "/").last ?? "") }
 }
 
 extension AgentTask {

@@ -54,12 +54,14 @@ struct PoolPage {
             pool: pool, history: SizeHistory(pool, tasks: known, admissions: admissions ?? []),
             hasJournal: admissions != nil, address: address, now: now)
         let parts = ObjectParts(plan: plan)
-        let main = [sizes.card, terms, parts.tasks(tasks, title: "Tasks for this pool"), timeline]
+
         return ConsolePage(
             title: pool.metadata.name, section: .pools, above: parts.above("Pool"),
             below: HTML([figures.machines, figures.spec.region].filter { !$0.isEmpty }.joined(separator: " in ")),
             content: parts.notices(pool.status.conditions) + [
-                parts.edit, Tile.row(tiles(figures)), parts.layout(main: main, side: [facts(figures), rules]),
+                parts.edit, Tile.row(tiles(figures)),
+                parts.layout(main: [sizes.card, terms], side: [facts(figures), rules]),
+                parts.tasks(tasks, title: "Tasks for this pool"), timeline,
             ], binding: plan.binding)
     }
 
@@ -102,10 +104,10 @@ struct PoolPage {
         }
         var rows = status.activeLeases.map { lease -> [HTML] in
             let task = ConsoleSection.path(
-                of: AgentTask.kind, ObjectKey(namespace: pool.metadata.namespace, name: lease.task))
+                of: AgentTask.kind, ObjectKey(namespace: pool.metadata.namespace, name: lease.taskName))
             return [
-                "Lease of \(spec.sizeText(lease.replicas))",
-                HTML(["for task ", ConsoleParts.link(lease.task, to: task)]),
+                "Leased up to \(spec.sizeText(lease.replicas))",
+                HTML(["for task ", ConsoleParts.link(lease.taskName, to: task)]),
                 time("ends", lease.until),
             ]
         }

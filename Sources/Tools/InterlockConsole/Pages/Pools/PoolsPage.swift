@@ -36,12 +36,12 @@ struct PoolsPage {
         let table = ConsoleTable(
             caption: "Pools",
             columns: [
-                .title("Pool"), .prose("Size"), .text("Use"), .number("Cost"), .short("Waiting"), .short("State"),
+                .title("Pool"), .prose("Size"), .prose("Use"), .number("Cost"), .short("Waiting"), .short("State"),
             ],
             rows: sorted[paging.range].map { row($0, waiting: waiting.map { [key = $0.key] in $0[key] ?? 0 }) })
         return ConsolePage(
             title: "Pools", section: .pools, below: below,
-            content: [Tile.row(tiles), table.html, PoolFigures.legend, paging.html])
+            content: [Tile.row(tiles), HTML("div", ["class": "pools"], table.html), PoolFigures.legend, paging.html])
     }
 
     private var waitingTasks: [AgentTask]? {

@@ -70,9 +70,6 @@ struct SizeChart {
             })
         chart.addLine(points, style: Tone.info.style, isFilled: true)
         if let ceiling { chart.addLimit(Double(ceiling), name: "Ceiling \(ceiling)", tone: .plain) }
-        if spec.floor > 0, spec.floor != ceiling {
-            chart.addLimit(Double(spec.floor), name: "Floor \(spec.floor)", tone: .plain)
-        }
         for step in steps.suffix(Self.mostSteps) {
             let time = "\(CalendarText.day(of: step.at)) \(CalendarText.clock(of: step.at))"
             chart.addDot(

@@ -79,7 +79,7 @@ struct SizeHistory {
             return .scaleDown(scaleDown.reason)
         }
         if let lease = status.activeLeases.first(where: { isSame($0.from, step.at) && $0.replicas == step.to }) {
-            return .task(lease.task)
+            return .task(lease.taskName)
         }
         guard let source = status.admittedBy, isSame(source.at, step.at),
             status.admittedBase?.desiredReplicas == step.to
