@@ -57,6 +57,24 @@ struct CheckCommentTests {
         ])
     func escaping(text: String, markdown: String) { #expect(MarkdownText.inline(text) == markdown) }
 
+    @Test("the reason for a denial comes before the rest of a change")
+    func denial() throws {
+        let task = """
+            apiVersion: interlock.dev/v1alpha1
+            kind: AgentTask
+            metadata: {name: grow, namespace: dev}
+            spec:
+              agent: stranger
+              objective: More
+              justification: Load
+              changes: [{name: grow, target: {kind: GPUNodePool, name: pool}, spec: {replicas: 1}}]
+
+            """
+        let text = CheckComment.text(report([Fixture.pool(), task], base: [Fixture.pool()]))
+        let lines = text.split(separator: "\n").filter { $0.hasPrefix("- ") }
+        #expect(lines.dropFirst().first?.contains("`dev/stranger` is in none of the files") == true, "\(text)")
+    }
+
     @Test("no text ends its cell or its block")
     func containers() {
         #expect(MarkdownText.cell("a|@b") == "`a¦@b`")

@@ -22,6 +22,9 @@ package struct Finding: Sendable, Hashable {
     /// What the gate said; nil for a finding of `check` itself.
     var verdict: RuleVerdict?
 
+    /// Whether it only repeats the impact of a change in the plan.
+    var isOfImpact: Bool = false
+
     /// The message with its subject, unless it already names it.
     var fullMessage: String {
         guard let subject, !message.contains(subject) else { return message }

@@ -28,8 +28,9 @@ extension CheckedChange {
 extension JSONValue {
     /// With words in place of the value that stands in for an unknown one.
     fileprivate func marking(_ path: ArraySlice<Substring>) -> JSONValue {
-        guard let key = path.first.map(String.init), var object = objectValue else { return "not known" }
-        object[key] = (object[key] ?? [:]).marking(path.dropFirst())
+        guard let key = path.first.map(String.init) else { return "not known" }
+        guard var object = objectValue else { return self }
+        object[key] = object[key]?.marking(path.dropFirst())
         return .object(object)
     }
 }

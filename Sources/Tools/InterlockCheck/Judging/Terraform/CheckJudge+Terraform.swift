@@ -120,13 +120,14 @@ extension CheckJudge {
             let effect = change.effect ?? (change.operation == .delete ? "deleted" : "changed")
             return Finding(
                 level: .note, rule: "impact/\(change.impact.rawValue)", message: effect, place: place,
-                subject: change.target)
+                subject: change.target, isOfImpact: true)
         }
         if risky.count > most {
             notes.append(
                 Finding(
                     level: .note, rule: "impact/High",
-                    message: "\(risky.count - most) more changes of High or Destructive impact", place: place))
+                    message: "\(risky.count - most) more changes of High or Destructive impact", place: place,
+                    isOfImpact: true))
         }
         return notes
     }

@@ -57,13 +57,17 @@ package struct CheckComment {
 
     private mutating func addDetails(of change: CheckedChange, summary: PlanSummary?) {
         let title = "#### \(change.answer.sign) \(MarkdownText.inline(summary?.sentence ?? change.title))"
-        let place =
-            "- **Object:** \(MarkdownText.inline(change.title)), at \(MarkdownText.code(change.place.description))"
+        let file = MarkdownText.code(change.place.description)
+        let isPlan = change.kind == CheckedChange.terraformPlan
+        let place = isPlan ? "- **Plan:** \(file)" : "- **Object:** \(MarkdownText.inline(change.title)), at \(file)"
         let details = parts.add("\(title)\n\n\(place)", as: .details)
-        // The summary has the enforced rules, in plainer words.
+        // The summary has the enforced rules and the impacts, in plainer words.
         let said = Set(summary == nil ? [] : change.verdict.rules)
-        let findings = change.findings.filter { $0.verdict.map(said.contains) != true }
-        let lines = (summary.map(Self.lines) ?? []) + findings.map(Self.line)
+        let findings = change.findings.filter { $0.verdict.map(said.contains) != true && !$0.isOfImpact }
+        func line(_ finding: Finding) -> String { Self.line(of: finding, hasPlace: finding.place != change.place) }
+        let lines =
+            findings.filter { $0.level != .note }.map(line) + (summary.map(Self.lines) ?? [])
+            + findings.filter { $0.level == .note }.map(line)
         for (index, line) in lines.enumerated() {
             parts.add(line, as: index < Self.firstEntries ? .firstLine : .line, below: details, isNextLine: true)
         }
@@ -90,15 +94,16 @@ package struct CheckComment {
         facts.append((summary.undo.kind == .impossible ? "Cannot be undone" : "Undo", summary.undo.text))
         facts += summary.budgets.map { ("Budget", $0.text) }
         if summary.changes.count > 1 {
-            facts += summary.changes.sorted { $0.impact > $1.impact }.map {
+            facts += summary.changes.filter { $0.impact != .none }.sorted { $0.impact > $1.impact }.map {
                 ("Change", "\($0.headline) (\($0.impact.rawValue))")
             }
         }
         return facts.filter { !$1.isEmpty }.map { "- **\($0):** \(MarkdownText.inline($1))" }
     }
 
-    private static func line(of finding: Finding) -> String {
-        let place = finding.place.source.isEmpty ? "" : " at \(MarkdownText.code(finding.place.description))"
+    private static func line(of finding: Finding, hasPlace: Bool = true) -> String {
+        let place =
+            !hasPlace || finding.place.source.isEmpty ? "" : " at \(MarkdownText.code(finding.place.description))"
         let word = finding.word.prefix(1).uppercased() + finding.word.dropFirst()
         return "- **\(word)**\(place): \(MarkdownText.inline(finding.fullMessage))"
     }

@@ -21,7 +21,7 @@ enum MarkdownText {
                 parts.append(String(word))
                 continue
             }
-            let body = withoutEnd(word, of: ".,;:")
+            let body = withoutEnd(word, of: word.contains("(") ? ".,;:" : ".,;:)")
             code.append(body.isEmpty ? word : body)
             if !body.isEmpty, body.endIndex < word.endIndex { endCode(with: word[body.endIndex...]) }
         }
