@@ -141,6 +141,11 @@ struct CheckCommand: AsyncParsableCommand {
     func run() async throws {
         let input = try CheckInput(files: subjects, policies: policy, plans: terraform, source: source, base: base)
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        if subjects.isEmpty, terraform.isEmpty, policy.count > 1 {
+            Terminal.writeError(
+                "interlock: warning: --policy takes every path after it, so no change is checked; name those files with -f"
+            )
+        }
         var report = CheckReport()
         if connection.kubeconfig != nil || connection.context != nil {
             try await connection.withSession { session in
