@@ -1,9 +1,11 @@
 # Roles, agents and workloads. They exist before the policies do.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: team-leads}
+metadata: {name: editors}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: interlock-editor}
-subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: team-leads}]
+subjects:
+- {apiGroup: rbac.authorization.k8s.io, kind: Group, name: team-leads}
+- {apiGroup: rbac.authorization.k8s.io, kind: Group, name: platform-approvers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -13,7 +15,7 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-on-call}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: approvers-view}
+metadata: {name: viewers}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: interlock-viewer}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: platform-approvers}]
 ---

@@ -140,7 +140,7 @@
     justification: It passed staging and the load test
     changes: [{name: image, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
       spec: {template: {spec: {containers: [{name: main, image: "registry.example.com/checkout/api:4.18.0"}]}}}}]
-    verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 5m}]
+    verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 2m}]
     onFailure: Rollback
   answers:
   - {by: carol, after: 14m, says: "Release notes read"}
@@ -210,7 +210,7 @@
     objective: Save two nodes after the first week of visual search
     justification: Utilisation was 41 % in the last 24 hours
     changes: [{name: resize, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 3}}]
-    verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 5m}]
+    verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
     onFailure: Rollback
   metrics: {search_request_seconds: "0.74"}
   takes: 8m
@@ -296,7 +296,7 @@
     justification: It passed staging
     changes: [{name: image, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
       spec: {template: {spec: {containers: [{name: main, image: "registry.example.com/checkout/api:4.19.0"}]}}}}]
-    verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 5m}]
+    verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 2m}]
     onFailure: Rollback
   answers:
   - {by: bob, after: 8m, says: "Go ahead"}
@@ -311,7 +311,7 @@
     objective: Give back one node
     justification: The new cache answers 30 % of the queries
     changes: [{name: resize, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 4}}]
-    verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 5m}]
+    verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
     onFailure: Rollback
   metrics: {checkout_request_seconds: "0.64"}
   takes: 8m

@@ -8,7 +8,7 @@
     changes: [{name: replicas, target: {apiVersion: apps/v1, kind: Deployment, name: feature-cache}, spec: {replicas: 4}}]
     # Nothing exports this metric.
     verify: [{name: hit-rate, prometheus: {query: avg(feature_cache_hit_ratio)}, min: "0.85"}]
-  takes: 64m
+  takes: 2h
   reaches: Stalled
 - ago: 17h
   task: checkout-dev/soak-test

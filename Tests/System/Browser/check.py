@@ -1,120 +1,236 @@
-"""People decide in the browser, and an agent asks over MCP."""
+"""People decide in the browser, at the company of `interlock demo --console`. Then agents.py runs.
+
+Usage: check.py [PART…], such as `deletion` or `agents`; default: all.
+"""
 
 import contextlib
+import itertools
 import json
-import os
-import re
-import subprocess
 import sys
-import traceback
-
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import sync_playwright
 
 import agents
-from stage import INTERLOCK, stage, wait
+from axe_playwright_python.sync_playwright import Axe
+from company import PAGES, SIZES, THEMES, chromium, company
+from playwright.sync_api import expect, sync_playwright
+from stage import wait
 from steps import finish, step
 
-PAGES = ["/", "/tasks", "/pools", "/money", "/agents", "/policies", "/halt"]
 SCRIPT = "<img src=x onerror=document.title='taken'>"
+expect.set_options(timeout=20_000)
 
 
 @contextlib.contextmanager
-def console(place):
-    command = [INTERLOCK, "console", "--no-open", "--kubeconfig", place.config("alice")]
-    process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-    try:
-        process.stdout.readline()
-        yield re.search(r"file:\S+", process.stdout.readline()).group()
-    finally:
-        process.terminate()
-        process.wait(30)
+def visit(place, browser, path, **options):
+    """A page in a new browser. Errors of its script, and what the content policy refuses, fail the step."""
+    page = place.visit(browser, **options)
+    problems = []
+    page.on("pageerror", lambda error: problems.append(str(error)))
+    page.on("console", lambda line: "Content Security Policy" in line.text and problems.append(line.text))
+    with page.context:
+        page.goto(path)
+        yield page
+    assert not problems, problems
 
 
-def decide(page, path, verb, reason):
-    """With the keyboard alone."""
-    page.goto(page.base + path)
-    page.get_by_label("Reason").focus()
-    page.keyboard.type(reason)
-    for _ in range({"Approve": 1, "Deny": 2}.get(verb, 1)):
+def request(place, name, nodes, objective="Serve the peak"):
+    """Has an agent ask for nodes of a pool that has three. Returns the task's page."""
+    target = {"kind": "GPUNodePool", "name": "l40s-assistant"}
+    change = {"name": "resize", "target": target, "spec": {"replicas": nodes}}
+    task = {
+        "apiVersion": "interlock.dev/v1alpha1",
+        "kind": "AgentTask",
+        "metadata": {"name": name, "namespace": "support-prod"},
+        "spec": {"agent": "capacity-agent", "objective": objective, "justification": "A test", "changes": [change]},
+    }
+    place.kubectl("create", "-f", "-", user="capacity-agent", text=json.dumps(task))
+    return reach(place, f"/agenttask/support-prod/{name}", "AwaitingApproval")
+
+
+def reach(place, path, phase):
+    wait(f"{path} to be {phase}", lambda: place.status(path).get("phase") == phase)
+    return path
+
+
+def answers(place, path):
+    return [key for key in place.read(path)["metadata"].get("annotations", {}) if key.startswith("approvals.")]
+
+
+def submit(page, button, reason=None):
+    """Returns the status of the page that follows."""
+    if reason:
+        page.get_by_label("Reason").fill(reason)
+    with page.expect_navigation() as navigation:
+        page.get_by_role("button", name=button, exact=True).click()
+    return navigation.value.status
+
+
+def signing_in(place, browser):
+    with step("a file signs one browser in"), visit(place, browser, "/") as page, browser.new_context() as other:
+        expect(page.locator("header .who")).to_contain_text("alice")
+        stranger = other.new_page()
+        stranger.goto(place.sign_in_file)
+        expect(stranger.locator("main")).to_contain_text("used already")
+        assert stranger.goto(place.origin).status == 401
+    with step("a page of another site cannot send a form"), visit(place, browser, "about:blank") as page:
+        page.set_content(f"<form method=post action={place.origin}/halt><button>Go</button></form>")
+        assert submit(page, "Go") in (401, 403)
+
+
+# Only the findings leave the browser: the whole result takes longer to copy than to make.
+FINDINGS = """async () => (await axe.run({resultTypes: ["violations"]})).violations
+    .map(rule => `${rule.id}: ${rule.nodes[0].html.slice(0, 200)}`)"""
+
+
+def every_page(place, browser):
+    axe = Axe().axe_script
+    with step("no page breaks the content policy"), visit(place, browser, "about:blank") as page:
+        for name, path in PAGES.items():
+            with step(f"{name} fits, and axe finds nothing: wide and light, narrow and dark"):
+                assert page.goto(path).status == 200
+                assert page.get_by_text("interlock doctor").count() == 0, "it says that the controller does not work"
+                page.evaluate(axe)
+                # The theme decides the colours and the width the layout, so two of four combinations have all of both.
+                for size, theme in zip(SIZES, THEMES, strict=True):
+                    page.set_viewport_size(SIZES[size])
+                    page.emulate_media(color_scheme=theme, reduced_motion="reduce")
+                    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"wider than {size} px"
+                    found = page.evaluate(FINDINGS)
+                    assert not found, f"{size} px, {theme}: {found}"
+
+
+def nothing_hidden(place, browser):
+    with step("a prompt and a command can be read where they differ"), visit(place, browser, "/") as page:
+        page.goto(PAGES["task-prompt"])
+        expect(page.locator("main ins", has_text="5000")).to_be_visible()
+        page.goto(PAGES["task-job"])
+        expect(page.get_by_text("rm -r /index/snapshots").first).to_be_visible()
+    with step("a list shows news by itself, and an agent's words stay text"), visit(place, browser, "/tasks") as page:
+        path = request(place, "news", 4, objective=SCRIPT)
+        page.locator(f"a[href^='{path}']").first.click()
+        expect(page.locator("h1")).to_have_text(SCRIPT)
+        assert page.locator("main img").count() == 0
+
+
+def changed_plan(place, browser):
+    for size, has_script in itertools.product(SIZES, [True, False]):
+        title = f"the plan changes while it is read, and the old page approves nothing: {size} px, script {has_script}"
+        with step(title):
+            name = f"changes-{size}-{has_script}".lower()
+            path = request(place, name, 4)
+            with visit(place, browser, path, viewport=SIZES[size], java_script_enabled=has_script) as page:
+                read_while_changed(place, page, path, has_script)
+            assert place.status(path)["phase"] == "AwaitingApproval" and not answers(place, path)
+
+
+def read_while_changed(place, page, path, has_script):
+    change, button = page.locator("[data-fact=Change]"), page.get_by_role("button", name="Approve", exact=True)
+    read, digest = change.inner_text(), place.status(path)["plan"]["digest"]
+    page.get_by_label("Reason").fill("four are fine")
+    edit = json.dumps([{"op": "replace", "path": "/spec/changes/0/spec/replicas", "value": 5}])
+    name = path.split("/")[-1]
+    place.kubectl("patch", "agenttask", name, "-n", "support-prod", "--type=json", "-p", edit, user="capacity-agent")
+    wait("the new plan", lambda: place.status(path).get("plan", {}).get("digest", digest) != digest)
+    if has_script:
+        expect(button).to_be_disabled()
+        expect(page.locator(".changed ins", has_text="5 nodes").first).to_be_in_viewport()
+        assert change.inner_text() == read and page.get_by_label("Reason").input_value() == "four are fine"
+        # As if the click had come just before the script noticed.
+        button.evaluate("button => button.disabled = false")
+    assert submit(page, "Approve") == 409
+    page.get_by_role("link", name="Read the page as it is now").click()
+    expect(change).to_contain_text("5 nodes")
+
+
+def deletion(place, browser):
+    path = PAGES["task-deletion"]
+    with step("a deletion needs its name, and two people"), visit(place, browser, path) as page:
+        for typed in ["", "l40s-assistant"]:
+            page.get_by_label("To approve, type").fill(typed)
+            assert submit(page, "Approve deletion", "CHG-902") == 400 and not answers(place, path)
+            page.goto(path)
+        page.get_by_label("To approve, type").fill("l40s-ranker")
+        assert submit(page, "Approve deletion", "CHG-902") == 200
+        expect(page.locator("main")).to_contain_text("Approved. 1 of 2.")
+        reach(place, path, "Succeeded")
+        assert page.goto("/gpunodepool/search-prod/l40s-ranker").status == 404
+
+
+def tab_to(page, selector):
+    for _ in range(120):
         page.keyboard.press("Tab")
-    assert page.evaluate("document.activeElement.textContent") == verb
+        if page.evaluate("selector => document.activeElement.matches(selector)", selector):
+            return
+    raise AssertionError(f"the keyboard does not reach {selector}")
+
+
+def press_enter(page):
     with page.expect_navigation():
         page.keyboard.press("Enter")
 
 
-def in_browser(place, browser):
-    place.request("double", 4, objective=SCRIPT)
-    place.request("again", 4)
-    wait("both tasks", lambda: place.state("double") == place.state("again") == "AwaitingApproval")
-    with console(place) as file:
-        context = browser.new_context()
-        page = context.new_page()
-        with step("a file signs the browser in, once"):
-            page.goto(file)
-            page.wait_for_url(re.compile(r"^http://il-.*/$"))
-            page.wait_for_selector("h1")
-            page.base = page.url.rstrip("/")
-            other = browser.new_context().new_page()
-            other.goto(file)
-            other.wait_for_url(re.compile("^http"))
-            assert "used already" in other.content()
-            other.goto(page.base)
-            assert "not signed in" in other.content()
-        with step("what an agent wrote stays text"):
-            page.goto(page.base + "/agenttask/checkout/double")
-            assert SCRIPT in page.inner_text("main") and "taken" not in page.title()
-        with step("no page has findings of axe, on a phone, in the dark or printed"):
-            for options in [{}, {"viewport": {"width": 360, "height": 740}}, {"color_scheme": "dark"}]:
-                # Scripts of the check itself need an exception from the content policy.
-                shown = browser.new_context(bypass_csp=True, storage_state=context.storage_state(), **options).new_page()
-                for path in [*PAGES, "/agenttask/checkout/double", "/gpunodepool/checkout/h100-checkout"]:
-                    shown.goto(page.base + path)
-                    found = [v["id"] for v in Axe().run(shown).response["violations"]]
-                    assert not found, f"{path}: {found}"
-                    assert shown.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"{path} is too wide"
-        with step("a page shows news without being loaded again"):
-            page.goto(page.base + "/tasks")
-            place.request("news", 6)
-            page.wait_for_selector("text=news", timeout=15_000)
-        with step("a denial ends a task, also without JavaScript"):
-            plain = browser.new_context(java_script_enabled=False, storage_state=context.storage_state()).new_page()
-            plain.goto(page.base + "/agenttask/checkout/again")
-            plain.get_by_label("Reason").fill("not now")
-            plain.get_by_role("button", name="Deny").click()
-            wait("the task", lambda: place.state("again") == "Denied")
-        with step("an approval in the browser is one in the approver's name"):
-            decide(page, "/agenttask/checkout/double", "Approve", "INC-4211, agreed")
-            wait("the task", lambda: place.state("double") == "Succeeded")
-            given = json.loads(place.field("agenttask/double", ".status.approvals.given"))
-            assert given[0]["by"] == "alice" and given[0]["justification"] == "INC-4211, agreed"
-        with step("the switch stops everything, and every page says so"):
-            decide(page, "/halt", "Halt all changes", "INC-4212")
-            page.goto(page.base + "/money")
-            assert "Changes are halted by interlock-halt" in page.inner_text("main")
-            assert place.kubectl("get", "guardpolicy", "interlock-halt", "-o", "jsonpath={.spec.halt}") == "true"
-            page.goto(page.base + "/halt")
-            page.get_by_role("button", name="End this halt").click()
-            page.wait_for_selector("text=Nothing is halted")
-        with step("budgets and agents are there, with what is left and who gets which revision"):
-            page.goto(page.base + "/money")
-            assert "checkout-gpus" in page.inner_text("main")
-            page.goto(page.base + "/agents")
-            assert "slo-keeper" in page.inner_text("main") and "is delivered" in page.inner_text("main")
-            page.goto(page.base + "/policies")
-            page.get_by_text("Stopped recently").first.click()
-            assert "maxScaleFactor" in page.inner_text("main")
-        with step("a page of another site cannot send a form"):
-            form = f"<form method=post action={page.base}/halt><input name=reason value=x></form>"
-            page.goto("about:blank")
-            page.set_content(form + "<script>document.forms[0].submit()</script>")
-            page.wait_for_url(re.compile("^http"))
-            assert "not signed in" in page.content() or "not sent by a page" in page.content()
+def decisions(place, browser):
+    path = PAGES["task-triple"]
+    with step("the keyboard is enough, from the queue to the approval"), visit(place, browser, "/") as page:
+        tab_to(page, f"a[href^='{path}']")
+        press_enter(page)
+        tab_to(page, "textarea")
+        page.keyboard.type("INC-4211, agreed")
+        tab_to(page, "button[value=approve]")
+        press_enter(page)
+        given = place.status(reach(place, path, "Succeeded"))["approvals"]["given"]
+        assert ("alice", "INC-4211, agreed") in [(answer["by"], answer["justification"]) for answer in given]
+    with step("a task is rolled back"), visit(place, browser, path) as page:
+        assert submit(page, "Roll back") == 200
+        wait("the pool", lambda: place.read("/gpunodepool/checkout-prod/h100-inference")["spec"].get("replicas") != 6)
+    path = PAGES["task-prompt"]
+    with step("a denial ends a task, without a script"), visit(place, browser, path, java_script_enabled=False) as page:
+        assert submit(page, "Deny", "5000 is too much") == 200
+        reach(place, path, "Denied")
+    for name in ["task-job", "task-configmap", "task-lease"]:
+        with step(f"{name} is approved, and succeeds"), visit(place, browser, PAGES[name]) as page:
+            assert submit(page, "Approve", "read it") == 200
+            reach(place, PAGES[name], "Succeeded")
+    path = PAGES["task-emergency"]
+    with step("an emergency is reviewed"), visit(place, browser, path) as page:
+        page.get_by_label("What you found").fill("it was necessary")
+        assert submit(page, "Mark as reviewed") == 200
+        wait("the review", lambda: "reviewed" in place.status(path)["breakGlass"][0])
 
 
-with stage() as place, sync_playwright() as playwright:
-    browser = playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-    in_browser(place, browser)
-    browser.close()
-agents.run()
+def rollout(place, browser):
+    path = PAGES["agent"]
+
+    def state():
+        return place.status(path)["rollout"]
+
+    with step("a paused rollout is promoted, and rolled back"), visit(place, browser, path) as page:
+        assert submit(page, "Promote") == 200
+        wait("the next weight", lambda: any(share.get("weight") == 60 for share in state()["shares"]))
+        page.goto(path)
+        assert submit(page, "Roll back") == 200
+        wait("the rollback", lambda: state()["phase"] == "RolledBack")
+
+
+def halt(place, browser):
+    with step("the switch stops everything, and every page says so"), visit(place, browser, "/halt") as page:
+        assert submit(page, "Halt now", "INC-4212") == 200
+        assert place.kubectl("get", "guardpolicy", "interlock-halt", "-o", "jsonpath={.spec.halt}") == "true"
+        page.goto("/money")
+        expect(page.locator("main")).to_contain_text("Changes are halted by interlock-halt")
+        page.goto("/halt")
+        assert submit(page, "End this halt") == 200
+        expect(page.locator("main")).to_contain_text("Nothing is halted")
+
+
+def is_chosen(name):
+    return name in sys.argv[1:] or len(sys.argv) == 1
+
+
+PARTS = [signing_in, every_page, nothing_hidden, changed_plan, deletion, decisions, rollout, halt]
+if chosen := [part for part in PARTS if is_chosen(part.__name__)]:
+    with company() as demo, sync_playwright() as playwright, chromium(playwright) as running:
+        for part in chosen:
+            part(demo, running)
+if is_chosen("agents"):
+    agents.run()
 finish()

@@ -1,12 +1,15 @@
 """The company of `interlock demo --console`, and a browser that is signed in to its console."""
 
+import base64
 import contextlib
 import json
 import os
 import re
+import ssl
 import subprocess
 import tempfile
 from pathlib import Path
+from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
 from stage import INTERLOCK, Stage, wait
 
@@ -70,7 +73,13 @@ class Company(Stage):
     def read(self, path):
         """The object that has this page."""
         kind, namespace, name = path.strip("/").split("/")
-        return json.loads(self.kubectl("get", kind, name, "-n", namespace, "-o", "json"))
+        # Without kubectl, which needs longer to start than most waits last.
+        config = dict(re.findall(r"(\S+): (\S+)", Path(self.config("admin")).read_text()))
+        address = f"{config['server']}/apis/interlock.dev/v1alpha1/namespaces/{namespace}/{kind}s/{name}"
+        trust = ssl.create_default_context(cadata=base64.b64decode(config["certificate-authority-data"]).decode())
+        opener = build_opener(ProxyHandler({}), HTTPSHandler(context=trust))
+        with opener.open(Request(address, headers={"Authorization": f"Bearer {config['token']}"})) as answer:
+            return json.load(answer)
 
     def status(self, path):
         return self.read(path).get("status", {})

@@ -16,7 +16,8 @@ def step(title):
     except Exception:
         results["failed"] += 1
         print(f"✘ {title}")
-        traceback.print_exc(limit=2, file=sys.stdout)
+        # Playwright adds the whole page to its errors.
+        print(*traceback.format_exc(limit=3).splitlines()[:20], sep="\n", flush=True)
 
 
 def finish():
