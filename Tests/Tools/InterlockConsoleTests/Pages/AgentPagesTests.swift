@@ -66,6 +66,18 @@ struct AgentPagesTests {
         #expect(!page(agent, mayCommand: false).markup.contains("<button"))
     }
 
+    @Test("a share that no session has yet is not shown as done")
+    func announced() throws {
+        var agent = try Self.agent()
+        var rollout = try #require(agent.status.rollout)
+        var next = rollout.shares[0]
+        (next.from, next.weight) = (PageText.now + .seconds(120), 50)
+        (rollout.phase, rollout.step, rollout.shares) = (.progressing, 3, rollout.shares + [next])
+        agent.status.rollout = rollout
+        let words = page(agent).words
+        #expect(words.contains("New 10 %") && words.contains("50 % : begins soon 100 % : not begun"))
+    }
+
     @Test("a command holds only for the revision, attempt and step that were shown")
     func bound() throws {
         let agent = try Self.agent()

@@ -37,7 +37,8 @@ struct AgentPage {
         let panel = rollout.map { RolloutPanel(agent: agent, rollout: $0, names: names, mayCommand: mayCommand) }
         let all = PageAddress(ConsoleSection.tasks.path, query: ["agent": agent.metadata.name])
         let release = view.map { [$0.card, $0.metrics, $0.evaluations, difference(names)] } ?? []
-        let isAboutRollout = [ConditionReason.rolloutPaused, ConditionReason.rollingOut].contains(plan.object.state)
+        let isAboutRollout = [ConditionReason.rolloutPaused, ConditionReason.rollingOut, ConditionReason.rolledBack]
+            .contains(plan.object.state)
         return ConsolePage(
             title: agent.metadata.name, section: .agents,
             above: parts.above("Agent") + (spec.enabled ? [] : [ConsoleParts.badge("Disabled", .danger)]),

@@ -26,11 +26,17 @@ struct RolloutPanel {
             return rollout.previous.map { [(.rollback, "Roll back", "stop", "\(back) \(names.name(of: $0.name)).")] }
                 ?? []
         case .paused, .progressing:
-            guard rollout.phase == .paused || rest.first?.pause != nil else { break }
+            // The page after a promotion must not have the next one under the pointer.
+            let isPaused = rollout.phase == .paused
+            guard isPaused || (rest.first?.pause != nil && rollout.announced == nil) else { break }
             let weight = names.outline.plan.map { _ in rest.compactMap(\.setWeight).first ?? 100 }
             let next = weight.map { " The next share of \(new) is \($0) %." } ?? ""
             let metrics = names.outline.plan?.analysis == nil ? "" : " The metrics still have to pass."
-            offers.append((.promote, "Promote", "primary", "Ends this pause." + next + metrics))
+            offers.append(
+                (
+                    .promote, isPaused ? "Promote" : "Skip the wait", isPaused ? "primary" : "",
+                    "Ends this pause." + next + metrics
+                ))
         case .evaluating: break
         }
         return offers + [(.rollback, "Roll back", "stop", stable.map { "\(back) \($0)." } ?? "No session gets \(new).")]
@@ -44,7 +50,9 @@ struct RolloutPanel {
             HTML(
                 "div", ["class": "offer"],
                 HTML(
-                    "button", ["class": offer.style, "name": "verb", "value": offer.verb.rawValue], HTML(offer.title)),
+                    "button",
+                    ["class": offer.style.isEmpty ? nil : offer.style, "name": "verb", "value": offer.verb.rawValue],
+                    HTML(offer.title)),
                 ConsoleParts.quiet(offer.effect))
         }
         let form = ConsoleForm.form(

@@ -65,14 +65,15 @@ struct HaltPage {
                 HTML("span", ["data-fact": "Reason of \(halt.policy)"], HTML(halt.reason ?? "no reason was given"))
             ),
             ("Since", halt.at.map { ConsoleParts.time($0, now: now) } ?? ConsoleParts.unknown),
-            ("Signed as", halt.by.map { HTML($0) } ?? ConsoleParts.unknown),
+            ("By (not proven)", halt.by.map { HTML($0) } ?? ConsoleParts.unknown),
         ])
         let form = ConsoleForm.form(
             "/resume", next: ConsoleSection.halt.path,
             values: ["policy": halt.policy, "since": halt.at?.description ?? ""], isBound: true,
             [
                 ConsoleParts.quiet(
-                    "Waiting and admitted changes continue. An approval that has expired must be given again."),
+                    "If you end it, waiting and admitted changes continue. An approval that has expired must be given again."
+                ),
                 HTML("div", [:], HTML("button", ["class": "primary"], "End this halt")),
             ])
         return ConsoleParts.card(

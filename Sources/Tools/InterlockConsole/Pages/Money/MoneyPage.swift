@@ -109,7 +109,11 @@ struct MoneyPage {
     }
 
     private func left(of use: BudgetUse?) -> Tile {
-        guard let use else { return Tile(label: "Left", value: "no limit", note: "no budget is for a month") }
+        guard let use else {
+            return isPresent
+                ? Tile(label: "Left", value: "no limit", note: "no budget is for a month")
+                : Tile(label: "Left", value: "unknown", note: "no budget is on record for this month")
+        }
         guard let used = use.used else { return Tile(label: "Left", value: "unknown", note: "of \(use.policy)") }
         let isOver = used > use.limit
         return Tile(
