@@ -45,7 +45,7 @@ extension PlanSummary {
         }
         (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
         term = Term(plan, lease: explanation.lease)
-        cost = plan.cost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
+        cost = plan.knownCost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
         undo = Undo(plan, explanation)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []
@@ -75,6 +75,16 @@ extension PlanSummary {
         let words = explanation.changes[first]
         let place = namespace.isEmpty ? "" : " in \(namespace)"
         return (words.action + words.detail + rest, words.action + place + words.detail + rest)
+    }
+}
+
+extension PlanStatus {
+    /// The gate lets a pool without a price be deleted, and counts its nodes as free. That is no saving of zero.
+    fileprivate var knownCost: PlanCost? {
+        let deletesNodes = changes.contains {
+            $0.kind == .gpuNodePool && $0.operation == .delete && $0.impact == .destructive
+        }
+        return deletesNodes && cost?.hourlyBefore == .zero && cost?.hourlyAfter == .zero ? nil : cost
     }
 }
 

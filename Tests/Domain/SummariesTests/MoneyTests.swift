@@ -57,6 +57,12 @@ struct MoneyTests {
         #expect(summary.budgets.first?.text.hasPrefix("guard, per hour: the use of 1,000.00 USD is not known") == true)
     }
 
+    @Test("deleting a pool without a price saves an unknown amount, not nothing")
+    func unknownSaving() throws {
+        #expect(try Planned([Planned.pool(from: "{gpuClass: b200}", to: nil)]).summary.cost == nil)
+        #expect(try Planned([Planned.pool(to: nil)]).summary.cost?.hourlyDelta == Money(-160))
+    }
+
     @Test("each limit of a budget is shown before and after, with its time")
     func budgets() throws {
         let policy = "{budget: {currency: USD, maxHourly: '1000', maxPerTask: '300'}}"

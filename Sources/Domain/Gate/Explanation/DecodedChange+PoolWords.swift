@@ -17,7 +17,7 @@ extension DecodedChange {
         let isUnknown = unproven("replicas") != nil
         guard let before else {
             let size = isUnknown ? "an unknown size" : after.limitText
-            let classes = after.allGPUClasses.filter(\.isPlainName)
+            let classes = unproven("gpuClass") == nil ? after.allGPUClasses.filter(\.isPlainName) : []
             let hardware = (1...3).contains(classes.count) ? " of \(classes.joined(separator: " or "))" : ""
             return ("Create", (after.referenceTitle.map { ", which governs \($0)" } ?? "") + " with \(size)\(hardware)")
         }
