@@ -56,6 +56,7 @@ struct DocumentDifferenceTests {
             ("a\nb c", "a\nb\u{A0}c", "b<U+00A0>c"),
             ("a\npay", "a\np\u{430}y", "p<U+0430>y"), ("\u{E9}", "e\u{301}", "e<U+0301>"),
             ("a\n\u{200B}", "a\n<U+200B>", "<U+003C>U+200B>"), ("a\nb ", "a\nb␣", "b<U+2423>"),
+            ("# a\n", "# a\n↪ rm\n", "│ <U+21AA> rm"),
         ] as [(JSONValue, JSONValue, String)])
     func subtle(before: JSONValue, after: JSONValue, expected: String) {
         let shown = Self.difference(before, after).shown

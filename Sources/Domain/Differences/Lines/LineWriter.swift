@@ -19,7 +19,7 @@ struct LineWriter {
     }
 
     /// Two values up to this length share a line. In bytes.
-    private static let longestShared = 30
+    private static let longestShared = 24
     /// A longer text with spaces gets lines of its own.
     private static let longestInline = 60
 
@@ -95,10 +95,13 @@ struct LineWriter {
             write(before, .removed, at: place)
             return write(after, .added, at: place)
         }
-        let shown = zip(texts.replacing([old], with: [new]), [before, after]).map {
-            ShownText.pieces(of: $0) + $1.remarkPieces
+        let isShared = max(old.count, new.count) <= Self.longestShared
+        let shown = zip(texts.replacing([old], with: [new]), [before, after]).map { line, value in
+            var line = line
+            if isShared { line.differs = line.bytes.map { _ in true } }
+            return ShownText.pieces(of: line) + value.remarkPieces
         }
-        if max(old.count, new.count) <= Self.longestShared {
+        if isShared {
             add(.changed, Self.both(shown[0], shown[1]), at: place)
         } else {
             add(.removed, shown[0], at: place)

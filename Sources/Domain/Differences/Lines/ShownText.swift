@@ -7,6 +7,8 @@ enum ShownText {
     typealias Piece = ChangeDifference.Piece
 
     private static let signs: [Unicode.Scalar: String] = [" ": "␣", "\t": "⇥", "\r": "␍"]
+    /// The signs, and the one with which a terminal continues a line.
+    private static let reserved: Set<Unicode.Scalar> = ["␣", "⇥", "␍", "↪"]
 
     /// A key or a value on one line. It has quotes where it could pass for another type, or for a part of a difference.
     static func inline(_ value: JSONValue) -> String {
@@ -71,7 +73,7 @@ enum ShownText {
             let imitatesSign =
                 scalar.isASCII
                 ? scalar == "<" && scalars[index...].starts(with: "<U+".unicodeScalars)
-                : signs.values.contains(String(scalar))
+                : reserved.contains(scalar)
             return imitatesSign || isMistakable(at: index) ? VisibleText.mark(for: scalar) : nil
         }
 
