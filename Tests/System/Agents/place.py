@@ -20,7 +20,7 @@ class Place:
         return subprocess.run(command, input=text, text=True, check=True, stdout=subprocess.PIPE).stdout
 
     def token(self):
-        return self.kubectl("config", "view", "--raw", "--minify", "-o", "jsonpath={..user.token}", user="agent-bot")
+        return self.kubectl("config", "view", "--raw", "-o", "jsonpath={..user.token}", user="agent-bot-token")
 
     def approve(self, name, digest):
         options = ["-n", self.namespace, "-m", "checked", "--digest", digest, "--kubeconfig", self.config("alice")]

@@ -49,7 +49,13 @@ spec:
 ---
 apiVersion: interlock.dev/v1alpha1
 kind: AgentConfig
-metadata: {name: keeper}
+metadata:
+  name: keeper
+  # The server may have neither the mutating policy nor the webhook that write these.
+  annotations:
+    interlock.dev/changed-by: admin
+    interlock.dev/changed-by-groups: "system:masters\nsystem:authenticated"
+    interlock.dev/changed-generation: "1"
 spec:
   owner: {team: web}
   users: [agent-bot]
