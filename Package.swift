@@ -323,7 +323,8 @@ let package = Package(
         Layer.tools.tests(
             "InterlockAgentToolsTests",
             [
-                "HTTP", "HTTPServer", "InterlockAgentTools", "InterlockAPI", "InterlockCheck", "InterlockClient",
+                "Gate", "HTTP", "HTTPServer", "InterlockAgentTools", "InterlockAPI", "InterlockCheck",
+                "InterlockClient",
                 "InterlockTestKit", "JSON", "KubeCore", "MCP",
             ]),
         Layer.tools.tests(

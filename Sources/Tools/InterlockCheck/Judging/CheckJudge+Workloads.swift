@@ -31,8 +31,10 @@ extension CheckJudge {
             WorkloadShape.hasReplicas(target.kind) && others(in: namespace).object(target) == nil
                 && policies.policies.contains { $0.limitsWorkloads(of: target.kind, in: namespace) }
         }
+        let remedy =
+            live == nil ? "add it to the files or use --kubeconfig" : "check its name, and that you may read it"
         return missing.map {
-            "\(printable($0.kind.name)) \(namespace)/\(printable($0.name)) was not found, so its GPUs are unknown; add it to the files or use --kubeconfig"
+            "\(printable($0.kind.name)) \(namespace)/\(printable($0.name)) was not found, so its GPUs are unknown; \(remedy)"
         }
     }
 

@@ -76,12 +76,13 @@ struct BudgetList: Sendable {
 }
 
 extension BudgetList.Limit {
-    /// The controller counts the month of all namespaces in the ledger.
+    /// The ledger has the month of all namespaces. It lags behind an admission, and then leaves more than the agent's own pools do.
     fileprivate init(_ outlook: BudgetOutlook, missesPools: Bool, ledger: SpendLedgerStatus?) {
         self.init(outlook: outlook, isComplete: !missesPools || outlook.window == .task)
-        guard missesPools, outlook.window == .month, let ledger, ledger.budget == outlook.limit, ledger.left != nil
+        guard missesPools, outlook.window == .month, let ledger, ledger.budget == outlook.limit,
+            let counted = ledger.left, let seen = outlook.left, counted <= seen
         else { return }
-        (self.outlook.spent, self.outlook.committed, self.outlook.left) = (ledger.spent, ledger.committed, ledger.left)
-        (self.outlook.problem, isComplete) = (nil, true)
+        (self.outlook.spent, self.outlook.committed, self.outlook.left) = (ledger.spent, ledger.committed, counted)
+        isComplete = true
     }
 }
