@@ -1,10 +1,19 @@
+import InterlockAPI
 import InterlockCheck
 import InterlockClient
 import JSON
+import KubeCore
 
 extension Planner {
     /// Asks `model`, and judges its proposals by the rules of the cluster.
     package init(for goal: ProposalGoal, asking model: ModelClient, in session: ClusterSession) async throws {
+        // No proposal could pass, and each would cost tokens.
+        guard try await session.find(AgentConfig.kind, namespace: session.namespace, name: goal.agent) != nil else {
+            throw ClientError(
+                .notFound,
+                "there is no AgentConfig \(printable(goal.agent)) in namespace \(printable(session.namespace)); check --agent and -n"
+            )
+        }
         let check = try await ChangeCheck(session)
         self.init(
             objective: goal.objective, agent: goal.agent, namespace: session.namespace,
