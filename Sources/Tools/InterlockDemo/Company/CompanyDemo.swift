@@ -21,8 +21,9 @@ package struct CompanyDemo {
     /// - Parameters:
     ///   - company: a folder with its files; nil for the company that this program carries.
     ///   - port: of the API server.
-    ///   - visit: the console runs until this returns.
-    package func run(company: String?, port: Int, consolePort: Int, visit: (RunningConsole) async -> Void) async throws
+    ///   - visit: the console runs until this returns; nil for no console.
+    package func run(company: String?, port: Int, consolePort: Int, visit: ((RunningConsole) async -> Void)?)
+        async throws
     {
         let script = try CompanyScript(folder: company, present: .systemNow())
         let folder = FileManager.default.temporaryDirectory.appending(
@@ -38,7 +39,7 @@ package struct CompanyDemo {
         do {
             try await stage.serving {
                 try await play(script, on: stage)
-                try await serve(stage, in: folder, port: consolePort, visit: visit)
+                if let visit { try await serve(stage, in: folder, port: consolePort, visit: visit) }
             }
         } catch {
             terminal.clearProgress()

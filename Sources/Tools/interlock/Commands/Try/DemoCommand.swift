@@ -54,10 +54,9 @@ struct DemoCommand: AsyncParsableCommand {
     func run() async throws {
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         if console {
-            return try await CompanyDemo(on: terminal).run(company: company, port: port, consolePort: consolePort ?? 0)
-            {
-                if !once { await visit($0, on: terminal) }
-            }
+            let visit = { (console: RunningConsole) in await self.visit(console, on: terminal) }
+            return try await CompanyDemo(on: terminal).run(
+                company: company, port: port, consolePort: consolePort ?? 0, visit: once ? nil : visit)
         }
         let isGood = try await Demo.run(
             port: port, environment: ConnectionOptions.environment, on: terminal, staysUp: !once,
