@@ -5538,6 +5538,10 @@ spec:
                     description: When Interlock last checked the utilisation.
                     type: string
                     format: date-time
+                  percent:
+                    description: Utilisation at that time, of the busiest node if the query names nodes.
+                    type: integer
+                    format: int64
                   message:
                     description: Result of the last check.
                     type: string

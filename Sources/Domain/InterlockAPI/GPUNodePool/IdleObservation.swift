@@ -4,6 +4,7 @@ import KubeCore
 public struct IdleObservation: SchemaObject {
     public var since: Timestamp?
     public var observedAt: Timestamp?
+    public var percent: Int?
     public var message: String?
 
     public init() {}
@@ -13,6 +14,7 @@ public struct IdleObservation: SchemaObject {
             "since", \.since,
             "Since when the GPUs are idle. Empty if they are busy, or if their utilisation is unknown."),
         .optional("observedAt", \.observedAt, "When Interlock last checked the utilisation."),
+        .optional("percent", \.percent, "Utilisation at that time, of the busiest node if the query names nodes."),
         .optional("message", \.message, "Result of the last check."),
     ]
 }

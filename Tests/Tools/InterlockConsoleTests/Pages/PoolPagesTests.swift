@@ -22,6 +22,7 @@ struct PoolPagesTests {
               admitted: \(spec(6))
               base: \(spec(2))
               admittedBy: {digest: b, at: "2026-11-02T08:00:00Z", requester: bob}
+              idle: {percent: 93, message: busy}
               hourlyCost: "590"
               currency: USD
               activeLeases:
@@ -44,7 +45,7 @@ struct PoolPagesTests {
     func admitted() throws {
         let words = list([try Self.pool()], tasks: [WaitingPlan.task("more", pool: "train")])
         #expect(words.contains("GPUs admitted 48") && words.contains("6 nodes floor 1 · 4 leased · ceiling 10"))
-        #expect(words.contains("590.00 USD/h 430,700.00 a month 1 task"))
+        #expect(words.contains("93 % 590.00 USD/h 430,700.00 a month 1 task"))
     }
 
     @Test("a pool that was never admitted has no size, one without a price is named, and forbidden tasks are unknown")

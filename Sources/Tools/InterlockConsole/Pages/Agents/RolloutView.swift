@@ -82,7 +82,8 @@ struct RolloutView {
 
     private func state(ofStep index: Int, isPause: Bool) -> (Tone, String) {
         // The controller counts a share as done when it is published, two minutes before sessions get it.
-        if rollout.announced != nil, rollout.phase == .progressing || rollout.phase == .completed {
+        let waits = rollout.phase == .paused && index == rollout.step
+        if rollout.announced != nil, rollout.phase != .rolledBack, rollout.phase != .evaluating, !waits {
             let last = steps.prefix(max(0, rollout.step)).lastIndex { $0.pause == nil }
             if let announced = rollout.phase == .completed ? steps.count : last, index >= announced {
                 return index == announced ? (.info, "begins soon") : (.plain, "not begun")

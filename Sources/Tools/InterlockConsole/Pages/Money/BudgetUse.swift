@@ -73,6 +73,11 @@ struct BudgetUse: Sendable {
     /// Spent and committed.
     var used: Money? { spent.map { $0 + (committed ?? .zero) } }
 
+    /// Whether running nodes will take more of the month than `used` says.
+    var lacksForecast: Bool {
+        window == .month && committed == nil && ledger.map { $0.status.through != $0.spec.end } ?? false
+    }
+
     /// Rounded down; nil where the use is unknown.
     var percent: Int? { used.map { Int(min(9_999, max(0, $0.share * 100 / max(limit.share, 1e-6)))) } }
 
@@ -96,7 +101,7 @@ struct BudgetUse: Sendable {
         let parts = [
             "\(spent.text) \(window == .hour ? "admitted" : window == .day ? "spent today" : "spent")"
                 + (highest.map { " by \($0), the highest" } ?? ""),
-            committed.flatMap { $0 > .zero ? "\($0.text) committed" : nil }, rest,
+            committed.flatMap { $0 > .zero ? "\($0.text) committed" : nil }, rest + (lacksForecast ? " so far" : ""),
         ]
         return parts.compactMap(\.self).joined(separator: " · ")
     }

@@ -120,7 +120,7 @@ struct MoneyPage {
             label: isOver ? "Over budget" : "Left",
             value: isOver ? (used - use.limit).text : (use.limit - used).roundedDown.text, unit: use.currency,
             note: "of budget \(use.policy)" + (use.highest.map { " for \($0)" } ?? "")
-                + (isPresent && use.committed != nil ? ", by the forecast" : ""),
+                + (use.lacksForecast ? ", so far" : isPresent ? ", by the forecast" : ""),
             tone: use.tone == .info ? .plain : use.tone)
     }
 }

@@ -60,11 +60,19 @@ struct PoolFigures {
     /// `3 ready`; nil where nobody has counted.
     var ready: String? { pool.status.readyReplicas.map { "\($0) ready" } }
 
-    /// Interlock measures only whether the GPUs are idle, and only for pools that retire then.
+    /// Interlock measures it only for pools that retire when they are idle.
     func use(now: Timestamp) -> HTML {
         guard let idle = pool.status.idle else { return HTML("span", ["class": "quiet"], "not measured") }
-        if let since = idle.since { return ConsoleParts.badge("Idle for \(ConsoleParts.length(now - since))", .wait) }
-        return idle.message.map { HTML("span", ["class": "use"], ConsoleParts.excerpt($0)) } ?? ConsoleParts.unknown
+        let badge = idle.since.map { ConsoleParts.badge("Idle for \(ConsoleParts.length(now - $0))", .wait) }
+        guard let percent = idle.percent else {
+            return badge ?? HTML("span", ["class": "use"], ConsoleParts.excerpt(idle.message ?? "unknown"))
+        }
+        let bar = Bar(
+            label: "The GPUs are used to \(percent) %",
+            parts: [.init(amount: Double(percent), tone: badge == nil ? .good : .wait)], total: 100)
+        return HTML(
+            "div", ["class": "size used", "title": idle.message],
+            HTML("div", ["class": "spread"], HTML("strong", [:], "\(percent) %"), badge ?? ""), bar.html)
     }
 
     var cost: HTML {

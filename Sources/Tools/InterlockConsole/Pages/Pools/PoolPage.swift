@@ -86,7 +86,8 @@ struct PoolPage {
         func text(_ names: [String]) -> HTML? { names.isEmpty ? nil : HTML(PoolFigures.list(names)) }
         let existing = status.machines.map { "\($0.nodes) × \($0.instanceType ?? $0.gpuClass)" }
         let facts = ConsoleParts.facts([
-            ("Bounds", HTML(figures.bounds)), ("Use", figures.use(now: now)), ("Types", text(spec.allInstanceTypes)),
+            ("Bounds", HTML(figures.bounds)), ("Utilisation", figures.use(now: now)),
+            ("Types", text(spec.allInstanceTypes)),
             ("Bought as", text(spec.allCapacityTypes.map(\.rawValue))), ("Zones", text(spec.zones)),
             ("Running", text(existing)), ("Provider", status.provider.map { "\($0.kind) \($0.name)" }),
             ("Retires", spec.retireAfterIdle.map { "after \($0) idle" }),

@@ -36,7 +36,8 @@ struct PoolsPage {
         let table = ConsoleTable(
             caption: "Pools",
             columns: [
-                .title("Pool"), .prose("Size"), .prose("Use"), .number("Cost"), .short("Waiting"), .short("State"),
+                .title("Pool"), .prose("Size"), .prose("Utilisation"), .number("Cost"), .short("Waiting"),
+                .short("State"),
             ],
             rows: sorted[paging.range].map { row($0, waiting: waiting.map { [key = $0.key] in $0[key] ?? 0 }) })
         return ConsolePage(

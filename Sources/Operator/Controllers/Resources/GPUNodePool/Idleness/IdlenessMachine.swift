@@ -94,6 +94,7 @@ struct IdlenessMachine: Sendable, Hashable {
     private func found(_ state: State, check: Check, message: String) -> Finding {
         var observation = IdleObservation()
         observation.observedAt = check.at
+        if case .used(let share, _) = check.use { observation.percent = Int(exactly: (share * 100).rounded()) }
         observation.message = message
         return Finding(observation: observation, state: state)
     }

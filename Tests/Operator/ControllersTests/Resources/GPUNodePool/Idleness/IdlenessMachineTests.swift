@@ -103,6 +103,7 @@ struct IdlenessMachineTests {
         #expect(finding.observation.since == given.since.map(Self.at))
         #expect(finding.mustScaleDown == given.scalesDown)
         #expect(finding.observation.observedAt == check.at)
+        if case .unknown = given.use { #expect(finding.observation.percent == nil) }
         #expect(finding.observation.message?.isEmpty == false)
     }
 
