@@ -45,8 +45,22 @@ struct ReadableInformers: InformerFactory {
     ) -> Informer<Object> {
         let source: any ObjectSource =
             kind == .configMap && !readsConfigMaps
-            ? NoObjects() : APIObjectSource(client, kind, namespace: namespaces[kind] ?? "", labelSelector: label)
+            ? NoObjects()
+            : ListedObjects(
+                source: APIObjectSource(client, kind, namespace: namespaces[kind] ?? "", labelSelector: label))
         return Informer(name: kind.plural, source: source, indexes: indexes, logger: logger, decode: decode)
+    }
+}
+
+/// Fills a cache by a list instead of a watch. Somebody waits for a preview, and of several watches that begin at once on a new
+/// connection, one can be silent for ten seconds.
+private struct ListedObjects: ObjectSource {
+    let source: APIObjectSource
+
+    func page(after continueToken: String?) async throws -> ObjectPage { try await source.page(after: continueToken) }
+
+    func events(since resourceVersion: String) async throws -> APIObjectEvents {
+        try await source.events(since: resourceVersion)
     }
 }
 
