@@ -10,7 +10,7 @@ extension ContractSuite {
         @Test("equal requests make one task, and only its agent can withdraw it")
         func repeatAndWithdraw() async throws {
             try await UserFixture.open { users in
-                let request = UserFixture.scaling(to: 6).merging(patch: ["key": "peak"])
+                let request = UserFixture.scaling(to: 5).merging(patch: ["key": "peak"])
                 async let racing = users.tool("request_change", request)
                 let answers = try await [users.tool("request_change", request), racing]
                 #expect(Set(answers.map { $0["name"] }).count == 1 && Set(answers.map { $0["repeated"] }).count == 2)
