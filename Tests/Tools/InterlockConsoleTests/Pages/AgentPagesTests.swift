@@ -15,7 +15,7 @@ struct AgentPagesTests {
         var agent: AgentConfig = try PageText.object(
             "helper",
             """
-            spec: {owner: {team: care}, model: small, prompt: {text: Refund up to 50 EUR}, rollout: {
+            spec: {owner: {team: care}, riskClass: Advisory, model: small, prompt: {text: Refund up to 50 EUR}, rollout: {
               steps: [{setWeight: 10}, {pause: {}}, {setWeight: 50}],
               analysis: {metrics: [{name: errors, prometheus: {query: up}, max: "0.05"}]}}}
             """)

@@ -90,7 +90,7 @@ struct MoneyPageTests {
         #expect(
             empty.contains("Month so far unknown") && empty.contains("Left unknown")
                 && empty.contains("Not counted yet"))
-        let refused = try page([Self.ledger(["shop": 1])], pools: nil).words
+        let refused = try page([Self.ledger(["shop": 1])], pools: nil, in: ["shop"]).words
         #expect(refused.contains("Rate now unknown you may not read the pools") && refused.contains("Forecast unknown"))
     }
 

@@ -25,7 +25,7 @@ struct PoolPagesTests {
               idle: {percent: 93, message: busy}
               hourlyCost: "590"
               currency: USD
-              activeLeases:
+              overlays:
               - {task: shop/peak, taskUID: u, change: c, digest: c, replicas: 6, from: "2026-11-03T10:00:00Z", until: "2026-11-03T14:00:00Z"}
               scaling:
               - {at: "2026-11-03T10:00:00Z", from: 2, to: 6}
