@@ -13,10 +13,15 @@ extension AgentTools {
         let task = try RequestedTask(call, agent: agent, namespace: session.namespace)
         let check = try await ChangeCheck(session, as: knownCaller).reading(targetsOf: task)
         guard let change = check.explaining.result(of: task) else {
-            throw ClientError(.invalid, check.problems(of: task) ?? "the change cannot be read")
+            // A size above the pool's ceiling is invalid, too. That is a limit and no typing error: a smaller one passes.
+            let problems = check.problems(of: task) ?? "the change cannot be read"
+            let sizes = check.sizes(insteadOf: task)
+            guard !sizes.isEmpty else { throw ClientError(.invalid, problems) }
+            return CheckAnswer(
+                change: nil, reasons: [problems], differences: [], alternatives: sizes, caveat: check.caveat)
         }
         return CheckAnswer(
-            change: change,
+            change: change, reasons: change.findings.map(\.message),
             differences: check.differences(of: change),
             alternatives: change.answer == .allowed ? [] : check.sizes(insteadOf: task), caveat: check.caveat)
     }

@@ -6,13 +6,15 @@ import Summaries
 
 /// What would become of a request.
 struct CheckAnswer: Sendable {
-    let change: CheckedChange
+    /// Nil if the target does not allow the change, so that the gate is not asked.
+    let change: CheckedChange?
+    let reasons: [String]
     let differences: [ChangeDifference]
     let alternatives: [Alternative]
     let caveat: String?
 
     /// The digest covers the UID of a task, so nobody can ever approve the one of a check.
-    private var summaryJSON: JSONValue? { change.summary?.json.merging(patch: ["digest": .null]) }
+    private var summaryJSON: JSONValue? { change?.summary?.json.merging(patch: ["digest": .null]) }
 
     private typealias Member = Shape<CheckAnswer>.Member
 
@@ -24,11 +26,11 @@ struct CheckAnswer: Sendable {
     ])
 
     static let shape = Shape<CheckAnswer>([
-        .always("answer", "Allowed, ApprovalNeeded or Denied.") { $0.change.answer.rawValue },
-        .always("reasons", "Why it is denied or needs approval, and warnings.") { $0.change.findings.map(\.message) },
-        .optional("impact", "How much harm it can do.") { $0.change.plan?.impact },
-        .optional("cost", "Cost of the plan.") { $0.change.plan?.cost },
-        Member.always("approvers", "Who would have to approve.") { $0.change.approvals.needed }.unlessEmpty,
+        .always("answer", "Allowed, ApprovalNeeded or Denied.") { ($0.change?.answer ?? .denied).rawValue },
+        .always("reasons", "Why it is denied or needs approval, and warnings.") { $0.reasons },
+        .optional("impact", "How much harm it can do.") { $0.change?.plan?.impact },
+        .optional("cost", "Cost of the plan.") { $0.change?.plan?.cost },
+        Member.always("approvers", "Who would have to approve.") { $0.change?.approvals.needed ?? [] }.unlessEmpty,
         Alternative.member { $0.alternatives },
         .summary { $0.summaryJSON },
         .list("differences", "What each change does to its object.", of: difference) { $0.differences },
