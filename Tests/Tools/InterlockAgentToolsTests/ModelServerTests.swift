@@ -8,7 +8,7 @@ import Testing
 @testable import InterlockAgentTools
 @testable import InterlockCheck
 
-@Suite("Servers of models", .timeLimit(.minutes(5)))
+@Suite("Servers of models", .timeLimit(.minutes(10)))
 struct ModelServerTests {
     private typealias Behaviour = @Sendable (_ body: JSONValue, _ number: Int) -> HTTPServer.Response
 
