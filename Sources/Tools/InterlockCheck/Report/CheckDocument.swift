@@ -32,8 +32,9 @@ package enum CheckDocument {
         if let plan = change.plan {
             document["impact"] = plan.impact.json
             document["cost"] = plan.cost?.json
-            // The digest is omitted: the plan of the cluster has another one, and only that can be approved.
-            document["changes"] = plan.changes.json
+            // The digests are omitted: the plan of the cluster has others, and only that can be approved.
+            document["changes"] = .array(
+                plan.changes.map { $0.json.merging(patch: ["digest": .null, "requestDigest": .null]) })
             var summary = change.summary?.json
             summary?["digest"] = nil
             document["summary"] = summary
