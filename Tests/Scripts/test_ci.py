@@ -34,6 +34,12 @@ class Stages(ProjectTest):
         self.assertEqual(lines[-2], "skipped: the story in pods on Kubernetes 1.30: no node")
         self.assertEqual((status, lines[-1]), (0, "5 passed, 0 failed"))
 
+    def test_a_slow_machine_runs_less_on_the_newest_version_and_says_so(self):
+        status, lines = self.shell(".ci/run", CI_MINUTES="0")
+        self.assertEqual(status, 0)
+        self.assertRegex(lines[-2], "^skipped: the rest of the contract suite on Kubernetes 1.36")
+        self.assertIn("contract newest", self.calls())
+
     def test_a_stage_fails_by_its_status_or_its_count(self):
         for script in "exit 1", "exit 77", "echo '0 passed, 1 failed'", "kill -KILL $$":
             with self.subTest(script):
