@@ -131,7 +131,7 @@ struct PrometheusAnswerTests {
             name: "a wrong query", text: #"{"status":"error","errorType":"bad_data","error":"parse error"}"#,
             status: 400, kind: .failed, says: "parse error"),
         Refusal(name: "an unavailable server", text: "gone", status: 503, kind: .refused, says: "503"),
-        Refusal(name: "refused credentials", text: "", status: 401, kind: .refused, says: "token"),
+        Refusal(name: "refused credentials", text: "", status: 401, kind: .refused, says: "refused the credentials"),
         Refusal(name: "a redirect", text: "", status: 302, kind: .refused, says: "not followed"),
         Refusal(name: "another server", text: "not found", status: 404, kind: .refused, says: "host and path"),
         Refusal(

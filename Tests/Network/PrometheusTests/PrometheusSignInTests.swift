@@ -53,10 +53,12 @@ struct PrometheusSignInTests {
         #expect(request.headers["Authorization"] == expected["Authorization"])
     }
 
-    @Test("without credentials, a refusal says that none were sent")
-    func nothing() async throws {
-        let (_, error) = try await refusal(PrometheusSignIn())
-        #expect(error.contains("none were sent"))
+    @Test("a refusal says what to check, or that no credentials were sent")
+    func advice() async throws {
+        let (_, anonymous) = try await refusal(PrometheusSignIn())
+        #expect(anonymous.contains("none were sent"))
+        let (_, withToken) = try await refusal(PrometheusSignIn(identity: .bearer { "hunter2" }))
+        #expect(withToken.hasSuffix("Bearer …; check the file of its token"))
     }
 
     @Test("secrets do not go to another machine without TLS, unless that is allowed; a tenant does")

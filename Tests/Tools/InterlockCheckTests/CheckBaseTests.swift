@@ -49,7 +49,7 @@ struct CheckBaseTests {
     func unreadable() {
         let broken = report("a: [", base: pools(["pool": 2]))
         #expect(broken.answer == .invalid && broken.changes.isEmpty)
-        let mended = report(pools(["pool": 0]), base: "a: [")
+        let mended = report(pools(["pool": 0]), base: "a: [", policies: [Fixture.prices, Fixture.noA100])
         #expect(mended.answer == .allowed && mended.findings.map(\.rule).contains("check/base"))
     }
 

@@ -53,7 +53,7 @@ struct CheckCommentTests {
             ("www.evil.example :x: GH-1 deadbeef", "`www.evil.example :x`: `GH-1 deadbeef`"),
             ("[a](b) <img src=x> *c*", "`[a](b) <img src=x> *c*`"), ("a`b ``", "``` a`b `` ```"),
             ("a\n/merge", "a `/merge`"),
-            ("@\u{301}all \u{202E}", "`@\u{301}all <U+202E>`"),
+            ("@\u{301}all \u{202E}", "`@<U+0301>all <U+202E>`"),
         ])
     func escaping(text: String, markdown: String) { #expect(MarkdownText.inline(text) == markdown) }
 

@@ -64,6 +64,6 @@ struct CheckProcessTests {
     func help() throws {
         let outcome = try run(["check", "--help"])
         #expect(outcome.code == 0)
-        #expect(outcome.output.contains("interlock check -f deploy/ --policy policies/"))
+        #expect(outcome.output.contains("interlock check deploy/ --policy policies/"))
     }
 }
