@@ -18,15 +18,15 @@ struct PlanDocumentTests {
         }
     }
 
-    @Test("a plan has the monthly cost, the money left of each budget, and the required approvals")
+    @Test("a plan has the monthly cost and the money left of each budget")
     func outlook() async throws {
         try await PlanCluster.run { cluster in
             let preview = try await preview(cluster.task(replicas: 4), in: cluster)
             let lines = PlanDocument.lines(preview, plain)
             #expect(lines.contains("  cost      +20.00 USD an hour, +14,600.00 a month"), "\(lines)")
-            #expect(lines.contains { $0.hasPrefix("  budget    dear") && $0.contains("60.00 left") }, "\(lines)")
+            #expect(
+                lines.contains { $0.hasSuffix("dear, per hour: 20.00 → 40.00 of 100.00 USD, 60.00 left") }, "\(lines)")
             #expect(lines.contains { $0.contains("of 25.00 USD") && $0.contains("5.00 left") }, "\(lines)")
-            #expect(lines.contains("  approvals 0 of 2 from platform-approvers"), "\(lines)")
             let json = PlanDocument.json(preview)
             #expect(json["summary"]?["sentence"] != nil)
             #expect(json["outlook"]?["monthlyDelta"] == "14600")
@@ -35,13 +35,14 @@ struct PlanDocumentTests {
         }
     }
 
-    @Test("a lease has a length and no monthly cost")
+    @Test("a lease has a length, the approvals that it needs, and no monthly cost")
     func lease() async throws {
         try await PlanCluster.run { cluster in
             let preview = try await preview(cluster.task(replicas: 4) { $0.spec.lease = .hours(6) }, in: cluster)
             let lines = PlanDocument.lines(preview, plain)
             #expect(lines.contains("  lasts     for 6h"), "\(lines)")
             #expect(!lines.contains { $0.contains("a month") })
+            #expect(lines.contains("  approvals 0 of 2 from platform-approvers"), "\(lines)")
         }
     }
     @Test("a change that only a freeze denies would be held until the freeze ends")

@@ -41,12 +41,12 @@ struct PluginTests {
     @Test("kubectl's completion is offered commands, options and values, and then Cobra's directive")
     func completion() throws {
         let commands = try Self.lines("p")
-        #expect(commands.contains { $0.hasPrefix("pending\tList the changes") })
+        #expect(commands.contains { $0.hasPrefix("pending\tList what waits") })
         #expect(commands.contains { $0.hasPrefix("plan\t") } && commands.last == ":4")
         #expect(!commands.contains { $0.hasPrefix("approve") })
         let options = try Self.lines("approve", "x", "--d")
         #expect(options.contains { $0.hasPrefix("--digest\t") } && options.count == 2)
-        #expect(try Self.lines("pending", "--sort", "").dropLast().sorted() == ["age", "cost"])
+        #expect(try Self.lines("pending", "--sort", "").dropLast().sorted() == ["age", "cost", "danger"])
         #expect(try Self.lines("plan", "-f", "") == [":0"])
         #expect(try Self.lines("why", "") == [":4"])
     }
