@@ -901,6 +901,14 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      totalOfJobs:
+                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      currency:
+                        description: Currency of totalOfJobs.
+                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
@@ -5841,6 +5849,14 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      totalOfJobs:
+                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      currency:
+                        description: Currency of totalOfJobs.
+                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
@@ -8222,6 +8238,14 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      totalOfJobs:
+                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      currency:
+                        description: Currency of totalOfJobs.
+                        type: string
                       worstCasePeriod:
                         description: Time for which the worst case counts the added hourly cost.
                         type: string
