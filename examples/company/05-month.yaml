@@ -1,4 +1,5 @@
 # Six pools, and a month of their life. The controller decides each step anew; a step that ends otherwise stops the demo.
+# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
 - by: dana
   create:
     apiVersion: interlock.dev/v1alpha1
@@ -138,7 +139,7 @@
     agent: release-agent
     objective: Release checkout-api 4.18.0
     justification: It passed staging and the load test
-    changes: [{name: image, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
+    changes: [{name: image, timeout: 12h, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
       spec: {template: {spec: {containers: [{name: main, image: "registry.example.com/checkout/api:4.18.0"}]}}}}]
     verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 2m}]
     onFailure: Rollback
@@ -209,7 +210,7 @@
     agent: capacity-agent
     objective: Save two nodes after the first week of visual search
     justification: Utilisation was 41 % in the last 24 hours
-    changes: [{name: resize, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 3}}]
+    changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 3}}]
     verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
     onFailure: Rollback
   metrics: {search_request_seconds: "0.74"}
@@ -294,7 +295,7 @@
     agent: release-agent
     objective: Release checkout-api 4.19.0
     justification: It passed staging
-    changes: [{name: image, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
+    changes: [{name: image, timeout: 12h, target: {apiVersion: apps/v1, kind: Deployment, name: checkout-api},
       spec: {template: {spec: {containers: [{name: main, image: "registry.example.com/checkout/api:4.19.0"}]}}}}]
     verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 2m}]
     onFailure: Rollback
@@ -310,7 +311,7 @@
     agent: capacity-agent
     objective: Give back one node
     justification: The new cache answers 30 % of the queries
-    changes: [{name: resize, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 4}}]
+    changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 4}}]
     verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
     onFailure: Rollback
   metrics: {checkout_request_seconds: "0.64"}
@@ -354,7 +355,7 @@
     agent: capacity-agent
     objective: Answer chats from America faster
     justification: Their time to answer was 5.1 seconds last night
-    changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 4}}]
+    changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 4}}]
     deadline: 2h
   takes: 4h
   reaches: Failed

@@ -1,11 +1,12 @@
 # The last day: what runs now, and what waits for alice.
+# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
 - ago: 22h
   task: checkout-dev/larger-feature-cache
   spec:
     agent: capacity-agent
     objective: Raise the hit rate of the feature cache
     justification: 31 % of the lookups miss
-    changes: [{name: replicas, target: {apiVersion: apps/v1, kind: Deployment, name: feature-cache}, spec: {replicas: 4}}]
+    changes: [{name: replicas, timeout: 12h, target: {apiVersion: apps/v1, kind: Deployment, name: feature-cache}, spec: {replicas: 4}}]
     # Nothing exports this metric.
     verify: [{name: hit-rate, prometheus: {query: avg(feature_cache_hit_ratio)}, min: "0.85"}]
   takes: 2h
