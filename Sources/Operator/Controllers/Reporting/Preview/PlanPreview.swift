@@ -65,6 +65,8 @@ public struct PlanPreview: Sendable {
         plan = gateResult.assessment.plan
         verdict = gateResult.assessment.verdict
         approvals = gateResult.approvals
+        // A preview does not read the admission policies, so it cannot tell whether approvals would count.
+        for index in (approvals?.needed ?? []).indices { approvals?.needed[index].obstacle = nil }
         temporaryDenial = gateResult.temporaryDenial
         advisories = gateResult.assessment.advisories
         self.isDigestFinal = isDigestFinal
