@@ -164,7 +164,7 @@ def outputs(cluster, tried, taken):
         return title, lambda: read(cluster.run(*arguments, codes=codes))
 
     lists = ["/", "/?from=50", "/tasks", "/pools", "/money", "/agents", "/policies", "/halt", "/gpunodepool/shop/pool"]
-    for path in [*lists, "/agentconfig/shop/helper"]:
+    for path in [*lists, "/agentconfig/shop/helper", "/?view=decided", "/activity", "/schedules", "/search?q=task"]:
         yield f"page {path}", lambda path=path: readers.Page(page(path))
     for task in taken:
         yield f"page of {task['metadata']['name']}", lambda task=task: task_page(task)

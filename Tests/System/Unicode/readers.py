@@ -8,10 +8,14 @@ import re
 import unicodedata
 from xml.etree import ElementTree
 
-ELEMENTS = """a article body button code dd del details div dl dt form h1 h2 head header html input ins label li link
-    main mark meta meter nav ol p script section strong style summary table tbody td textarea th thead time title tr
-    ul""".split()
+ELEMENTS = """a body button caption circle code dd del details div dl dt em fieldset form g h1 h2 h3 head header html
+    img input ins label legend li line link main mark meta nav ol option p path polygon polyline pre rect script section
+    select span strong style summary svg table tbody td text textarea th thead time title tr ul""".split()
+# The console's own files, with their versions.
+FILES = {"script": r"/console\.js\?v=\w+", "img": r"/icon\.svg\?v=\w+"}
 MARK = r"<U\+([0-9A-F]{4,6})>"
+# What a difference shows for a space, a tab and a carriage return.
+SPACES = "[␣⇥␍]"
 # Beside the categories: fillers, selectors, unassigned planes, and joiners between letters that need none.
 BLANK = re.compile(
     "[\u034f\u115f\u1160\u2800\u3164\uffa0\ufe00-\ufe0d\ufffe\uffff\U00040000-\U000effff]"
@@ -45,12 +49,12 @@ class Page(html.parser.HTMLParser):
     def handle_starttag(self, tag, attrs):
         values = dict(attrs)
         assert tag in ELEMENTS, f"it has the element {ascii(tag)}"
-        assert all(re.fullmatch("(?!on)[a-z-]+", name) for name in values), f"{tag} has {ascii(attrs)}"
-        assert tag != "script" or values.get("src") == "/console.js", "it has a script"
+        assert all(re.fullmatch("(?!on)[a-z-]+[12]?", name) for name in values), f"{tag} has {ascii(attrs)}"
+        assert tag not in FILES or re.fullmatch(FILES[tag], values.get("src", "")), f"it has a foreign {tag}"
         assert re.match("/(?!/)|#", values.get("href", "/")), f"it has a link to {ascii(values['href'])}"
         if values.get("http-equiv") == "Content-Security-Policy":
             self.policy = values["content"]
-        if tag not in ("input", "link", "meta"):
+        if tag not in ("img", "input", "link", "meta"):
             self.open.append(tag)
 
     def handle_endtag(self, tag):
@@ -62,7 +66,7 @@ class Page(html.parser.HTMLParser):
 
     def handle_data(self, data):
         is_marked = self.open[-1:] == ["mark"]
-        assert not is_marked or re.fullmatch(f"({MARK})+", data), f"{ascii(data)} looks like a mark"
+        assert not is_marked or re.fullmatch(f"({MARK}|{SPACES})+", data), f"{ascii(data)} looks like a mark"
         self.text += data
 
 

@@ -58,7 +58,10 @@ extension DemoStory {
             let facts = GPUNodePoolFacts(object)
             return facts.readyReplicas == nodes && facts.admittedReplicas == nodes
         }
-        let cost = found.object?[path: "status", "hourlyCost"]?.stringValue.map { ", for \($0) USD per hour" } ?? ""
+        let cost =
+            found.object?[path: "status", "hourlyCost"]?.stringValue.flatMap { Money(parsing: $0) }.map {
+                ", for \($0.text) USD per hour"
+            } ?? ""
         report.check(
             claim + cost, found.isSatisfied,
             found: found.object.map { GuardedFacts($0).summary(of: GPUNodePool.kind) } ?? "no such pool")
