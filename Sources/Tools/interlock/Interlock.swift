@@ -57,10 +57,11 @@ struct Interlock: AsyncParsableCommand {
             } else {
                 try command.run()
             }
+            ProcessEnd.exit(ExitCode.success.rawValue)
         } catch  where error is CommandExit || error is ClientError {
             let exit = CommandExit.explaining(error)
             if let message = exit.message { Terminal.writeError(message) }
-            Self.exit(withError: ExitCode(exit.code.rawValue))
+            ProcessEnd.exit(exit.code.rawValue)
         } catch {
             // Help and the version are errors, too, and exit with 0. Wrong usage exits with 1.
             let code = exitCode(for: error)
@@ -69,10 +70,10 @@ struct Interlock: AsyncParsableCommand {
                 commands: configuration.subcommands.map { $0._commandName })
             if code.isSuccess {
                 print(text)
-                Self.exit(withError: ExitCode.success)
+                ProcessEnd.exit(ExitCode.success.rawValue)
             }
             Terminal.writeError(text.hasPrefix("Error: ") ? "interlock: " + text.dropFirst(7) : text)
-            Self.exit(withError: ExitCode(CommandStatus.error.rawValue))
+            ProcessEnd.exit(CommandStatus.error.rawValue)
         }
     }
 
