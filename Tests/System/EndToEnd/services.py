@@ -54,7 +54,7 @@ class Console:
 
     def approve(self, task):
         """Follows the link on the first page, and sends the form that it leads to."""
-        links = [link for link in _Page(self.page("/")).links if link.endswith(f"/{task}")]
+        links = [link for link in _Page(self.page("/")).links if link.partition("?")[0].endswith(f"/{task}")]
         if not links:
             raise Failure(f"the console's first page has no link to the waiting task {task}")
         fields = _Page(self.page(links[0])).forms.get("/answer")
