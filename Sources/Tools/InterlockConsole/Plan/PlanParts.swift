@@ -17,7 +17,9 @@ struct PlanParts {
             switch summary.undo.kind {
             case .automatic: ("By itself", .good)
             case .possible: ("Possible", .plain)
-            case .impossible: summary.impact == .destructive ? ("Not possible", .danger) : ("Not fully", .wait)
+            case .impossible:
+                summary.impact == .destructive || summary.changes.contains { $0.operation == .run }
+                    ? ("Not possible", .danger) : ("Not fully", .wait)
             }
         let notes = summary.cost?.notes ?? []
         return HTML([
@@ -29,6 +31,9 @@ struct PlanParts {
     private var cost: Tile {
         guard let cost = summary.cost else {
             return Tile(label: "Cost", value: "No price", note: "Interlock does not price this change")
+        }
+        if cost.hourlyDelta == .zero, let total = cost.total, total > .zero {
+            return Tile(label: "Cost", value: total.text, unit: cost.currency, note: "at most, in all")
         }
         let period =
             cost.monthlyDelta.map { "\($0.signedText) \(cost.currency) a month" }

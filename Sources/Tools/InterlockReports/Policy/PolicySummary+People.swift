@@ -20,7 +20,8 @@ extension PolicySummary {
             case .securityKey: text += ", signed with a hardware key that is touched"
             case .securityKeyVerified: text += ", signed with a hardware key that asks for a PIN or fingerprint"
             }
-            return "\(text), where \(rule.when); an approval is valid for \(rule.validFor) (\(rule.name))"
+            let changes = rule.when == "true" ? "for every change" : "where \(rule.when)"
+            return "\(text), \(changes); an approval is valid for \(rule.validFor) (\(rule.name))"
         }
     }
 

@@ -44,8 +44,8 @@ struct TasksPage {
             ])
         return ConsolePage(
             title: "Tasks", section: .tasks, below: "What agents, people and tools asked for \(scope).",
-            tools: [filters],
-            content: [ConsoleParts.tabs("Phases", tabs)] + list(matching.filter { phase == nil || $0.state == phase }))
+            content: [filters, ConsoleParts.tabs("Phases", tabs)]
+                + list(matching.filter { phase == nil || $0.state == phase }))
     }
 
     private func matches(_ task: GuardedObject) -> Bool {
