@@ -20,7 +20,7 @@ struct ApprovalsPage {
 
     private enum View: String { case mine, all, decided }
 
-    private var order: Queue.Order { address["order"].flatMap(Queue.Order.init) ?? .danger }
+    private var order: PendingOrder { address["order"].flatMap(PendingOrder.init) ?? .danger }
 
     var page: ConsolePage {
         let mine = queue.entries.count(where: \.isForVisitor)
@@ -34,7 +34,7 @@ struct ApprovalsPage {
             "Views",
             views.map { .init(title: $1, count: $2, address: address.with("view", $0.rawValue), isCurrent: $0 == view) }
         )
-        let orders: [(Queue.Order, String)] = [(.danger, "Danger first"), (.cost, "Highest cost"), (.age, "Oldest")]
+        let orders: [(PendingOrder, String)] = [(.danger, "Danger first"), (.cost, "Highest cost"), (.age, "Oldest")]
         let sorting = ConsoleParts.tabs(
             "Order",
             orders.map { .init(title: $1, address: address.with("order", $0.rawValue), isCurrent: $0 == order) })

@@ -19,10 +19,6 @@ struct Queue: Sendable {
         }
     }
 
-    enum Order: String, Sendable, CaseIterable {
-        case danger, cost, age
-    }
-
     let entries: [Entry]
     /// All that was read, also what needs nobody.
     let objects: [GuardedObject]
@@ -53,7 +49,7 @@ struct Queue: Sendable {
     }
 
     /// In the order of danger, plans for one object follow the first of them.
-    func sorted(by order: Order) -> [Entry] {
+    func sorted(by order: PendingOrder) -> [Entry] {
         let keys = entries.map { Key($0, order) }
         let sorted = entries.indices.sorted { keys[$0] < keys[$1] }.map { entries[$0] }
         guard order == .danger else { return sorted }
@@ -76,7 +72,7 @@ struct Queue: Sendable {
         let since: Int64
         let path: String
 
-        init(_ entry: Entry, _ order: Order) {
+        init(_ entry: Entry, _ order: PendingOrder) {
             let impact = entry.item?.plan.impact
             // An emergency and a stalled task have already changed something, so they stand with the high impacts.
             let harm = impact ?? (entry.object.attention == .promotion ? .medium : .high)
