@@ -1,5 +1,5 @@
 # syntax=docker/dockerfile:1
-# The tests run in CI, not here. Build: docker build --tag interlock:0.1.0 .
+# The tests run in CI, not here. Build: docker build --tag interlock:0.2.0 .
 FROM swift:6.2-bookworm AS build
 RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends libcurl4-openssl-dev libssl-dev libyaml-dev zlib1g-dev pkg-config \

@@ -54,7 +54,7 @@ package: ## Build the packages in dist/: Debian package, tarball, image, install
 	@Scripts/package $(ARGS)
 
 image: ## Build the container image with docker or podman (ENGINE=…)
-	$(or $(ENGINE),$(shell command -v docker || command -v podman || echo docker)) build --tag interlock:0.1.0 .
+	$(or $(ENGINE),$(shell command -v docker || command -v podman || echo docker)) build --tag interlock:0.2.0 .
 
 bootstrap-tests:
 	@Scripts/bootstrap --tests

@@ -1,4 +1,4 @@
-# Asks for the nodes of workloads that Kueue queues: docs/kueue.md. Install it after Interlock and Kueue, with your image.
+# Asks for the nodes of workloads that Kueue queues: docs/guides/kueue.md. Install it after Interlock and Kueue, with your image.
 # The Helm chart installs these objects with kueue.enabled=true.
 apiVersion: v1
 kind: ServiceAccount
@@ -68,7 +68,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: controller
-        image: interlock:0.1.0
+        image: interlock:0.2.0
         args: [kueue, --log-format=json]
         ports:
         - {name: http, containerPort: 8080, protocol: TCP}

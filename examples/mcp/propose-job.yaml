@@ -1,6 +1,6 @@
-# A task with an objective and no changes, and a Job in which its agent has a model work them out: docs/propose.md. The Job creates the
+# A task with an objective and no changes, and a Job in which its agent has a model work them out: docs/guides/propose.md. The Job creates the
 # task faster-checkout-proposal, and faster-checkout ends as that one does. The service account needs the ClusterRoles
-# interlock-agent and interlock-reader: docs/admission.md.
+# interlock-agent and interlock-reader: docs/concepts/threat-model.md.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
 metadata: {name: faster-checkout, namespace: checkout-dev}
@@ -24,7 +24,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: propose
-        image: interlock:0.1.0
+        image: interlock:0.2.0
         args: [propose, --task, faster-checkout]
         env:
         - {name: OPENAI_BASE_URL, value: "http://vllm.models:8000/v1"}

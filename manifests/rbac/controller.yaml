@@ -145,7 +145,7 @@ subjects:
   name: interlock
   namespace: interlock-system
 ---
-# More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/objects.md has examples.
+# More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/guides/objects.md has examples.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -53,10 +53,11 @@ struct OldestKubernetesTests {
 
     @Test("the manual names this version")
     func manual() throws {
-        let manual = try String(contentsOf: repositoryRoot.appendingPathComponent("docs/operating.md"), encoding: .utf8)
+        let manual = try String(
+            contentsOf: repositoryRoot.appendingPathComponent("docs/guides/operating.md"), encoding: .utf8)
         #expect(manual.contains("Kubernetes \(KubernetesVersion.oldestSupported) or later"))
         let installing = try String(
-            contentsOf: repositoryRoot.appendingPathComponent("docs/installing.md"), encoding: .utf8)
+            contentsOf: repositoryRoot.appendingPathComponent("docs/guides/installing.md"), encoding: .utf8)
         #expect(installing.contains("| \(KubernetesVersion.oldestSupported) to "))
     }
 }

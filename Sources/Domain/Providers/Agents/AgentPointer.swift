@@ -1,4 +1,4 @@
-// This file needs no other one, so an agent's runtime in Swift can have a copy: docs/runtime.md.
+// This file needs no other one, so an agent's runtime in Swift can have a copy: docs/reference/agent-runtime.md.
 
 /// Which revision and features a session of an agent gets.
 public struct AgentPointer: Sendable, Hashable {

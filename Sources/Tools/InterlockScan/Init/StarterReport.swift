@@ -136,7 +136,8 @@ package struct StarterReport {
         if starter.cluster.isInstalled == false || !newAgentGroups.isEmpty {
             let why =
                 starter.cluster.isInstalled == false ? "Install Interlock" : "Tell the installation who the agents are"
-            steps.append(("\(why) (with Helm: docs/installing.md).", [Invocation.command("install --apply\(flags)")]))
+            steps.append(
+                ("\(why) (with Helm: docs/guides/installing.md).", [Invocation.command("install --apply\(flags)")]))
         }
         let waits = starter.namespaces.map {
             "kubectl wait --for=condition=Ready gpunodepools --all -n \(ShellText.word($0))"

@@ -162,7 +162,7 @@ struct LimitsTests {
     @Test("each number of the manual is the one in the source")
     func numbers() throws {
         var table: [String: Int] = [:]
-        for line in try Self.text("docs/limits.md").split(separator: "\n") where line.hasPrefix("| ") {
+        for line in try Self.text("docs/reference/limits.md").split(separator: "\n") where line.hasPrefix("| ") {
             let cells = line.dropFirst(2).split(separator: " | ")
             if cells.count == 3 { table[String(cells[0])] = Self.number(beginning: cells[1]) }
         }

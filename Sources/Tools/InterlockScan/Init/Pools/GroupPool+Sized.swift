@@ -41,7 +41,8 @@ extension GroupPool {
                 "if its nodes join this cluster, annotate \(title) with \(NodeGroupKey.cluster)=this; else their number can be unknown"
             )
         }
-        warnings.append("when its pool is Ready, remove the size from the manifest of \(title) (docs/node-groups.md)")
+        warnings.append(
+            "when its pool is Ready, remove the size from the manifest of \(title) (docs/guides/node-groups.md)")
     }
 
     mutating func govern(
@@ -84,7 +85,7 @@ extension GroupPool {
             )
         }
         warnings.append(
-            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/providers.md)"
+            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/guides/providers.md)"
         )
     }
 

@@ -123,7 +123,7 @@ extension GroupMaker {
         case .nodePool:
             "its NodePool does not exist, or you may not read it; ask for the right to list nodepools.karpenter.sh"
         case .nodeGroup(let kind):
-            "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/node-groups.md)"
+            "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/guides/node-groups.md)"
         case .machineDeployment, .machinePool:
             "its object of Cluster API was not found in this cluster; run Interlock in the management cluster"
         case .none:
