@@ -580,6 +580,49 @@ spec:
                     format: date-time
                 required:
                 - id
+              counted:
+                description: For whom the task counts against the limits on open tasks and on requests.
+                type: object
+                properties:
+                  generation:
+                    description: Generation of the spec that was counted.
+                    type: integer
+                    format: int64
+                  at:
+                    description: When the task was created, or when Interlock saw its edit.
+                    type: string
+                    format: date-time
+                  requester:
+                    description: User for whom the task counts. Tasks without a proven requester have none, and count together.
+                    type: string
+                  agent:
+                    description: Agent for which the task counts. Empty if the requester may not act as it.
+                    type: string
+                required:
+                - generation
+              refusal:
+                description: Set if the task is denied without a plan, because of one of these limits.
+                type: object
+                properties:
+                  limit:
+                    description: Limit that the agent or the requester had reached.
+                    type: string
+                    enum:
+                    - OpenTasks
+                    - RequestRate
+                  requester:
+                    description: User who created the task. Empty if that is not proven.
+                    type: string
+                  retryAt:
+                    description: When the rate allows the next request. Empty if a task has to end first.
+                    type: string
+                    format: date-time
+                  reportedAt:
+                    description: Set if this refusal has an event and a notification. Only one in an hour has them, for each requester.
+                    type: string
+                    format: date-time
+                required:
+                - limit
               problem:
                 description: Last reason why the task was denied or planned again.
                 type: object
@@ -3303,6 +3346,16 @@ spec:
                     format: int64
                     minimum: 1
                     maximum: 256
+                  maxOpenTasks:
+                    description: 'Maximum number of tasks that have not ended, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 500. Minimum: 1.'
+                    type: integer
+                    format: int64
+                    minimum: 1
+                  maxRequestsPerMinute:
+                    description: 'Maximum number of new and edited tasks within a minute, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 1000. Minimum: 1.'
+                    type: integer
+                    format: int64
+                    minimum: 1
                   stuckAfter:
                     description: A change fails if its target is not ready after this time. A longer timeout in the task does not extend it.
                     type: string
@@ -3612,6 +3665,17 @@ spec:
                 x-kubernetes-validations:
                 - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                   message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+              retention:
+                description: When Interlock deletes ended tasks. It applies only with enforcement Enforce.
+                type: object
+                properties:
+                  endedTasks:
+                    description: Interlock deletes a matching task this long after the end of the task and of its lease, unless something still needs it. Of several policies, the longest time applies. Without any, no task is deleted.
+                    type: string
+                    maxLength: 32
+                    x-kubernetes-validations:
+                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
               evidence:
                 description: Required holds matching changes until their plan is in the controller's journal. It applies only with enforcement Enforce.
                 type: string

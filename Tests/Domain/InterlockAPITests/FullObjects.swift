@@ -196,6 +196,8 @@ enum FullObjects {
              resumed: true, created: true}
           failure: the deadline has passed
           endingJobs: [j]
+          counted: {generation: 2, at: "2026-11-21T10:08:59Z", requester: agent-bot, agent: devops-assistant}
+          refusal: {limit: RequestRate, requester: agent-bot, retryAt: "2026-11-21T10:09:59Z", reportedAt: "2026-11-21T10:08:59Z"}
           lease: {from: "2026-11-21T10:08:59Z", until: "2026-11-21T16:08:59Z", endedAt: "2026-11-21T16:09:00Z"}
           steps:
           - {name: more-h100, phase: Waiting, attempts: 3, startedAt: "2026-11-21T10:08:59Z", message: not ready,
@@ -324,6 +326,7 @@ enum FullObjects {
             reviewWithin: 12h
           escalateTo: {webhook: {url: "https://example.com/hook", urlFrom: {file: hook}, format: Slack}, after: 5m}
           autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, window: 2h, cooldown: 20m},
+            maxOpenTasks: 20, maxRequestsPerMinute: 30,
             escalateTo: {webhook: {url: "https://example.com/agents", urlFrom: {file: agents}, format: Slack}, after: 5m}}
           verification:
             checks:
@@ -334,6 +337,7 @@ enum FullObjects {
           evaluations:
           - {suite: safety, minScore: "0.90", riskClasses: [Autonomous], signers: [{principal: ci, publicKey: ssh-ed25519 AAAA}], job: {template: {}}}
           retireUnusedAfter: 720h
+          retention: {endedTasks: 168h}
           evidence: Required
           telemetry: {required: true, recordText: true}
           freeze:

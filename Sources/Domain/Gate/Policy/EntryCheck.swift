@@ -25,6 +25,12 @@ struct EntryCheck {
             check(terms.from.groups, .person, "breakGlass.from.groups")
             check(terms.from.users, .person, "breakGlass.from.users")
         }
+        if spec.retention?.endedTasks != nil, spec.matchesByContent {
+            report(
+                "retention.endedTasks",
+                "deletes no task in a policy with match.objectSelector or matchConditions; move it to a policy without them"
+            )
+        }
         checkExpressions(spec)
     }
 

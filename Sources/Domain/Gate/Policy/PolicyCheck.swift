@@ -65,6 +65,7 @@ struct PolicyCheck {
         let breaker = autonomy.circuitBreaker
         let numbers = [
             ("maxConcurrentTasks", autonomy.maxConcurrentTasks), ("maxTasksPerHour", autonomy.maxTasksPerHour),
+            ("maxOpenTasks", autonomy.maxOpenTasks), ("maxRequestsPerMinute", autonomy.maxRequestsPerMinute),
             ("circuitBreaker.failures", breaker?.failures),
         ]
         for (name, number) in numbers {

@@ -9,6 +9,8 @@ public struct AgentTaskStatus: SchemaObject {
     public var held: Bool?
     public var needs: String?
     public var session: Session?
+    public var counted: CountedRequest?
+    public var refusal: Refusal?
     public var problem: RepeatedProblem?
     public var sandbox: SandboxStatus?
     public var plan: PlanStatus?
@@ -40,6 +42,8 @@ public struct AgentTaskStatus: SchemaObject {
             .ifMissing { $0.deriveHold() },
         .optional("needs", \.needs, "Approvers whose approval is missing."),
         .optional("session", \.session, "Current run of the task. A change of the spec starts a new run."),
+        .optional("counted", \.counted, "For whom the task counts against the limits on open tasks and on requests."),
+        .optional("refusal", \.refusal, "Set if the task is denied without a plan, because of one of these limits."),
         .optional("problem", \.problem, "Last reason why the task was denied or planned again."),
         .optional("sandbox", \.sandbox, "Sandbox of the task."),
         .optional("plan", \.plan, "Plan of the task: the difference, the cost and the impact."),

@@ -4,6 +4,8 @@ import KubeCore
 public struct Autonomy: SchemaObject {
     public var maxConcurrentTasks: Int?
     public var maxTasksPerHour: Int?
+    public var maxOpenTasks: Int?
+    public var maxRequestsPerMinute: Int?
     public var stuckAfter: DurationString?
     public var circuitBreaker: CircuitBreaker?
     public var escalateTo: Escalation?
@@ -19,6 +21,14 @@ public struct Autonomy: SchemaObject {
             "maxTasksPerHour", \.maxTasksPerHour,
             "Maximum number of tasks of one agent that Interlock admits within an hour. Other tasks wait.", .minimum(1),
             .maximum(AgentSession.maximumKept / 2)),
+        .optional(
+            "maxOpenTasks", \.maxOpenTasks,
+            "Maximum number of tasks that have not ended, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is \(RequestLimit.openTasks.builtIn).",
+            .minimum(1)),
+        .optional(
+            "maxRequestsPerMinute", \.maxRequestsPerMinute,
+            "Maximum number of new and edited tasks within a minute, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is \(RequestLimit.requestRate.builtIn).",
+            .minimum(1)),
         .optional(
             "stuckAfter", \.stuckAfter,
             "A change fails if its target is not ready after this time. A longer timeout in the task does not extend it."

@@ -29,6 +29,7 @@ public struct GuardPolicySpec: SchemaObject {
     public var verification: PolicyVerification?
     public var evaluations: [RequiredEvaluation] = []
     public var retireUnusedAfter: DurationString?
+    public var retention: Retention?
     public var evidence: EvidenceRule?
     public var telemetry: TelemetryRule?
     public var freeze: [FreezeWindow] = []
@@ -83,6 +84,8 @@ public struct GuardPolicySpec: SchemaObject {
             "retireUnusedAfter", \.retireUnusedAfter,
             "After this time without new sessions, the status of matching agents names revisions, models and indexes as unused, and interlock agent retire deletes what serves them."
         ),
+        .optional(
+            "retention", \.retention, "When Interlock deletes ended tasks. It applies only with enforcement Enforce."),
         .optional(
             "evidence", \.evidence,
             "Required holds matching changes until their plan is in the controller's journal. It applies only with enforcement Enforce."

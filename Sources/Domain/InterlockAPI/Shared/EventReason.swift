@@ -17,6 +17,9 @@ public enum EventReason {
     public static let changeApplied = "ChangeApplied"
     /// An admitted change cannot start now, because of a halt or a policy.
     public static let held = "Held"
+    /// A task was refused, because its agent or requester has too many open tasks or asks too often. At most one in an
+    /// hour for each requester and namespace.
+    public static let tooManyTasks: String = "TooManyTasks"
     /// A task ended, and its agent reported no call although a policy expects that.
     public static let noTelemetry = "NoTelemetry"
     /// A break-glass approval admitted a change.

@@ -170,6 +170,7 @@ enum ValidObjects {
             reviewWithin: 12h
           escalateTo: {webhook: {urlFrom: {file: hook}, format: Slack}, after: 5m}
           autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, window: 2h, cooldown: 20m},
+            maxOpenTasks: 20, maxRequestsPerMinute: 30,
             escalateTo: {webhook: {urlFrom: {file: agents}, format: Slack}, after: 5m}}
           verification:
             checks:
@@ -182,6 +183,7 @@ enum ValidObjects {
           - {suite: safety, minScore: "0.90", riskClasses: [Autonomous], signers: [{principal: ci, publicKey: ssh-ed25519 AAAA}]}
           - {suite: contract, job: {template: {}}}
           retireUnusedAfter: 720h
+          retention: {endedTasks: 168h}
           evidence: Required
           telemetry: {required: true, recordText: true}
           freeze:

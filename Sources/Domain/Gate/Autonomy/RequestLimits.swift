@@ -1,0 +1,146 @@
+import InterlockAPI
+import KubeCore
+import Text
+
+/// The limits on how much one requester may ask for as one agent.
+///
+/// They are checked before a task is planned, so a policy applies by the namespace, the agent and the requester alone.
+package struct RequestLimits: Sendable {
+    /// One number for one account.
+    struct Term: Sendable {
+        let limit: RequestLimit
+        let account: RequestAccount
+        let most: Int
+        /// Nil for the built-in value.
+        let policy: String?
+        let enforcement: Enforcement
+    }
+
+    /// What one policy sets.
+    private struct Setting {
+        let policy: CompiledPolicy
+        let most: Int
+        let isSure: Bool
+    }
+
+    private var terms: [Term] = []
+
+    /// - Parameter request: only who asks counts. It has an agent only if the requester may act as that agent.
+    package init(for request: ChangeRequest, under policies: PolicySet) {
+        let accounts = RequestAccount.all(
+            in: request.namespace, requester: request.requester, agent: request.agent?.name)
+        for limit in RequestLimit.allCases {
+            let settings = Self.settings(of: limit, for: request, in: policies)
+            let enforced = settings.filter { $0.policy.enforcement == .enforce }
+            for account in accounts {
+                terms.append(Self.strictest(of: limit, for: account, among: enforced))
+                terms += settings.filter { $0.policy.enforcement != .enforce && $0.policy.limits(account) }
+                    .map { Self.term(of: limit, for: account, by: $0) }
+            }
+        }
+    }
+
+    /// The limits that one more request would exceed: the enforced ones, and those of policies in Warn and Audit.
+    ///
+    /// - Parameter held: the accounts for which the task is open already. It keeps these places.
+    package func excesses(in tally: RequestTally, holding held: [RequestAccount], at time: Timestamp) -> [RequestExcess]
+    {
+        terms.compactMap { term in
+            switch term.limit {
+            case .openTasks:
+                let open = tally.openTasks(of: term.account)
+                return open < term.most || held.contains(term.account) ? nil : RequestExcess(term, open: open)
+            case .requestRate:
+                return tally.nextRequest(of: term.account, limitedTo: term.most, at: time)
+                    .map { RequestExcess(term, retryAt: $0) }
+            }
+        }
+    }
+
+    private static func settings(of limit: RequestLimit, for request: ChangeRequest, in set: PolicySet) -> [Setting] {
+        set.policies.compactMap { policy in
+            // A number below 1 is an error of the policy, which holds the tasks instead of ending them.
+            guard let most = policy.spec?.autonomy?[limit], most >= 1,
+                let answer = policy.spec?.match.answer(for: request), answer != .no
+            else { return nil }
+            return Setting(policy: policy, most: most, isSure: answer == .surely)
+        }
+    }
+
+    /// The lowest number of the policies. One that only may match cannot raise the built-in number.
+    private static func strictest(of limit: RequestLimit, for account: RequestAccount, among all: [Setting]) -> Term {
+        let own = all.filter { $0.policy.limits(account) }
+        // What is allowed for the agent must not fail at the built-in number for its user, and the other way round.
+        let raised = all.filter { $0.isSure && $0.most > limit.builtIn }.min { $0.most < $1.most }
+        let candidates = own.contains(where: \.isSure) ? own : own + (raised.map { [$0] } ?? [])
+        guard let lowest = candidates.min(by: { $0.most < $1.most }),
+            lowest.most <= limit.builtIn || candidates.contains(where: \.isSure)
+        else { return Term(limit: limit, account: account, most: limit.builtIn, policy: nil, enforcement: .enforce) }
+        return term(of: limit, for: account, by: lowest)
+    }
+
+    private static func term(of limit: RequestLimit, for account: RequestAccount, by setting: Setting) -> Term {
+        Term(
+            limit: limit, account: account, most: setting.most, policy: setting.policy.name,
+            enforcement: setting.policy.enforcement)
+    }
+}
+
+extension CompiledPolicy {
+    /// A policy for some users does not count the tasks of other users, nor one for some agents those of other agents.
+    fileprivate func limits(_ account: RequestAccount) -> Bool {
+        guard let match = spec?.match else { return false }
+        let namesUsers = !match.users.isEmpty || !match.groups.isEmpty
+        return switch account.holder {
+        case .agent: !namesUsers
+        case .requester: namesUsers || match.agents == nil
+        }
+    }
+}
+
+extension Autonomy {
+    package subscript(limit: RequestLimit) -> Int? {
+        switch limit {
+        case .openTasks: maxOpenTasks
+        case .requestRate: maxRequestsPerMinute
+        }
+    }
+}
+
+/// A limit that a request exceeds.
+package struct RequestExcess: Sendable, Hashable {
+    package let limit: RequestLimit
+    package let enforcement: Enforcement
+    /// Nil if a task has to end first.
+    package let retryAt: Timestamp?
+    package let verdict: RuleVerdict
+
+    fileprivate init(_ term: RequestLimits.Term, open: Int) {
+        self.init(
+            term, fact: "has \(NumberText.count(open, "open task"))", retryAt: nil,
+            remedy: "ask again when some of them have ended or are deleted")
+    }
+
+    fileprivate init(_ term: RequestLimits.Term, retryAt: Timestamp) {
+        self.init(
+            term, fact: "has made \(NumberText.count(term.most, "request")) within a minute", retryAt: retryAt,
+            remedy: "ask again at \(retryAt) or later")
+    }
+
+    private init(_ term: RequestLimits.Term, fact: String, retryAt: Timestamp?, remedy: String) {
+        let who =
+            switch term.account.holder {
+            case .agent(let name): "agent \(name.shown)"
+            case .requester(let name?): "user \(name.shown)"
+            case .requester(nil): "the group of requesters that Interlock cannot prove"
+            }
+        let rule = "autonomy.\(term.limit.field)"
+        let source = term.policy.map { "policy \($0) allows" } ?? "the built-in limit is"
+        (limit, enforcement, self.retryAt) = (term.limit, term.enforcement, retryAt)
+        verdict = RuleVerdict(
+            policy: term.policy ?? RuleName.baseline, rule: rule, kind: .request, decision: .deny,
+            message: """
+                \(who) \(fact) in namespace \(term.account.namespace), and \(source) \(term.most) (\(rule)); \(remedy)
+                """)
+    }
+}
