@@ -20,7 +20,7 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [agenttasks, gpunodepools, agentconfigs, guardpolicies, pricebooks, scheduledtasks]
   verbs: [get, list, watch]
-# The tasks of a ScheduledTask. It deletes old ones.
+# The tasks of a ScheduledTask. It deletes old ones, and ended tasks after a policy's retention.
 - apiGroups: [interlock.dev]
   resources: [agenttasks]
   verbs: [create, delete]

@@ -43,6 +43,7 @@ struct WorkloadSituation: Sendable {
         guard workload.waitsFor != nil else { return task == nil ? .rest(nil) : .release }
         // Without its task, the workload would wait for ever.
         guard let task else { return .activate }
+        if task.isRefused { return .restart }
         return switch task.status.phase {
         case .applying, .verifying, .succeeded, .failed, .rollingBack, .rolledBack: .activate
         case .denied: workload.waitsFor == denial(of: task) ? .rest(nil) : .hold(denial(of: task))
@@ -89,6 +90,10 @@ struct WorkloadSituation: Sendable {
             // The task also waits for the pool to be Ready. The pods need only the limit.
             if podsDecideNodes(of: pool), admitted.desiredReplicas >= needed { return isReady(needed, of: pool) }
             return waiting("\(needed) \(admitted.sizeUnit) of \(title(pool)) are on their way")
+        case .denied where task.isRefused:
+            // A limit on asking passes by itself, so the workload needs no person.
+            let since = task.status.session?.lastProgressAt ?? now
+            return since + Self.retry <= now ? .release : again(after: task)
         case .denied: return .hold(denial(of: task))
         case .failed, .rollingBack, .rolledBack: return again(after: task)
         case .awaitingApproval: return held(task)
@@ -190,6 +195,8 @@ struct WorkloadSituation: Sendable {
 }
 
 extension AgentTask {
+    fileprivate var isRefused: Bool { status.refusal != nil && status.observedGeneration == metadata.generation }
+
     /// The size of the pool that it asks for.
     var leasedNodes: Int? { spec.changes.first?.spec?["replicas"]?.integerValue.map { Int(clamping: $0) } }
 }

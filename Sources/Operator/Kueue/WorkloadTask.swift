@@ -7,7 +7,7 @@ import Text
 
 /// The AgentTask that asks for the nodes of a workload.
 struct WorkloadTask {
-    private static let scheme = "kueue:"
+    private static let scheme: String = TaskOrigin.kueueScheme
 
     let workload: QueuedWorkload
     let check: NodeCheck

@@ -10,6 +10,9 @@ struct ControllerServices: Sendable {
     let trust: @Sendable () -> TrustBasis
     let reviewer: AccessReviewer
     var agentGroups: [String] = []
+    var isStarting: @Sendable () -> Bool = { false }
+    /// See `RetentionReconciler.owesNotification`.
+    var owesNotification: @Sendable (ObjectKey, _ uid: String) -> Bool = { _, _ in false }
     let denials = DenialLog()
     let ledgerRequests = LedgerRequests()
     let queryErrors = QueryErrors()
@@ -25,7 +28,8 @@ struct ControllerServices: Sendable {
     var schedules: Informer<ScheduledTask>?
 
     var approvals: ApprovalVerifier {
-        ApprovalVerifier(context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups)
+        ApprovalVerifier(
+            context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups, isStarting: isStarting)
     }
 
     var admission: AdmissionService {
@@ -61,6 +65,7 @@ extension ControllerServices {
             trust: { [trust = configuration.trustWithoutPolicies] in monitor?.trustBasis ?? trust },
             reviewer: AccessReviewer(clock: clock))
         agentGroups = configuration.expectedAdmission?.agentGroups ?? []
+        isStarting = { monitor?.isStarting ?? false }
         self.capacity = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)
         history = PoolHistory(cluster, now: context.now)

@@ -15,6 +15,8 @@ struct Controllers: Sendable {
     let schedules: Controller
     /// Scales down pools whose GPUs are idle.
     let idleness: Controller
+    /// Deletes ended tasks.
+    let retention: Controller
     /// Report provider objects that no pool manages, one controller for each kind.
     let unmanaged: [(ResourceKind, Controller)]
     /// Nil without admission policies to watch.
@@ -98,6 +100,10 @@ struct Controllers: Sendable {
             IdlenessReconciler(
                 context: services.context, admission: services.admission, cache: services.capacity,
                 queryErrors: services.queryErrors, usage: usage, memory: memory)
+        }
+        retention = register("retention", objects: { cluster.tasksForRetention() }) { services in
+            RetentionReconciler(
+                context: services.context, admission: services.admission, owesNotification: services.owesNotification)
         }
         var unmanaged: [(ResourceKind, Controller)] = []
         for kind in UnmanagedCapacityReconciler.kinds {

@@ -98,6 +98,7 @@ public final class InterlockController: Service {
             source: EscalationSource(
                 context: context, approvals: services.approvals, admission: services.admission),
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
+        services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
         controllers = Controllers(
             services: services, admission: monitor, leadership: leadership, configuration: configuration,
             clock: clock, logger: logger, factory: factory)
@@ -105,6 +106,8 @@ public final class InterlockController: Service {
         controllers.connect(to: schedules, cluster)
         controllers.connect(to: capacity, cluster)
         escalations.watch(cluster)
+        // After the notifications, which have to know of a change before its task is deleted.
+        controllers.connectRetention(cluster)
         if let monitor {
             monitor.onChange { [escalations] _ in escalations.checkAdmissionPolicies() }
             controllers.connect(to: monitor, cluster, schedules: schedules)

@@ -38,7 +38,9 @@ extension AgentTools {
         if isRepeated, identity.key == nil {
             state.note = "you asked for the same before, and this is that task; to ask again, give a new key"
         }
-        if state.task.presentPhase == .denied, requested.pool != nil {
+        if state.task.isObserved, state.task.status.refusal != nil {
+            state.note = "you ask for too much at once; withdraw what you do not need, wait, and ask with a new key"
+        } else if state.task.presentPhase == .denied, requested.pool != nil {
             state.alternatives = await alternatives(to: requested, until: end + .seconds(1))
         }
         return state

@@ -11,7 +11,15 @@ import KubeRuntime
 
 extension AgentTools {
     static let priceShape = Shape<[PriceBook]>([.always("priceBooks", "The price lists.") { $0.map(\.spec) }])
-    static let ruleShape = Shape<[String]>([.always("policies", "Each policy in words.") { $0 }])
+    static let ruleShape = Shape<[String]>([
+        .always("policies", "Each policy in words.") { $0 },
+        .always("builtInLimits", "What applies unless a policy refuses tasks at other numbers.") { _ in
+            """
+            a task is refused when you have \(RequestLimit.openTasks.builtIn) open tasks, or have made \
+            \(RequestLimit.requestRate.builtIn) requests within a minute; check_change does not check this
+            """
+        },
+    ])
     static let objectShape = Shape<JSONObject>([.always("object", "The object, as kubectl shows it.") { $0 }])
 
     /// Everything that the tools list, for a model.

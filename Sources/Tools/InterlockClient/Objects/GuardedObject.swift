@@ -36,6 +36,8 @@ package struct GuardedObject: Sendable {
     /// What the agent of a task reported, by controller process.
     package var calls: [ReportedCalls] = []
     package var problem: RepeatedProblem?
+    /// Of a task that a limit on asking has denied.
+    package var refusal: Refusal?
     /// Of an agent: which sessions have which revision.
     package var rollout: AgentRolloutStatus?
     /// Nil for a task or an agent.
@@ -138,6 +140,7 @@ package struct GuardedObject: Sendable {
         admittedAt = task.status.admission?.at
         for target in task.status.admission?.targets ?? [] { earlierValues[target.change] = target.earlier?.spec }
         isHeld = task.status.isHeld
+        refusal = task.status.refusal
     }
 
     package init(_ pool: GPUNodePool) {

@@ -1,4 +1,6 @@
+import Gate
 import InterlockAPI
+import Text
 
 extension PolicySummary {
     /// Nodes and changes that Interlock removes without a request.
@@ -22,6 +24,26 @@ extension PolicySummary {
             items.append("changes at the provider that Interlock did not admit (shadowChanges)")
         }
         return items
+    }
+
+    /// The limits on asking.
+    var refusals: [String] {
+        let namesUsers = !spec.match.users.isEmpty || !spec.match.groups.isEmpty
+        let who = namesUsers ? "requester" : spec.match.agents == nil ? "agent or requester" : "agent"
+        return RequestLimit.allCases.compactMap { limit in
+            guard let most = spec.autonomy?[limit] else { return nil }
+            let fact =
+                switch limit {
+                case .openTasks: "has \(NumberText.count(most, "open task"))"
+                case .requestRate: "has made \(NumberText.count(most, "request")) within a minute"
+                }
+            return "when its \(who) \(fact) in the namespace (\(limit.field))"
+        }
+    }
+
+    var deletions: [String] {
+        guard let time = spec.retention?.endedTasks, !spec.matchesByContent else { return [] }
+        return ["tasks \(time) after their end, once nothing needs them (retention.endedTasks)"]
     }
 
     /// What must hold after each matching task.

@@ -41,6 +41,7 @@ package struct PolicySummary {
         section("needs no approval for", waivers)
         section("grants existing NodePools, whatever it matches and enforces", grants)
         section("makes agents wait", unenforced: "would make agents wait", waits)
+        section("refuses a task without a plan", unenforced: "would refuse a task without a plan", refusals)
         section("checks after each task", checks)
         section("evaluates agents before their first session", evaluations)
         section("counts as one person", people)
@@ -48,6 +49,7 @@ package struct PolicySummary {
         section("cannot tell people apart", doubts)
         section("allows a break-glass", breakGlass)
         section("removes by itself", removals)
+        section("deletes", unenforced: "would delete", deletions)
         section("names as unused", unused)
         section("admits changes only after the journal has", evidence)
         section("expects that agents report", telemetry)
@@ -60,7 +62,9 @@ package struct PolicySummary {
     package var lines: [String] {
         var lines = ["GuardPolicy \(name): \(enforcement)", "  matches \(match)"]
         for section in sections { lines += ["  \(section.title)"] + section.items.map { "  - \(printable($0))" } }
-        if denials.isEmpty, freezes.isEmpty, rules.isEmpty, approvals.isEmpty, waits.isEmpty, problems.isEmpty {
+        if denials.isEmpty, freezes.isEmpty, rules.isEmpty, approvals.isEmpty, waits.isEmpty, refusals.isEmpty,
+            problems.isEmpty
+        {
             lines.append("  denies nothing")
         }
         return lines

@@ -47,6 +47,12 @@ extension WhyReport {
     }
 
     private func afterDenial(of object: GuardedObject) -> [String] {
+        if let refusal = object.refusal {
+            return facts.lines(
+                "next",
+                "create the task again, or edit its spec; a GuardPolicy can set a higher autonomy.\(refusal.limit.field)"
+            )
+        }
         if object.verdict?.decision == .deny { return facts.lines("next", afterRule(object)) }
         if object.kind == AgentTask.kind {
             return facts.lines("next", "a denied task is over; edit its spec or create a new task")

@@ -6,15 +6,7 @@ extension AdmissionService {
     /// Logs denials for the statuses of the policies, also those that Warn and Audit would enforce.
     func recordDenials(_ assessment: Assessment, of kind: ResourceKind, _ metadata: ObjectMeta, at now: Timestamp) {
         func denial(_ verdict: RuleVerdict, _ enforcement: Enforcement) -> (policy: String, denial: PolicyDenial) {
-            var denial = PolicyDenial()
-            denial.at = now
-            denial.kind = kind.kind
-            denial.namespace = metadata.namespace
-            denial.name = metadata.name
-            denial.rule = verdict.rule
-            denial.decision = verdict.decision
-            denial.enforcement = enforcement
-            denial.message = String(verdict.message.prefix(400))
+            var denial = PolicyDenial(verdict, enforcement: enforcement, of: kind, metadata, at: now)
             denial.plan = assessment.plan.digest
             return (verdict.policy, denial)
         }
@@ -30,5 +22,22 @@ extension AdmissionService {
         let policies = Set(context.cluster.policySetNow.policies.map(\.name))
         denials = denials.filter { policies.contains($0.policy) }
         if !denials.isEmpty { self.denials.add(denials) }
+    }
+}
+
+extension PolicyDenial {
+    init(
+        _ verdict: RuleVerdict, enforcement: Enforcement, of kind: ResourceKind, _ metadata: ObjectMeta,
+        at now: Timestamp
+    ) {
+        self.init()
+        at = now
+        self.kind = kind.kind
+        namespace = metadata.namespace
+        name = metadata.name
+        rule = verdict.rule
+        decision = verdict.decision
+        self.enforcement = enforcement
+        message = String(verdict.message.prefix(400))
     }
 }

@@ -135,6 +135,12 @@ final class AdmissionPolicyMonitor: Sendable {
     /// How long a leader may take to write the record after the grace.
     private static let recordLimit = Duration.seconds(10)
 
+    /// Whether the policies and their record are still being read for the first time. That lasts `recordLimit` at most,
+    /// so that nothing waits for policies that cannot be read.
+    var isStarting: Bool {
+        stopwatch.elapsed < Self.recordLimit && (!records.hasSynced || state.withLock { $0.compared == nil })
+    }
+
     /// Whether the last probe found that unaltered policies are not enforced.
     var isUnenforced: Bool { state.withLock { $0.unenforced != nil } }
 

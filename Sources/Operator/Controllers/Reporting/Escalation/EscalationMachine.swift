@@ -83,6 +83,8 @@ struct EscalationMachine: Sendable {
     }
 
     var waiting: Int { deliveries.count }
+    /// The UIDs of the objects whose messages wait; nil if some did not fit.
+    var waitingSubjects: Set<String>? { hasOverflowed ? nil : Set(subjects.keys) }
 
     /// Replaces what an object asks for.
     ///

@@ -39,6 +39,7 @@ extension Escalations {
                 inbox.checksAll = false
                 inbox.answers = []
                 inbox.isSaved = nil
+                inbox.unsent = nil
             }
             return (inbox, inbox.client)
         }
@@ -59,6 +60,7 @@ extension Escalations {
             report(dispatch, conclusion: conclusion, answer: answer, host: host)
         }
         check(received, &work.machine)
+        withInbox { [unsent = work.machine.waitingSubjects] in $0.unsent = unsent }
         for dispatch in work.machine.dispatch(at: now()) { start { await self.send(dispatch) } }
         save(&work, through: client, start)
         startTimer(&work, start)

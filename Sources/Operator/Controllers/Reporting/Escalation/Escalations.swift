@@ -23,6 +23,8 @@ final class Escalations: Sendable {
         var answers: [(dispatch: EscalationMachine.Dispatch, answer: EscalationAnswer, host: String?)] = []
         /// Whether the last write of the memory succeeded.
         var isSaved: Bool?
+        /// The UIDs of the objects whose messages wait; nil while that is not known.
+        var unsent: Set<String>?
     }
 
     let source: EscalationSource
@@ -80,6 +82,12 @@ final class Escalations: Sendable {
     func checkAll() {
         inbox.withLock { $0.checksAll = $0.isLeading }
         waker.yield()
+    }
+
+    /// Whether a message about an object may still have to be sent. After a restart, only the object shows that.
+    func maySend(about subject: EscalationSubject, uid: String) -> Bool {
+        source.hasReceivers()
+            && inbox.withLock { $0.checksAll || $0.changed[subject] != nil || $0.unsent?.contains(uid) ?? true }
     }
 
     func checkAdmissionPolicies() { check(.admissionPolicies, uid: EscalationSubject.admissionPoliciesUID) }

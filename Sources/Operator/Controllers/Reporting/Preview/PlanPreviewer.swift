@@ -102,7 +102,12 @@ public struct PlanPreviewer: Sendable {
         let task = try AgentTask(json: written.json)
         var evidence = await approvals.evidence(on: task, .creator, task.status.approvals)
         evidence.provenance.assume(requester, orNamed: task.metadata.annotations[InterlockKey.requestedBy])
-        switch try await tasks.planning(of: task, requestedBy: evidence.provenance) {
+        let refusal = written.exists ? nil : tasks.refusal(ofNew: task, requestedBy: evidence.provenance)
+        let planning =
+            if let refusal { TaskPlanning.denied(refusal) } else {
+                try await tasks.planning(of: task, requestedBy: evidence.provenance)
+            }
+        switch planning {
         case .waiting(let message):
             return PlanPreview(kind: AgentTask.kind, key: task.key, answer: .waiting(message))
         case .denied(let verdict):

@@ -9,7 +9,8 @@ extension AgentTaskStatus {
         let isDenied = phase == .denied && (earlier.phase != .denied || isNewSession)
         let isPlannedAgain = phase == .planning && earlier.admission != nil && admission == nil && !isNewSession
         if phase == .succeeded { problem = nil }
-        guard isDenied || isPlannedAgain, let message else { return }
+        // A refusal passes by itself, and a stalled task would wait for a person.
+        guard isDenied || isPlannedAgain, refusal == nil, let message else { return }
         var next = RepeatedProblem()
         next.message = String(message.prefix(1_024))
         next.count = problem.map { Self.isSame($0.message, next.message) ? $0.count + 1 : 1 } ?? 1

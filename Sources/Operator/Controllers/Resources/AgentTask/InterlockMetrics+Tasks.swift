@@ -5,6 +5,8 @@ import Metrics
 extension InterlockMetrics {
     static let taskHelp = [
         "interlock_tasks_total": "AgentTasks that entered a phase.",
+        refused: "AgentTasks that a limit on asking denied without a plan.",
+        deleted: "Ended AgentTasks that Interlock deleted, because of a policy's retention.",
         approvalWait: "Time from a plan that needs approval until its admission.",
         recovery: "Time from the start of a rollback until everything was as before.",
     ]
@@ -15,10 +17,14 @@ extension InterlockMetrics {
             (name, [60, 300, 900, 1_800, 3_600, 7_200, 14_400, 28_800, 86_400, 259_200, 604_800] as [Double])
         })
 
+    private static let refused: String = "interlock_tasks_refused_total"
+    private static let deleted: String = "interlock_tasks_deleted_total"
     private static let approvalWait = "interlock_approval_wait_seconds"
     private static let recovery = "interlock_recovery_seconds"
 
     func count(entered phase: TaskPhase) { increment("interlock_tasks_total", label: "phase", value: phase.rawValue) }
+    func count(refusedBy limit: RequestLimit) { increment(Self.refused, label: "limit", value: limit.rawValue) }
+    func count(deleted phase: TaskPhase) { increment(Self.deleted, label: "phase", value: phase.rawValue) }
 
     /// Records how long people and rollbacks took, when a task leaves their phase.
     func recordTimes(from before: AgentTaskStatus, to after: AgentTaskStatus, at now: Timestamp) {

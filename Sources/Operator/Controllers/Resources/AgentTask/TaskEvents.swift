@@ -4,6 +4,9 @@ import KubeCore
 /// The events for a new status of a task, in the order in which things happened.
 enum TaskEvents {
     static func between(_ before: AgentTaskStatus, _ after: AgentTaskStatus) -> [ResourceEvent] {
+        if after.newRefusal(after: before) != nil {
+            return after.refusalReport.map { [ResourceEvent(EventReason.tooManyTasks, $0, isWarning: true)] } ?? []
+        }
         var events: [ResourceEvent] = []
         if let planned = PlanName.event(before.plan, after.plan, needs: after.approvals?.shortNeeds) {
             events.append(planned)

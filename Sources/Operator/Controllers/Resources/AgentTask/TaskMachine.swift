@@ -71,6 +71,7 @@ enum TaskMachine {
     /// - the sandbox
     /// - the lease, which lasts until its end or until a new admission
     /// - the reported calls, which were paid for
+    /// - for whom the task counts, so that it keeps its place among the open tasks
     /// - of a run that had not ended, the values from before it; and its Jobs, unless `changes` is another digest
     static func beginning(
         after earlier: AgentTaskStatus, uid: String, generation: Int, changes: String? = nil, now: Timestamp
@@ -90,6 +91,7 @@ enum TaskMachine {
         }
         next.endingJobs = status.endingJobs
         next.calls = status.calls
+        next.counted = status.counted
         next.observedGeneration = generation
         next.phase = .planning
         next.plan = status.plan

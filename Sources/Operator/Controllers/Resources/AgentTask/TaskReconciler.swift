@@ -89,6 +89,7 @@ struct TaskReconciler: Reconciler {
         var action = TaskMachine.action(spec: task.spec, status: status, generation: generation, now: now)
         if action == .rest, breakGlass.mayOverrideFreezes(of: task, status) { action = .plan }
         guard context.role.contains(action.duty) else { return leave(task, action: action, status: status, now: now) }
+        if let update = try applyLimits(to: task, before: action, &status, now: now) { return update }
         let deadline = TaskMachine.deadline(spec: task.spec, status: status)
         switch action {
         case .begin:
@@ -174,6 +175,7 @@ struct TaskReconciler: Reconciler {
         guard result == .written else { return result }
         context.record(task, TaskEvents.between(task.status, status))
         breakGlass.recordEvents(of: task, task.status.breakGlass, status.breakGlass, now: context.now())
+        if let refusal = status.newRefusal(after: task.status) { context.metrics.count(refusedBy: refusal.limit) }
         if let phase = status.phase, phase != task.status.phase {
             count(phase)
             context.metrics.recordTimes(from: task.status, to: status, at: context.now())

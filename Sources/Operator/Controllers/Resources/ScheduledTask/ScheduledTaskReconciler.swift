@@ -186,13 +186,7 @@ extension ScheduledTaskReconciler {
         // A task that cannot be read may have a lease.
         guard cached.phase?.isInProgress != true, let task = cached.value else { return true }
         if let lease = task.status.lease, lease.endedAt == nil, lease.term?.hasEnded(at: now) == false { return true }
-        // A task that rests does not follow its Jobs, so only they show whether they have ended.
-        for job in task.status.steps.compactMap(\.job) where job.endedAt == nil && !job.name.isEmpty {
-            let key = ObjectKey(namespace: cached.key.namespace, name: job.name)
-            guard let live = try await context.client.find(ResourceReference(kind: .job, key: key)) else { continue }
-            if live.jobEnd == nil { return true }
-        }
-        return false
+        return try await task.hasRunningJob(by: context.client)
     }
 
     /// The UIDs of a task's owners, from the API server; nil if there is no such task.

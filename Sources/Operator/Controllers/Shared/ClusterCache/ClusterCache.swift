@@ -44,6 +44,7 @@ final class ClusterCache: Sendable {
     /// denies changes by itself.
     private let unreadable = Mutex<[String: DecodingFailure]>([:])
     let committed: CommittedPools
+    let requests: TaskRequests
     let ledgerCache: LedgerAssumeCache
     private let namespaceCoverage = PolicyCoverage()
     private let agentCoverage = PolicyCoverage()
@@ -71,6 +72,7 @@ final class ClusterCache: Sendable {
         registered = registry.caches
         ledgerCache = LedgerAssumeCache(ledgers)
         committed = CommittedPools(tasks: tasks, pools: pools, namespaces: namespaces)
+        requests = TaskRequests(tasks)
         derive()
         signers.onChange { [self] _ in
             let files = Self.signerFiles(signers.store, namespace: namespace)

@@ -26,7 +26,7 @@ struct TaskState: Sendable {
 
     private static let basics: [Member] = [
         .always("name", "Name of the task.") { $0.task.metadata.name },
-        .optional("key", "Key of the request.") { $0.task.metadata.annotations[RequestIdentity.keyAnnotation] },
+        .optional("key", "Key of the request.") { $0.task.metadata.annotations[TaskOrigin.keyAnnotation] },
         .always("state", "Phase of the task.") { $0.task.presentPhase },
         .always("hasEnded", "Whether the state is final.") { $0.task.hasEnded },
         .optional("message", "Why it has this state.") { $0.status.message },

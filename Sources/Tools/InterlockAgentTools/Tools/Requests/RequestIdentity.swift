@@ -19,13 +19,6 @@ struct RequestIdentity: Sendable {
         """,
     ]
 
-    // Agents may write no labels or annotations of interlock.dev.
-    static let keyAnnotation = "interlock-request-key"
-    /// The digest of the user and the spec as it was asked for. A renewal changes the spec, and not this.
-    static let contentLabel = "interlock-request"
-    /// How long after its creation an ended task still answers a request without a key: longer than any client waits.
-    static let repetitionTime: Duration = .seconds(120)
-
     let key: String?
     let user: String
     let content: String
@@ -41,7 +34,7 @@ struct RequestIdentity: Sendable {
     }
 
     /// Selects the tasks that were asked for with the same content.
-    var selector: String { "\(Self.contentLabel)=\(content)" }
+    var selector: String { "\(TaskOrigin.contentLabel)=\(content)" }
 
     /// - Parameter earlier: without a key, the latest task with the same content, which is too old to be repeated.
     func name(after earlier: AgentTask?) -> String {
@@ -59,9 +52,9 @@ struct RequestIdentity: Sendable {
     /// The task with its name and marks.
     func marked(_ task: RequestedTask, name: String) -> RequestedTask {
         var metadata: JSONObject = [
-            "generateName": .null, "name": .string(name), "labels": [Self.contentLabel: .string(content)],
+            "generateName": .null, "name": .string(name), "labels": [TaskOrigin.contentLabel: .string(content)],
         ]
-        if let key { metadata["annotations"] = [Self.keyAnnotation: .string(key)] }
+        if let key { metadata["annotations"] = [TaskOrigin.keyAnnotation: .string(key)] }
         var task = task
         task.json = task.json.merging(patch: ["metadata": .object(metadata)])
         return task
@@ -69,7 +62,7 @@ struct RequestIdentity: Sendable {
 
     /// Whether a request without a key repeats the one that made this task.
     static func isRepetition(of task: AgentTask, now: Timestamp) -> Bool {
-        !task.hasEnded || task.createdAt.map { now - $0 < repetitionTime } ?? true
+        !task.hasEnded || task.createdAt.map { now - $0 < TaskOrigin.repetitionTime } ?? true
     }
 
     /// Throws unless the task that has the name of this request was made by it.
@@ -78,7 +71,7 @@ struct RequestIdentity: Sendable {
         guard task.isRequested(by: user) else {
             throw ClientError(.conflict, "task \(name) belongs to another user; ask again with a new key")
         }
-        guard task.metadata.labels[Self.contentLabel] == content else {
+        guard task.metadata.labels[TaskOrigin.contentLabel] == content else {
             throw ClientError(
                 .conflict,
                 "this key belongs to task \(name), which asks for something else; use a new key for a new request")

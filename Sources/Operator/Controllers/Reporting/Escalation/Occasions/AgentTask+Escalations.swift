@@ -40,6 +40,10 @@ extension AgentTask {
                     verb: "approve"
                 ) { _ in expiry.warningTime }
             }
+        case .denied where status.refusal != nil:
+            if let message = status.refusalReport {
+                add(.denied, at: since, topic: digest, message: message, verb: "why") { _ in since }
+            }
         // Users who may use a break-glass must also learn about tasks that a freeze holds.
         case .planning where status.isHeld && status.verdict?.decision == .deny, .denied:
             add(.denied, at: since, topic: digest, message: status.message ?? "denied", verb: "why") { _ in since }

@@ -1,0 +1,15 @@
+import InterlockAPI
+import KubeCore
+import Providers
+
+extension AgentTask {
+    /// A task that rests does not follow its Jobs, so only they show whether they have ended.
+    func hasRunningJob(by client: ReadingClient) async throws -> Bool {
+        for job in status.steps.compactMap(\.job) where job.endedAt == nil && !job.name.isEmpty {
+            let key = ObjectKey(namespace: metadata.namespace, name: job.name)
+            guard let live = try await client.find(ResourceReference(kind: .job, key: key)) else { continue }
+            if live.jobEnd == nil { return true }
+        }
+        return false
+    }
+}

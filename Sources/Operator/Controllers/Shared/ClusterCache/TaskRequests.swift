@@ -1,0 +1,177 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Synchronization
+
+/// What the limits on asking say about one request.
+enum RequestDecision: Sendable, Hashable {
+    /// With the limits of policies in Warn and Audit that it exceeds.
+    case counted(CountedRequest, advisories: [RequestExcess])
+    case refused(Refusal, RuleVerdict)
+}
+
+/// Counts open tasks and recent requests, and decides on new requests, the oldest first.
+///
+/// The counts follow from the statuses of the cached tasks, so every process has the same ones, also after a restart.
+/// A decision counts from the moment when it is made, and stays until the status shows it. A change of a task takes
+/// constant time, and a decision logarithmic time on average.
+final class TaskRequests: Sendable {
+    /// Decides on one request; nil if the task cannot be read.
+    typealias Judge = (CachedObject<AgentTask>, TaskStanding, RequestTally) -> RequestDecision?
+
+    /// One refusal in this time is reported, for each requester and namespace.
+    static let reportPeriod: Duration = .seconds(3_600)
+
+    private struct Entry {
+        var uid: String
+        var generation: Int
+        var places: [RequestAccount]
+        /// Where the request waits; nil if the task asks for nothing.
+        var line: RequestAccount?
+        var decision: RequestDecision?
+    }
+
+    /// The requests of one named user in one namespace that have no decision. The name only orders them, so it needs no
+    /// proof.
+    private struct Line {
+        var waiting: [ObjectKey: Turn] = [:]
+        /// Some of them, the next one last.
+        var next: [ObjectKey] = []
+    }
+
+    /// By the second, then by the version: versions of one kind of object are growing numbers.
+    private typealias Turn = (time: Int64, version: UInt64)
+
+    private struct State {
+        var tally: RequestTally = RequestTally()
+        var entries: [ObjectKey: Entry] = [:]
+        var lines: [RequestAccount: Line] = [:]
+        var reports: [RequestAccount: Timestamp] = [:]
+    }
+
+    private let store: Store<AgentTask>
+    // A mutex: the informer counts, and all reconcilers decide.
+    private let state: Mutex<State> = Mutex(State())
+
+    init(_ tasks: Informer<AgentTask>) {
+        store = tasks.store
+        tasks.onChange { [self] change in state.withLock { _ = recount(change.key, in: &$0) } }
+    }
+
+    /// The decision on the task's request; nil if the task asks for nothing new.
+    ///
+    /// Throws if the cache has another version of the task than `version`.
+    func decision(on key: ObjectKey, version: String, by judge: Judge) throws(ControllerError) -> RequestDecision? {
+        // Each round decides on one request, so that a long line does not block the informer.
+        while true {
+            let step = state.withLock { state -> Step in
+                guard recount(key, in: &state)?.resourceVersion == version else { return .outdated }
+                guard let entry = state.entries[key], let line = entry.line else { return .done(nil) }
+                if let decision = entry.decision { return .done(decision) }
+                let next = Self.takeNext(of: line, in: &state) ?? key
+                let decision = decide(on: next, by: judge, in: &state)
+                return next == key ? .done(decision) : .again
+            }
+            switch step {
+            case .again: continue
+            case .done(let decision): return decision
+            case .outdated: throw .outdatedRead("AgentTask \(key)")
+            }
+        }
+    }
+
+    private enum Step {
+        case done(RequestDecision?)
+        case again
+        case outdated
+    }
+
+    /// For previews, which count nothing.
+    func withTally<Answer>(_ body: (RequestTally) -> Answer) -> Answer { state.withLock { body($0.tally) } }
+
+    /// Reads the store instead of the change, because a reconciler may see a version before its change arrives.
+    private func recount(_ key: ObjectKey, in state: inout State) -> CachedObject<AgentTask>? {
+        let task = store[key]
+        let old = state.entries[key]
+        var new: Entry?
+        if let task {
+            let standing = TaskStanding(task)
+            if standing.isAsking, let old, old.line != nil, old.uid == standing.uid,
+                old.generation == standing.generation
+            {
+                return task
+            }
+            new = Entry(uid: standing.uid, generation: standing.generation, places: standing.places)
+            if standing.isAsking {
+                new?.line = RequestAccount(namespace: key.namespace, holder: .requester(task.namedRequester))
+            }
+            if let counted = standing.counted { Self.add(counted, of: task, to: &state.tally) }
+            Self.noteReport(of: task, in: &state)
+            Self.leave(old?.line, key, in: &state)
+            if let line = new?.line {
+                let turn = (standing.askedAt?.microseconds ?? .max, UInt64(task.resourceVersion) ?? .max)
+                state.lines[line, default: Line()].waiting[key] = turn
+            }
+        } else {
+            Self.leave(old?.line, key, in: &state)
+        }
+        state.tally.move(from: old?.places ?? [], to: new?.places ?? [])
+        state.entries[key] = new.flatMap { $0.places.isEmpty && $0.line == nil ? nil : $0 }
+        return task
+    }
+
+    private func decide(on key: ObjectKey, by judge: Judge, in state: inout State) -> RequestDecision? {
+        guard let task = recount(key, in: &state), var entry = state.entries[key], entry.line != nil else { return nil }
+        Self.leave(entry.line, key, in: &state)
+        guard var decision = judge(task, TaskStanding(task), state.tally) else { return nil }
+        switch decision {
+        case .counted(let counted, _):
+            let places = counted.accounts(in: key.namespace)
+            state.tally.move(from: entry.places, to: places)
+            Self.add(counted, of: task, to: &state.tally)
+            entry.places = places
+        case .refused(var refusal, let verdict):
+            let account = RequestAccount(namespace: key.namespace, holder: .requester(refusal.requester))
+            if let now = refusal.reportedAt, let last = state.reports[account], now < last + Self.reportPeriod {
+                refusal.reportedAt = nil
+            }
+            if let now = refusal.reportedAt { state.reports[account] = now }
+            decision = .refused(refusal, verdict)
+        }
+        entry.decision = decision
+        state.entries[key] = entry
+        return decision
+    }
+
+    /// Sorts only the requests that have arrived since the last sorted one was taken.
+    private static func takeNext(of account: RequestAccount, in state: inout State) -> ObjectKey? {
+        guard var line = state.lines.removeValue(forKey: account) else { return nil }
+        defer { state.lines[account] = line }
+        while let key = line.next.popLast() {
+            if line.waiting[key] != nil { return key }
+        }
+        line.next = line.waiting.sorted { $0.value > $1.value }.map(\.key)
+        return line.next.popLast()
+    }
+
+    private static func leave(_ line: RequestAccount?, _ key: ObjectKey, in state: inout State) {
+        guard let line else { return }
+        state.lines[line]?.waiting[key] = nil
+        if state.lines[line]?.waiting.isEmpty == true { state.lines[line] = nil }
+    }
+
+    private static func add(_ counted: CountedRequest, of task: CachedObject<AgentTask>, to tally: inout RequestTally) {
+        guard let at = counted.at else { return }
+        tally.add(request: "\(task.uid)/\(counted.generation)", of: counted.accounts(in: task.key.namespace), at: at)
+    }
+
+    private static func noteReport(of task: CachedObject<AgentTask>, in state: inout State) {
+        guard let refusal = task.document["status"]?["refusal"],
+            let at = refusal.string(at: "reportedAt").flatMap(Timestamp.init(parsing:))
+        else { return }
+        let account = RequestAccount(namespace: task.key.namespace, holder: .requester(refusal.string(at: "requester")))
+        state.reports[account] = max(state.reports[account] ?? at, at)
+    }
+}
