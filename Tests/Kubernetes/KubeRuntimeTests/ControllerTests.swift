@@ -41,6 +41,29 @@ private func total(_ registry: PrometheusRegistry, _ result: String) -> String? 
 
 @Suite("Controller")
 struct ControllerTests {
+    @Test("while the reconciles of one namespace hang, another namespace gets a spare worker")
+    func spareWorkers() async {
+        let reconciler = ScriptedReconciler { key, _ in
+            // Until the controller is cancelled.
+            if key.namespace == "slow" { try await ManualClock().sleep(for: .seconds(1)) }
+            return .done
+        }
+        var configuration = Controller.Configuration(workers: 2, reconcileLimit: nil)
+        configuration.share = { WorkShare(group: $0.namespace) }
+        configuration.spareWorkers = 1
+        let controller = Controller(
+            name: "test", reconciler: reconciler, informers: [], configuration: configuration,
+            metrics: PrometheusRegistry())
+        for index in 0..<10 { controller.enqueue(ObjectKey(namespace: "slow", name: "\(index)")) }
+        let running = Task { await controller.run() }
+        var calls = reconciler.calls.makeAsyncIterator()
+        for _ in 0..<2 { #expect(await calls.next()?.namespace == "slow") }
+        controller.enqueue(key)
+        #expect(await calls.next() == key)
+        running.cancel()
+        await running.value
+    }
+
     @Test("a failure is tried again with back-off, a terminal one is not, and each outcome is counted")
     func outcomes() async {
         let registry = PrometheusRegistry()

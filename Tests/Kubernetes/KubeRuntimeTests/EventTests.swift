@@ -207,6 +207,23 @@ struct EventRecorderTests {
         }
     }
 
+    @Test("a flood of events in one namespace neither displaces nor delays that of another")
+    func floods() async throws {
+        let sink = RecordingSink()
+        let recorder = EventRecorder(sink: sink, controller: "c", instance: "i", capacity: 10)
+        func record(_ name: String, in namespace: String) {
+            let object = ObjectReference(apiVersion: "v1", kind: "Pod", namespace: namespace, name: name, uid: name)
+            recorder.record(event(regarding: object))
+        }
+        for index in 0..<50 { record("pod-\(index)", in: "flood") }
+        record("pod", in: "other")
+        try await run(recorder) { _ in
+            var iterator = sink.written.makeAsyncIterator()
+            #expect(await iterator.next()?.verb == "create flood")
+            #expect(await iterator.next()?.verb == "create other")
+        }
+    }
+
     @Test(
         "notes lose characters that a terminal or the API server cannot handle",
         arguments: [

@@ -20,6 +20,14 @@ public final class Controller: Service {
         public var reconcileLimit: Duration?
         /// Names the trace of an object for its log lines.
         public var traceID: (@Sendable (ObjectKey) -> String?)?
+        /// Says whose work an object is, and how urgent, so that the queue takes turns. It must be quick.
+        public var share: (@Sendable (ObjectKey) -> WorkShare)?
+        /// Further workers, only for shares that have nothing in work. A newcomer then waits for no slow reconcile.
+        public var spareWorkers: Int = 0
+        /// A share with more ready keys than this has one in work at a time.
+        public var floodDepth: Int = .max
+
+        var allWorkers: Int { workers + max(spareWorkers, 0) }
 
         public init(
             workers: Int = 4, backoff: Backoff = .workQueue, shutdownLimit: Duration = .seconds(20),
@@ -60,8 +68,11 @@ public final class Controller: Service {
         var logger = logger
         logger[metadataKey: "controller"] = .string(name)
         self.logger = logger
-        queue = WorkQueue(name: name, backoff: configuration.backoff, clock: clock, metrics: factory)
-        metrics = ControllerMetrics(controller: name, workers: configuration.workers, factory: factory)
+        let limits = WorkShareLimits(busyKeys: configuration.workers, floodDepth: configuration.floodDepth)
+        queue = WorkQueue(
+            name: name, backoff: configuration.backoff, limits: limits, clock: clock, metrics: factory,
+            share: configuration.share)
+        metrics = ControllerMetrics(controller: name, workers: configuration.allWorkers, factory: factory)
         metrics.publish(from: queue, factory: factory)
     }
 
@@ -120,7 +131,7 @@ public final class Controller: Service {
         guard await informersSynced() else { return stop() }
         logger.info("started", metadata: ["workers": "\(configuration.workers)"])
         started.reach()
-        let workers = (0..<configuration.workers).map { _ in Worker() }
+        let workers = (0..<configuration.allWorkers).map { _ in Worker() }
         await withTaskGroup(of: Bool.self) { group in
             for worker in workers {
                 group.addTask {

@@ -3,6 +3,7 @@ import KubeCore
 import Logging
 import Metrics
 import ServiceLifecycle
+import Synchronization
 
 /// Where events are written.
 public protocol EventSink: Sendable {
@@ -13,13 +14,11 @@ public protocol EventSink: Sendable {
 /// Writes events in the background. Recording never waits and never fails. Events that cannot be written are counted
 /// and dropped.
 public final class EventRecorder: Service {
-    enum Message: Sendable {
-        case event(ObservedEvent, Timestamp)
-        case tick
-    }
-
-    private let messages: AsyncStream<Message>
-    private let continuation: AsyncStream<Message>.Continuation
+    private let pending: Mutex<PendingEvents>
+    /// Whether the writer should look for counts that are due.
+    private let hasTicked: Atomic<Bool> = Atomic(false)
+    private let wakeUps: AsyncStream<Void>
+    private let continuation: AsyncStream<Void>.Continuation
     private let writer: EventWriter
     private let clock: RuntimeClock
     private let time: @Sendable () -> Timestamp
@@ -38,7 +37,8 @@ public final class EventRecorder: Service {
         time: (@Sendable () -> Timestamp)? = nil, logger: Logger = Logger(label: "interlock.events"),
         metrics factory: any MetricsFactory = MetricsSystem.factory
     ) {
-        (messages, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingOldest(max(capacity, 1)))
+        pending = Mutex(PendingEvents(capacity: capacity))
+        (wakeUps, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.clock = RuntimeClock(clock)
         self.time = time ?? { .systemNow() }
         self.shutdownLimit = shutdownLimit
@@ -52,8 +52,9 @@ public final class EventRecorder: Service {
 
     /// Queues the event for writing.
     public func record(_ event: ObservedEvent) {
-        if case .enqueued = continuation.yield(.event(event, time())) { return }
-        dropped.increment()
+        let seen = time()
+        if stopping.isReached || !pending.withLock({ $0.append((event, seen)) }) { dropped.increment() }
+        continuation.yield()
     }
 
     /// Writes events until the service group shuts down. Queued events are then still written, within the limit.
@@ -75,13 +76,18 @@ public final class EventRecorder: Service {
     }
 
     private func write() async {
-        for await message in messages {
-            switch message {
-            case .event(let event, let time): await writer.write(event, seen: time)
-            case .tick: await writer.writeDue(all: false)
-            }
-        }
+        for await _ in wakeUps { await writePending() }
+        await writePending()
         if !Task.isCancelled { await writer.writeDue(all: true) }
+    }
+
+    private func writePending() async {
+        while !Task.isCancelled {
+            let entry = pending.withLock { $0.next() }
+            if let entry { await writer.write(entry.event, seen: entry.seen) }
+            if hasTicked.exchange(false, ordering: .relaxed) { await writer.writeDue(all: false) }
+            if entry == nil { return }
+        }
     }
 
     private func shutdownLimitPassed() async {
@@ -94,7 +100,8 @@ public final class EventRecorder: Service {
         do {
             while true {
                 try await clock.sleep(for: refresh)
-                continuation.yield(.tick)
+                hasTicked.store(true, ordering: .relaxed)
+                continuation.yield()
             }
         } catch {
             return

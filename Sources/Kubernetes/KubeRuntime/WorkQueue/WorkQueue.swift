@@ -24,19 +24,32 @@ public final class WorkQueue<Key: Hashable & Sendable>: Sendable {
     /// A waiter and what it gets.
     private typealias Delivery = (continuation: CheckedContinuation<WorkItem<Key>?, Never>, item: WorkItem<Key>?)
 
+    private let share: (@Sendable (Key) -> WorkShare)?
     private let clock: RuntimeClock
     private let metrics: WorkQueueMetrics
     // A mutex and not an actor: adding is called from synchronous change handlers and takes well under a microsecond.
     private let state: Mutex<State>
 
     /// `name` is the `name` and `controller` label of the `workqueue_…` metrics.
-    public init(
+    public convenience init(
         name: String, backoff: Backoff = .workQueue, clock: any Clock<Duration> = ContinuousClock(),
         metrics factory: any MetricsFactory = MetricsSystem.factory
     ) {
+        self.init(name: name, backoff: backoff, limits: WorkShareLimits(), clock: clock, metrics: factory, share: nil)
+    }
+
+    /// A queue that takes turns between shares.
+    ///
+    /// - Parameter share: asked each time that a key is added, so it must be quick. With nil, all keys have one share.
+    public init(
+        name: String, backoff: Backoff = .workQueue, limits: WorkShareLimits,
+        clock: any Clock<Duration> = ContinuousClock(), metrics factory: any MetricsFactory = MetricsSystem.factory,
+        share: (@Sendable (Key) -> WorkShare)?
+    ) {
+        self.share = share
         self.clock = RuntimeClock(clock)
         metrics = WorkQueueMetrics(name: name, factory: factory)
-        state = Mutex(State(machine: WorkQueueMachine(backoff: backoff)))
+        state = Mutex(State(machine: WorkQueueMachine(backoff: backoff, limits: limits)))
         metrics.publish(from: self, factory: factory)
     }
 
@@ -51,16 +64,16 @@ public final class WorkQueue<Key: Hashable & Sendable>: Sendable {
 
     /// Adds `key`. Of several priorities the highest counts.
     public func add(_ key: Key, priority: WorkPriority = .normal) {
-        update { machine, now in
-            if machine.add(key, priority: priority, now: now) { metrics.adds.increment() }
-        }
+        add(CollectionOfOne(key), priority: priority)
     }
 
     /// Adds all `keys` at once, which costs less than one after the other.
     public func add(_ keys: some Sequence<Key>, priority: WorkPriority = .normal) {
+        // Outside the lock, because `share` may take others.
+        let shared = keys.map { (key: $0, share: share?($0) ?? WorkShare()) }
         update { machine, now in
             var count: Int64 = 0
-            for key in keys where machine.add(key, priority: priority, now: now) { count += 1 }
+            for (key, share) in shared where machine.add(key, of: share, priority: priority, now: now) { count += 1 }
             if count > 0 { metrics.adds.increment(by: count) }
         }
     }
@@ -68,7 +81,8 @@ public final class WorkQueue<Key: Hashable & Sendable>: Sendable {
     /// Adds `key` after `delay`. Of several times the earliest counts, until work on the key is settled.
     public func add(_ key: Key, after delay: Duration, priority: WorkPriority = .normal) {
         if delay > .zero { metrics.retries.increment() }
-        update { machine, now in machine.add(key, after: delay.nanoseconds, priority: priority, now: now) }
+        let share = share?(key) ?? WorkShare()
+        update { machine, now in machine.add(key, of: share, after: delay.nanoseconds, priority: priority, now: now) }
     }
 
     /// Counts a failure of `key` and adds it after its back-off, which is returned.

@@ -11,7 +11,7 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
     public enum Next: Sendable, Hashable {
         /// Work on this, then call `finish`.
         case item(WorkItem<Key>)
-        /// Nothing is ready; `until` is when the next delayed key will be.
+        /// Nothing may start; `until` is when the next delayed key will be.
         case nothing(until: Int64?)
         /// The queue is closed.
         case closed
@@ -27,31 +27,38 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
     }
 
     /// While keys of low priority wait, one of this many keys is one of them.
-    public static var lowPriorityTurn: Int { 16 }
+    public static var lowPriorityTurn: Int { WorkTurns.lowTurn }
 
     let backoff: Backoff
     var slots = WorkQueueSlots<Key>()
-    private var normal = SlotList()
-    private var low = SlotList()
+    private var ready: ReadyKeys<Key>
     private var working = SlotList()
     /// When each delayed key becomes ready; elements that differ from their slot are outdated.
     private var delayed = Heap<Delayed>()
     private var order: UInt64 = 0
-    private var normalInRow = 0
     private(set) public var delayedCount = 0
     private(set) public var isClosed = false
 
     public init(backoff: Backoff = .workQueue) {
+        self.init(backoff: backoff, limits: WorkShareLimits())
+    }
+
+    public init(backoff: Backoff = .workQueue, limits: WorkShareLimits) {
         self.backoff = backoff
+        ready = ReadyKeys(limits: limits)
     }
 
     /// How many keys are ready for a worker.
-    public var depth: Int { normal.count + low.count }
+    public var depth: Int { ready.count }
     /// How many of them have this priority.
-    public func depth(_ priority: WorkPriority) -> Int { priority == .normal ? normal.count : low.count }
+    public func depth(_ priority: WorkPriority) -> Int {
+        priority == .low ? ready.lowCount : ready.count - ready.lowCount
+    }
     public var processingCount: Int { working.count }
     /// Keys that take memory.
     public var rememberedCount: Int { slots.count }
+    /// Shares that take memory.
+    var shareCount: Int { ready.shareCount }
 
     /// How often `key` has failed since it was last forgotten.
     public func failures(of key: Key) -> Int { slots.find(key).map { Int(slots[$0].failures) } ?? 0 }
@@ -77,11 +84,25 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
         return add(slots.findOrMake(key), priority, now: now)
     }
 
+    /// The same for a key of `share`. The key keeps that share in delays and retries, until it is added with another.
+    @discardableResult
+    public mutating func add(_ key: Key, of share: WorkShare, priority: WorkPriority = .normal, now: Int64) -> Bool {
+        guard !isClosed else { return false }
+        return add(slot(for: key, of: share), priority, now: now)
+    }
+
+    /// Makes a key of `share` ready after `delay`.
+    public mutating func add(
+        _ key: Key, of share: WorkShare, after delay: Int64, priority: WorkPriority = .normal, now: Int64
+    ) {
+        guard !isClosed else { return }
+        addAgain(slot(for: key, of: share), after: delay, priority, now: now)
+    }
+
     /// Makes `key` ready after `delay`. Of several times the earliest counts.
     public mutating func add(_ key: Key, after delay: Int64, priority: WorkPriority = .normal, now: Int64) {
         guard !isClosed else { return }
-        let slot = slots.findOrMake(key)
-        if delay <= 0 { add(slot, priority, now: now) } else { schedule(slot, now.addingSaturated(delay), priority) }
+        addAgain(slots.findOrMake(key), after: delay, priority, now: now)
     }
 
     /// Counts a failure and makes `key` ready after its back-off, which is returned.
@@ -98,23 +119,13 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
         freeIfIdle(slot)
     }
 
-    /// The key that has waited longest. Normal priority comes first, except for every `lowPriorityTurn`th key. Delayed
-    /// keys count as ready from the end of their delay.
+    /// The key that has waited longest in the share whose turn it is. Urgent keys come first, then those of normal
+    /// priority, then the rest. While they wait, normal keys get every fourth turn and the rest every
+    /// `lowPriorityTurn`th. Delayed keys count as ready from the end of their delay.
     public mutating func next(now: Int64) -> Next {
         if isClosed { return .closed }
         promote(now: now)
-        let slot: Int32
-        if normal.first != .nowhere, low.first == .nowhere || normalInRow < Self.lowPriorityTurn - 1 {
-            slot = normal.first
-            slots.remove(slot, from: &normal)
-            normalInRow += low.first == .nowhere ? 0 : 1
-        } else if low.first != .nowhere {
-            slot = low.first
-            slots.remove(slot, from: &low)
-            normalInRow = 0
-        } else {
-            return .nothing(until: nextInstant())
-        }
+        guard let slot = ready.take(from: &slots, busy: working.count) else { return .nothing(until: nextInstant()) }
         slots.append(slot, to: &working)
         guard let item = slots.begin(slot, now: now, unscheduling: &delayedCount) else { return .nothing(until: nil) }
         return .item(item)
@@ -135,6 +146,7 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
             slots.free(slot)
             return 0
         }
+        ready.endWork(of: slots[slot])
         var delay: Int64 = 0
         switch end {
         case .settled(let again):
@@ -165,8 +177,7 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
     /// Accepts and returns no more keys; current work may finish.
     public mutating func close() {
         isClosed = true
-        normal = SlotList()
-        low = SlotList()
+        ready = ready.emptied
         delayed = Heap()
         delayedCount = 0
         slots.keepOnlyWorking()
@@ -174,6 +185,12 @@ public struct WorkQueueMachine<Key: Hashable & Sendable>: Sendable {
 }
 
 extension WorkQueueMachine {
+    private mutating func slot(for key: Key, of share: WorkShare) -> Int32 {
+        let slot = slots.findOrMake(key)
+        ready.assign(slot, to: share, in: &slots)
+        return slot
+    }
+
     private mutating func addAgain(_ slot: Int32, after delay: Int64, _ priority: WorkPriority, now: Int64) {
         if delay <= 0 { add(slot, priority, now: now) } else { schedule(slot, now.addingSaturated(delay), priority) }
     }
@@ -184,11 +201,9 @@ extension WorkQueueMachine {
         if entry.isReady || entry.isDirty {
             guard priority == .normal, entry.priority == .low else { return false }
             // Behind the keys that already have normal priority.
+            if entry.isReady { ready.remove(slot, in: &slots) }
             slots[slot].priority = .normal
-            if entry.isReady {
-                slots.remove(slot, from: &low)
-                slots.append(slot, to: &normal)
-            }
+            if entry.isReady { ready.append(slot, in: &slots) }
             return false
         }
         slots[slot].since = now
@@ -199,7 +214,7 @@ extension WorkQueueMachine {
 
     private mutating func enqueue(_ slot: Int32) {
         slots[slot].isReady = true
-        if slots[slot].priority == .normal { slots.append(slot, to: &normal) } else { slots.append(slot, to: &low) }
+        ready.append(slot, in: &slots)
     }
 
     private mutating func retry(_ slot: Int32, _ priority: WorkPriority, unit: Double, now: Int64) -> Int64 {
@@ -244,6 +259,8 @@ extension WorkQueueMachine {
     }
 
     private mutating func freeIfIdle(_ slot: Int32) {
-        if slots[slot].isIdle { slots.free(slot) }
+        guard slots[slot].isIdle else { return }
+        ready.forget(slots[slot])
+        slots.free(slot)
     }
 }

@@ -15,6 +15,9 @@ struct WorkQueueSlots<Key: Hashable & Sendable>: Sendable {
         /// Counts how often slots were taken, so that an old item is not mistaken for a new one.
         var ticket: UInt32 = 0
         var failures: Int32 = 0
+        /// The place of its share, and of the one that it had when the work began.
+        var account: Int32 = ShareAccounts.common
+        var workAccount: Int32 = ShareAccounts.common
         var priority = WorkPriority.normal
         var duePriority = WorkPriority.normal
         var workPriority = WorkPriority.normal
