@@ -64,11 +64,10 @@ extension Controllers {
     /// A change of a task reconciles its targets, and the other way round.
     private func connectTargets(_ cluster: ClusterCache) {
         tasks.watch(cluster.pools) { change in
-            (TargetTriggers.isAboutToChange(change) ? [] : cluster.openTasks(for: .gpuNodePool, change.key))
-                + LeaseTriggers.tasks(of: change)
+            PlanTriggers.tasks(of: change, in: cluster) + LeaseTriggers.tasks(of: change)
         }
         tasks.watch(cluster.agents) { change in
-            (TargetTriggers.isAboutToChange(change) ? [] : cluster.openTasks(for: .agentConfig, change.key))
+            PlanTriggers.tasks(of: change, in: cluster)
                 + (Self.changesEligibility(change) ? cluster.openTasks(of: change.key) : [])
         }
         pools.watch(cluster.tasks) {
@@ -76,20 +75,7 @@ extension Controllers {
         }
         agents.watch(cluster.tasks) { TargetTriggers.targets(of: $0, in: cluster.agents) }
         tasks.watch(cluster.tasks) { change in ProposedTask.objective(of: change.key).map { [$0] } ?? [] }
-        // A task that ended or was deleted no longer owns its fields, so other tasks may continue.
-        tasks.watch(cluster.tasks) { change in
-            guard Self.endsTask(change) else { return [] }
-            guard let task = change.object.value else {
-                // Its targets are unknown, so all tasks in planning are reconciled.
-                return cluster.tasks(in: [.planning], namespace: change.key.namespace).filter { $0 != change.key }
-            }
-            let next = cluster.nextTask(of: ObjectKey(namespace: change.key.namespace, name: task.spec.agent))
-            return (next.map { [$0] } ?? [])
-                + task.spec.changes.flatMap { other in
-                    let target = ObjectKey(namespace: change.key.namespace, name: other.target.name)
-                    return cluster.tasksToPlan(for: other.target.kind, target).filter { $0 != change.key }
-                }
-        }
+        tasks.watch(cluster.tasks) { PlanTriggers.tasks(after: $0, in: cluster) }
     }
 
     /// Whether the change may lead to other verdicts on the agent's tasks.
@@ -101,19 +87,12 @@ extension Controllers {
         return eligibility(old) != eligibility(new)
     }
 
-    private static func endsTask(_ change: Change<AgentTask>) -> Bool {
-        switch change {
-        case .added: false
-        case .deleted: true
-        case .updated(let old, let new): !old.hasEnded && new.hasEnded
-        }
-    }
-
     /// Policies, prices and namespaces reconcile the objects whose verdict may change. Changes of their status do not.
     private func connectRules(_ cluster: ClusterCache) {
         tasks.watch(cluster.policies) { change in
-            change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack]) : []
+            PlanTriggers.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack], of: change, in: cluster)
         }
+        // Any price may move what the other pools take of a budget.
         tasks.watch(cluster.prices) { change in
             change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval]) : []
         }

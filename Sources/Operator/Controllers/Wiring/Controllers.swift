@@ -43,12 +43,16 @@ struct Controllers: Sendable {
         var registered: [RegisteredController] = []
         func register(
             _ name: String, objects: @escaping @Sendable () -> [ObjectKey],
-            traceID: (@Sendable (ObjectKey) -> String?)? = nil,
+            traceID: (@Sendable (ObjectKey) -> String?)? = nil, floodDepth: Int = .max,
+            share: (@Sendable (ObjectKey) -> WorkShare)? = nil,
             _ make: @escaping @Sendable (ControllerServices) -> any Reconciler
         ) -> Controller {
             let led = leadership.map { LedReconciler(leadership: $0, services: services, make: make) }
             var settings = Controller.Configuration(workers: configuration.workers, backoff: configuration.backoff)
             settings.traceID = traceID
+            settings.share = share ?? { WorkShare(group: $0.namespace) }
+            settings.spareWorkers = share == nil ? 0 : configuration.workers / 2
+            settings.floodDepth = floodDepth
             let controller = Controller(
                 name: name, reconciler: led ?? make(services), informers: cluster.caches, configuration: settings,
                 clock: clock, logger: logger, metrics: factory)
@@ -59,13 +63,20 @@ struct Controllers: Sendable {
             guard let task = cluster.tasks.store[key]?.value else { return nil }
             return task.traceID
         }
-        tasks = register("agenttask", objects: { cluster.tasks.store.keys }, traceID: traceID) { services in
+        tasks = register(
+            "agenttask", objects: { cluster.tasks.store.keys }, traceID: traceID, floodDepth: WorkShares.floodDepth,
+            share: { WorkShares.task($0, in: cluster) }
+        ) { services in
             TaskReconciler(services)
         }
-        pools = register("gpunodepool", objects: { cluster.pools.store.keys }) { services in
+        pools = register(
+            "gpunodepool", objects: { cluster.pools.store.keys }, share: { WorkShares.guarded($0, in: cluster.pools) }
+        ) { services in
             GuardedReconciler(services, informer: cluster.pools, actuator: PoolActuator(providers: services.providers))
         }
-        agents = register("agentconfig", objects: { cluster.agents.store.keys }) { services in
+        agents = register(
+            "agentconfig", objects: { cluster.agents.store.keys }, share: { WorkShares.guarded($0, in: cluster.agents) }
+        ) { services in
             GuardedReconciler(
                 services, informer: cluster.agents,
                 actuator: AgentActuator(

@@ -10,13 +10,14 @@ enum LeaseTriggers {
         var objects = [change.object]
         if case .updated(let old, _) = change { objects.append(old) }
         guard objects.contains(where: \.isLeased) else { return [] }
-        // A new admission may leave a pool out that had the lease before.
-        if change.object.phase == .applying {
-            return cluster.pools.store.objects(in: change.key.namespace).map(\.key)
-        }
         let names = objects.flatMap { $0.document["spec"]?["changes"]?.elements ?? [] }
             .compactMap { $0.string(at: "target", "name") }
-        return Set(names).map { ObjectKey(namespace: change.key.namespace, name: $0) }
+        let named = Set(names).map { ObjectKey(namespace: change.key.namespace, name: $0) }
+        guard change.object.phase == .applying else { return named }
+        // A new admission may leave a pool out that had the lease before.
+        let task = change.key.description
+        return named
+            + cluster.pools.store.objects(in: change.key.namespace).filter { holders($0).contains(task) }.map(\.key)
     }
 
     /// The tasks whose leases on a pool began or ended.

@@ -35,11 +35,8 @@ enum TargetTriggers {
     /// Whether the object's reconciler is about to write its status: it has not seen the spec, or has just admitted it.
     static func isAboutToChange<Resource: GuardedResource>(_ change: Change<Resource>) -> Bool {
         guard case .updated(_, let object) = change, !object.isBeingDeleted else { return false }
-        let document = object.document
-        if document.integer(at: "metadata", "generation") != document.integer(at: "status", "observedGeneration") {
-            return true
-        }
-        return (document["status"]?["conditions"]?.elements ?? []).contains {
+        guard object.isObserved else { return true }
+        return (object.document["status"]?["conditions"]?.elements ?? []).contains {
             $0.string(at: "type") == ConditionType.ready && $0.string(at: "reason") == ConditionReason.admitted
         }
     }

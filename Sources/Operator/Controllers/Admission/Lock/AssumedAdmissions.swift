@@ -70,10 +70,8 @@ final class AssumedAdmissions: Sendable {
         where holder != task.metadata.uid && key.namespace == namespace {
             if targets.contains(where: { $0.kind == target.kind && $0.name == target.name }) { return key }
         }
-        return cluster.openTasks(for: target.kind, ObjectKey(namespace: namespace, name: target.name)).first { key in
-            let other = cluster.tasks.store[key]
-            return other?.uid != task.metadata.uid && other?.phase?.isInProgress == true
-        }
+        return cluster.applyingTasks(for: target.kind, ObjectKey(namespace: namespace, name: target.name))
+            .first { $0.uid != task.metadata.uid }?.key
     }
 
     /// Whether the cache lacks the admission of any pool.

@@ -15,10 +15,13 @@ extension CachedObject<AgentTask> {
     var phase: TaskPhase? { document.string(at: "status", "phase").flatMap(TaskPhase.init(rawValue:)) }
 
     /// Whether the task has ended with its current spec. Does not decode the task.
-    var hasEnded: Bool {
-        guard phase?.isEnd == true else { return false }
-        return (document.integer(at: "status", "observedGeneration") ?? 0)
-            == (document.integer(at: "metadata", "generation") ?? 0)
+    var hasEnded: Bool { phase?.isEnd == true && isObserved }
+
+    /// Read without decoding the task.
+    var deletesSomething: Bool {
+        (document["spec"]?["changes"]?.elements ?? []).contains {
+            $0.string(at: "operation") == Operation.delete.rawValue
+        }
     }
 
     /// Read without decoding the task.
@@ -26,6 +29,12 @@ extension CachedObject<AgentTask> {
 }
 
 extension CachedObject {
+    /// Whether the status is about the current spec. Does not decode the object.
+    var isObserved: Bool {
+        (document.integer(at: "status", "observedGeneration") ?? 0)
+            == (document.integer(at: "metadata", "generation") ?? 0)
+    }
+
     /// Does not decode the object.
     func owners(of kind: ResourceKind) -> [OwnerReference] {
         OwnerReference.all(in: document["metadata"]?["ownerReferences"]?.value).filter { $0.kind == kind.kind }

@@ -18,6 +18,12 @@ extension ClusterCache {
         return tasks.store.objects(index: TaskIndex.target, value: value).map(\.key)
     }
 
+    /// The same without those that wait for approval.
+    func movingTasks(for kind: TargetKind, _ key: ObjectKey) -> [ObjectKey] {
+        let value = TaskIndex.targetValue(key.namespace, kind: kind, name: key.name)
+        return tasks.store.objects(index: TaskIndex.movingTarget, value: value).map(\.key)
+    }
+
     /// Tasks in planning that change this object.
     func tasksToPlan(for kind: TargetKind, _ key: ObjectKey) -> [ObjectKey] {
         let value = TaskIndex.targetValue(key.namespace, kind: kind, name: key.name)
@@ -38,15 +44,20 @@ extension ClusterCache {
 
     /// Admitted tasks of an agent that have not ended.
     func applyingTasks(of agent: ObjectKey) -> [CachedObject<AgentTask>] {
-        tasks.store.objects(index: TaskIndex.agent, value: TaskIndex.agentValue(agent.namespace, agent.name))
-            .filter { $0.phase?.isInProgress == true }
+        tasks.store.objects(index: TaskIndex.runningAgent, value: TaskIndex.agentValue(agent.namespace, agent.name))
+    }
+
+    /// Admitted tasks that have not ended and change this object.
+    func applyingTasks(for kind: TargetKind, _ key: ObjectKey) -> [CachedObject<AgentTask>] {
+        let value = TaskIndex.targetValue(key.namespace, kind: kind, name: key.name)
+        return tasks.store.objects(index: TaskIndex.runningTarget, value: value)
     }
 
     /// An agent's oldest task in planning; nil if no policy limits how many tasks an agent may run.
     func nextTask(of agent: ObjectKey) -> ObjectKey? {
         guard policySetNow.policies.contains(where: { $0.spec?.autonomy != nil }) else { return nil }
-        return tasks.store.objects(index: TaskIndex.agent, value: TaskIndex.agentValue(agent.namespace, agent.name))
-            .filter { $0.phase == .planning }
+        let value = TaskIndex.agentValue(agent.namespace, agent.name)
+        return tasks.store.objects(index: TaskIndex.plannedAgent, value: value)
             .map { (created: $0.document.string(at: "metadata", "creationTimestamp") ?? "", key: $0.key) }
             .min { ($0.created, $0.key.name) < ($1.created, $1.key.name) }?.key
     }

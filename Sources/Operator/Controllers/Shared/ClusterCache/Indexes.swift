@@ -10,6 +10,13 @@ enum TaskIndex {
     static let target = "target"
     /// Tasks in planning, by target.
     static let plannedTarget = "plannedTarget"
+    /// Tasks in planning, by agent.
+    static let plannedAgent = "plannedAgent"
+    /// Tasks that do not wait for approval, by target.
+    static let movingTarget = "movingTarget"
+    /// Admitted tasks that have not ended, by target and by agent.
+    static let runningTarget = "runningTarget"
+    static let runningAgent = "runningAgent"
     /// By the field manager that the task uses.
     static let manager = "manager"
     /// All tasks of a ScheduledTask, also those that have ended.
@@ -17,10 +24,11 @@ enum TaskIndex {
 
     static let all: [Index<AgentTask>] = [
         Index(phase) { task in task.hasEnded ? [] : task.phase.map { [$0.rawValue] } ?? [] },
-        Index(agent) { task in
-            guard !task.hasEnded, let agent = task.document.string(at: "spec", "agent") else { return [] }
-            return [agentValue(task.key.namespace, agent)]
-        },
+        Index(agent) { task in task.hasEnded ? [] : agents(task) },
+        Index(plannedAgent) { task in task.phase == .planning ? agents(task) : [] },
+        Index(movingTarget) { task in task.hasEnded || task.phase == .awaitingApproval ? [] : targets(task) },
+        Index(runningTarget) { task in task.phase?.isInProgress == true ? targets(task) : [] },
+        Index(runningAgent) { task in task.phase?.isInProgress == true ? agents(task) : [] },
         Index(target) { task in task.hasEnded ? [] : targets(task) },
         Index(plannedTarget) { task in task.phase == .planning ? targets(task) : [] },
         Index(manager) { task in
@@ -30,6 +38,10 @@ enum TaskIndex {
             task.owners(of: ScheduledTask.kind).map { scheduleValue($0.uid) }
         },
     ]
+
+    private static func agents(_ task: CachedObject<AgentTask>) -> [String] {
+        task.document.string(at: "spec", "agent").map { [agentValue(task.key.namespace, $0)] } ?? []
+    }
 
     private static func targets(_ task: CachedObject<AgentTask>) -> [String] {
         let changes = task.document["spec"]?["changes"]?.elements ?? []

@@ -29,7 +29,11 @@ struct ControllerCommand: AsyncParsableCommand {
             valueName: "host:port"))
     var listen: String?
 
-    @Option(help: ArgumentHelp("Number of objects of each kind to reconcile at the same time.", valueName: "count"))
+    @Option(
+        help: ArgumentHelp(
+            "Number of objects of each kind to reconcile at the same time.",
+            discussion: "Half as many again are kept for namespaces and agents that have nothing in work.",
+            valueName: "count"))
     var workers = 4
 
     @Flag(

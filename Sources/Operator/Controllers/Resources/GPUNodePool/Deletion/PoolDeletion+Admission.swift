@@ -112,7 +112,8 @@ extension PoolDeletion {
 
     /// The task whose admitted plan deletes this pool with its current admitted spec.
     private func admittedTask() async throws -> (name: ObjectKey, digest: String)? {
-        for key in context.cluster.openTasks(for: .gpuNodePool, pool.key) {
+        for key in context.cluster.openTasks(for: .gpuNodePool, pool.key)
+        where context.cluster.tasks.store[key]?.deletesSomething == true {
             // The cache may be older than an edit of the task.
             let reference = ResourceReference(kind: AgentTask.kind, key: key)
             guard let json = try await context.client.get(reference) else { continue }

@@ -81,14 +81,14 @@ struct PoolLeases: Sendable {
     }
 
     private func adoptLeases(for pool: GPUNodePool, now: Timestamp) async throws -> Outcome? {
-        for key in context.cluster.openTasks(for: .gpuNodePool, pool.key) {
-            guard let cached = context.cluster.tasks.store[key], cached.phase == .applying, cached.isLeased,
+        for cached in context.cluster.applyingTasks(for: .gpuNodePool, pool.key) {
+            guard cached.phase == .applying, cached.isLeased,
                 let task = cached.value,
                 LeaseAdoption.activeLease(for: pool, by: task, at: now) != nil
             else { continue }
             guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
             let outcome = try await admission.lock.withLock { () -> (Outcome?, AssumedAdmissions.Entry?) in
-                try await adoptLease(of: key, for: pool, now: now)
+                try await adoptLease(of: cached.key, for: pool, now: now)
             }
             if let outcome { return outcome }
         }

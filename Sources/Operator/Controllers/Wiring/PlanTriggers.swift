@@ -1,0 +1,96 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+
+/// Which open tasks a change concerns. Each rule lists what is known not to matter, so a new field wakes tasks until it is
+/// listed.
+enum PlanTriggers {
+    /// The fields in the status of a pool or an agent that no complete plan reads.
+    private static let unreadFields: Set<String> = [
+        "replicas", "readyReplicas", "leaving", "idle", "hourlyCost", "sessions", "endpoints", "endpointsMeasuredAt",
+        "unused", "message", "needs", "plan", "verdict", "approvals", "breakGlass", "conditions",
+    ]
+
+    /// The tasks that change a pool or an agent. Those that wait for approval are left alone if their plan stays the same,
+    /// as when a node becomes ready.
+    static func tasks<Resource: GuardedResource>(of change: Change<Resource>, in cluster: ClusterCache) -> [ObjectKey] {
+        guard !TargetTriggers.isAboutToChange(change) else { return [] }
+        if mayChangePlans(change) { return cluster.openTasks(for: Resource.targetKind, change.key) }
+        return cluster.movingTasks(for: Resource.targetKind, change.key)
+    }
+
+    static func mayChangePlans<Resource: GuardedResource>(_ change: Change<Resource>) -> Bool {
+        // The change before this one woke nobody.
+        guard case .updated(let old, let new) = change, !TargetTriggers.isAboutToChange(.updated(old: old, new: old))
+        else { return true }
+        let (before, after) = (old.document["status"]?.value, new.document["status"]?.value)
+        // With the same status, something else was written, if only the owner of a field.
+        return before == after || read(before) != read(after) || identity(of: old) != identity(of: new)
+    }
+
+    /// The tasks in these phases that the policy may apply to, before or after its change.
+    static func tasks(in phases: [TaskPhase], of change: Change<GuardPolicy>, in cluster: ClusterCache) -> [ObjectKey] {
+        guard change.changesSpec else { return [] }
+        let open = cluster.tasks(in: phases)
+        let (old, new) = versions(of: change)
+        // Who is one person, and which pool may govern a NodePool, holds whatever the policy matches.
+        guard old?.value?.spec.identities ?? [] == new?.value?.spec.identities ?? [],
+            old?.value?.spec.nodePools ?? [] == new?.value?.spec.nodePools ?? []
+        else { return open }
+        let versions = [old, new].compactMap(\.self)
+        let policies = versions.compactMap(\.value).map { PolicySet.compile($0) }
+        // A policy that cannot be read applies everywhere.
+        guard policies.count == versions.count else { return open }
+        let covered = Set(open.map(\.namespace)).filter { namespace in
+            policies.contains { $0.covers(namespace: namespace, labels: cluster.labels(ofNamespace: namespace)) }
+        }
+        return open.filter { covered.contains($0.namespace) }
+    }
+
+    /// The tasks that may go on because this one ended or was deleted: it no longer owns fields, or a place among the tasks
+    /// that its agent may run.
+    static func tasks(after change: Change<AgentTask>, in cluster: ClusterCache) -> [ObjectKey] {
+        switch change {
+        case .added: return []
+        // One that ends at first sight never had either.
+        case .updated(let old, let new): guard old.phase != nil, !old.hasEnded, new.hasEnded else { return [] }
+        case .deleted(let old): guard !old.hasEnded else { return [] }
+        }
+        let namespace = change.key.namespace
+        guard let task = change.object.value else {
+            // Its targets are unknown.
+            return cluster.tasks(in: [.planning], namespace: namespace).filter { $0 != change.key }
+        }
+        let next = cluster.nextTask(of: ObjectKey(namespace: namespace, name: task.spec.agent))
+        return (next.map { [$0] } ?? [])
+            + task.spec.changes.flatMap { other in
+                let target = ObjectKey(namespace: namespace, name: other.target.name)
+                return cluster.tasksToPlan(for: other.target.kind, target).filter { $0 != change.key }
+            }
+    }
+
+    private static func read(_ status: JSONValue?) -> JSONObject? {
+        var fields = status?.objectValue
+        fields?.removeAll { unreadFields.contains($0.key) }
+        return fields
+    }
+
+    /// The metadata without what each write changes. Its generation stands for the spec.
+    private static func identity<Resource>(of object: CachedObject<Resource>) -> JSONObject? {
+        var metadata = object.document["metadata"]?.value.objectValue
+        metadata?.removeAll { $0.key == "resourceVersion" || $0.key == "managedFields" }
+        return metadata
+    }
+
+    private static func versions(
+        of change: Change<GuardPolicy>
+    ) -> (old: CachedObject<GuardPolicy>?, new: CachedObject<GuardPolicy>?) {
+        switch change {
+        case .added(let new): (nil, new)
+        case .updated(let old, let new): (old, new)
+        case .deleted(let old): (old, nil)
+        }
+    }
+}
