@@ -242,6 +242,21 @@ struct WorkloadSituationTests {
         #expect(answered(try next(try Self.workload(), nil, nil)) == .retry)
     }
 
+    @Test("a workload whose task a limit on asking has refused asks again by itself")
+    func refused() throws {
+        func task(refusedBefore seconds: Int64) throws -> AgentTask {
+            try Self.task(.denied) { task in
+                (task.status.refusal, task.status.session) = (Refusal(), Session())
+                task.status.observedGeneration = task.metadata.generation
+                task.status.session?.lastProgressAt = Self.now + .seconds(-seconds)
+            }
+        }
+        #expect(answered(try next(try Self.workload(), try task(refusedBefore: 1))) == .retry)
+        #expect(try next(try Self.workload(), try task(refusedBefore: 120)) == .release)
+        let held = try Self.workload(quota: false, isActive: false, waitsFor: "a decision")
+        #expect(try next(held, try task(refusedBefore: 1)) == .restart)
+    }
+
     @Test("a workload that waited for people starts again, and one that a person stopped does not")
     func activation() throws {
         let held = try Self.workload(quota: false, isActive: false, waitsFor: "people")

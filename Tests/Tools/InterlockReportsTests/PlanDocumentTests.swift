@@ -1,7 +1,9 @@
 import Controllers
+import Gate
 import InterlockAPI
 import InterlockTestKit
 import JSON
+import KubeClient
 import KubeCore
 import KubeRuntime
 import Testing
@@ -15,6 +17,32 @@ struct PlanDocumentTests {
     private func preview(_ task: AgentTask, in cluster: PlanCluster) async throws -> PlanPreview {
         try await PlanPreviewer.run(client: cluster.client, requester: .caller("admin")) { previewer in
             try await previewer.preview(task.json)
+        }
+    }
+
+    @Test("a plan says that a new task would be refused")
+    func refusal() async throws {
+        try await PlanCluster.run { cluster in
+            var policy = GuardPolicy(metadata: ObjectMeta(name: "few"), spec: GuardPolicySpec())
+            policy.spec.autonomy = Autonomy()
+            policy.spec.autonomy?.maxOpenTasks = 1
+            _ = try await cluster.client.create(GuardPolicy.kind, object: policy.json)
+            var open = cluster.task(replicas: 3)
+            (open.metadata.name, open.spec.suspend) = ("open", true)
+            let namespace = open.metadata.namespace
+            _ = try await cluster.client.create(AgentTask.kind, namespace: namespace, object: open.json)
+            _ = try await cluster.client.mergePatch(
+                AgentTask.kind, namespace: namespace, name: "open",
+                patch: [
+                    "status": [
+                        "phase": "Suspended", "observedGeneration": 1,
+                        "counted": ["generation": 1, "agent": .string(open.spec.agent)],
+                    ]
+                ], subresource: "status")
+            let preview = try await preview(cluster.task(replicas: 4), in: cluster)
+            #expect(preview.verdict?.rules.map(\.name.description) == ["few/autonomy.maxOpenTasks"])
+            let words = PolicySummary(PolicySet.compile(policy))?.lines ?? []
+            #expect(words.contains("  - when its agent or requester has 1 open task in the namespace (maxOpenTasks)"))
         }
     }
 

@@ -88,6 +88,29 @@ struct EscalationScenarioTests {
         }
     }
 
+    @Test("many refused tasks of one requester send one message")
+    func refusals() async throws {
+        try await run { stage in
+            try await stage.cluster.withController(configuration: stage.configuration()) {
+                try await stage.scenario.setUp()
+                try await stage.policy { spec in
+                    spec.autonomy = Autonomy()
+                    spec.autonomy?.maxOpenTasks = 1
+                }
+                try await stage.cluster.expectPhase(.planning, of: stage.scenario.submit([], as: "open"))
+                for name in ["one", "two", "three"] {
+                    try await stage.cluster.expectPhase(.denied, of: stage.scenario.submit([], as: name))
+                }
+                // Messages are sent in the order of their reasons, so this one is the last.
+                try await stage.policy()
+                try await stage.scenario.submit([.scale("h100", to: 3)], as: "last")
+                await stage.receiver.wait(for: 2)
+                #expect(
+                    stage.receiver.messages.map { $0.body[path: "object", "name"]?.stringValue } == ["one", "last"])
+            }
+        }
+    }
+
     @Test("after a restart, no message is sent again, and new ones are sent")
     func restart() async throws {
         try await run { stage in
