@@ -76,9 +76,6 @@ extension CountedRequest {
 }
 
 extension CachedObject<AgentTask> {
-    /// Whether a limit on asking has denied the task. Does not decode the task.
-    var isRefused: Bool { document["status"]?["refusal"] != nil }
-
     /// What the annotation says, proven or not.
     var namedRequester: String? { document.string(at: "metadata", "annotations", InterlockKey.requestedBy) }
 }
