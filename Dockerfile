@@ -1,12 +1,14 @@
 # syntax=docker/dockerfile:1
-# The tests run in CI, not here. Build: docker build --tag interlock:0.2.0 .
-FROM swift:6.2-bookworm AS build
+# The image: `make image` builds it with a container engine, and `make package` without one. Both take its files from
+# packaging/contents.bash, and its settings from the last stage here.
+FROM swift:6.3.1-bookworm AS build
 RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends libcurl4-openssl-dev libssl-dev libyaml-dev zlib1g-dev pkg-config \
+    && apt-get install -q -y --no-install-recommends \
+        ca-certificates libcurl4-openssl-dev libssl-dev libyaml-dev pkg-config tzdata zlib1g-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /src
-# First what changes seldom, so that the packages stay in the cache.
-COPY Package.swift ./
+COPY Package.swift LICENSE ./
+COPY packaging packaging
 COPY manifests manifests
 COPY examples examples
 COPY Sources Sources
@@ -14,19 +16,16 @@ COPY Sources Sources
 COPY Benchmarks Benchmarks
 COPY Tests Tests
 RUN --mount=type=cache,target=/src/.build \
-    swift build --configuration release --product interlock --static-swift-stdlib \
-    && install -D -m 0755 "$(swift build --configuration release --static-swift-stdlib --show-bin-path)/interlock" /out/interlock \
-    && strip /out/interlock
+    swift build --configuration release --product interlock --static-swift-stdlib --disable-default-traits \
+    && packaging/image-files .build/release/interlock /image
 
-FROM debian:bookworm-slim
-RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends ca-certificates libcurl4 libstdc++6 libyaml-0-2 tzdata zlib1g \
-    && rm -rf /var/lib/apt/lists/* \
-    && groupadd --system --gid 65532 interlock \
-    && useradd --system --uid 65532 --gid 65532 --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin interlock
-COPY --from=build /out/interlock /usr/local/bin/interlock
-COPY LICENSE /usr/share/doc/interlock/LICENSE
+FROM scratch
+COPY --from=build /image/runtime /
+COPY --from=build /image/program /
+LABEL org.opencontainers.image.title=interlock org.opencontainers.image.licenses=Apache-2.0
+ENV PATH=/usr/bin
+WORKDIR /
 USER 65532:65532
-EXPOSE 8080
-ENTRYPOINT ["/usr/local/bin/interlock"]
+EXPOSE 8080/tcp
+ENTRYPOINT ["/usr/bin/interlock"]
 CMD ["controller", "--listen", "[::]:8080"]

@@ -1,6 +1,7 @@
 # Thin: every target is one command that can be run by hand. CI runs the same ones (.ci/run).
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
+VERSION = $(shell Scripts/version)
 
 help: ## Show what there is
 	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' Makefile
@@ -23,7 +24,7 @@ e2e: bootstrap-tests ## Install the chart and the image on a node, and run the s
 tsan: bootstrap ## Run the tests of what holds threads, locks and sockets under the thread sanitizer
 	Scripts/tsan
 
-verify: ## Check Swift's format, shell scripts, Python, house rules, the image's context and the module graph
+verify: ## Check formats, linters, house rules, links, the version, workflows and the module graph; builds nothing
 	@Scripts/bootstrap --verify
 	@Scripts/verify
 
@@ -49,12 +50,13 @@ soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000
 fuzz: bootstrap ## Give the readers and evaluators inputs that nobody would write: make fuzz ARGS='--target cel --inputs 1000000'
 	Scripts/fuzz $(ARGS)
 
-package: ## Build the packages in dist/: Debian package, tarball, image, install.yaml, Helm chart, krew manifest
+package: ## Build the packages in dist/: Debian package, tarball, image, bill of materials, install.yaml, Helm chart, krew manifest
 	@Scripts/bootstrap --packages
 	@Scripts/package $(ARGS)
 
 image: ## Build the container image with docker or podman (ENGINE=…)
-	$(or $(ENGINE),$(shell command -v docker || command -v podman || echo docker)) build --tag interlock:0.2.0 .
+	$(or $(ENGINE),$(shell command -v docker || command -v podman || echo docker)) build --tag interlock:$(VERSION) \
+		--label org.opencontainers.image.version=$(VERSION) .
 
 bootstrap-tests:
 	@Scripts/bootstrap --tests

@@ -35,7 +35,7 @@ check_chart_upgrades() {
 }
 
 make_chart() {
-    if [ ! -d "$work/chart" ]; then python3 packaging/chart.py "$work/chart" 0.2.0; fi
+    if [ ! -d "$work/chart" ]; then python3 packaging/chart.py "$work/chart" "$(Scripts/version)"; fi
 }
 
 # render ARGUMENT…: the chart for a cluster with all kinds.

@@ -14,6 +14,7 @@ check_files() {
     check "the completions are ones of bash, zsh and fish" completions
     check "kubectl finds the plugin, and completes it" plugin
     check "the licences of everything that is linked are there" licences
+    check "the bill of materials names the program and what it needs" materials
     check "install.yaml is what kubectl apply -k manifests installs" install_yaml
     check "the krew manifest names its tarball, which has no links" krew
     check "the image has no shell, and its digests are right" unpack_image
@@ -54,6 +55,13 @@ licences() {
     # One import of Foundation would link ICU again, whose licence is not among these.
     [ "$(grep -ac icudt "$work/tarball/bin/interlock")" -eq 0 ]
     cmp LICENSE "$work/tarball/share/doc/interlock/LICENSE"
+}
+
+materials() {
+    local text
+    for text in "$(sha256sum <"$work/tarball/bin/interlock" | cut -d ' ' -f 1)" /apple/swift-nio@ /swiftlang/swift@ /libcurl4 /libyaml; do
+        grep -qF "$text" dist/*.cdx.json || { echo "missing: $text"; return 1; }
+    done
 }
 
 install_yaml() {
@@ -107,7 +115,7 @@ inside() {
 }
 
 image_starts() {
-    inside "$work/image" 65532:65532 /usr/bin/interlock --version
+    inside "$work/image" 65532:65532 /usr/local/bin/interlock --version
     inside "$work/image" 65532:65532 /usr/bin/interlock demo --once
     # This policy has a time zone.
     cp -r examples "$work/image/tmp/"

@@ -1,4 +1,4 @@
-# What is in the packages. Sourced by Scripts/package and Scripts/e2e, from the project's folder.
+# What is in the packages. Sourced by Scripts/package, Scripts/e2e and packaging/image-files, from the project's folder.
 
 # usr_of PROGRAM VERSION FOLDER ZSH_FOLDER: the tree that belongs into /usr or /usr/local.
 usr_of() {
@@ -80,15 +80,23 @@ tar_of() {
         --mtime="@$SOURCE_DATE_EPOCH" "${@:2}"
 }
 
+# layers_of PROGRAM COPYRIGHT FOLDER: the files of the image, in FOLDER/runtime and FOLDER/program.
+layers_of() {
+    runtime_of "$1" "$3/runtime"
+    install -D -m 755 "$1" "$3/program/usr/bin/interlock"
+    install -D -m 644 "$2" "$3/program/usr/share/doc/interlock/copyright"
+    # Pods that name the program of version 0.1.0 by its path keep working.
+    mkdir -p "$3/program/usr/local/bin"
+    ln -s ../../bin/interlock "$3/program/usr/local/bin/interlock"
+}
+
 # image_of PROGRAM VERSION COPYRIGHT FOLDER: prints the container image as an archive. It works in FOLDER.
 image_of() {
     local folder=$4
-    runtime_of "$1" "$folder/runtime"
-    install -D -m 755 "$1" "$folder/program/usr/bin/interlock"
-    install -D -m 644 "$3" "$folder/program/usr/share/doc/interlock/copyright"
+    layers_of "$1" "$3" "$folder"
     tar_of "$folder/runtime" . >"$folder/1-runtime.tar"
     tar_of "$folder/program" . >"$folder/2-program.tar"
-    python3 packaging/image.py "$folder/layout" "$2" "$(dpkg --print-architecture)" "$folder"/*.tar
+    python3 -B packaging/image.py "$folder/layout" "$2" "$(dpkg --print-architecture)" "$folder"/*.tar
     tar_of "$folder/layout" blobs index.json manifest.json oci-layout
 }
 

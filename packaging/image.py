@@ -11,6 +11,8 @@ import pathlib
 import sys
 import time
 
+from dockerfile import DOCKERFILE, settings
+
 MEDIA = "application/vnd.oci.image"
 
 
@@ -33,13 +35,7 @@ def write(folder, version, architecture, layers):
         for content in contents]
     config = blob(folder, encoded({
         "created": created, "architecture": architecture, "os": "linux",
-        "config": {
-            "User": "65532:65532", "Env": ["PATH=/usr/bin"], "WorkingDir": "/",
-            "ExposedPorts": {"8080/tcp": {}},
-            "Entrypoint": ["/usr/bin/interlock"], "Cmd": ["controller", "--listen", "[::]:8080"],
-            "Labels": {
-                "org.opencontainers.image.title": "interlock", "org.opencontainers.image.version": version,
-                "org.opencontainers.image.licenses": "Apache-2.0"}},
+        "config": settings(DOCKERFILE.read_text(), version),
         "rootfs": {"type": "layers", "diff_ids": [f"sha256:{hashlib.sha256(c).hexdigest()}" for c in contents]},
         "history": [{"created": created, "created_by": pathlib.Path(layer).stem} for layer in layers]}))
     manifest = blob(folder, encoded({

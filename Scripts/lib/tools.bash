@@ -17,6 +17,7 @@ skip() {
 # conda_package_of PROGRAM
 conda_package_of() {
     case $1 in
+    actionlint) echo actionlint=1.7.12 ;;
     coredns) echo coredns=1.8.4 ;;
     etcd) echo etcd=3.4.16 ;;
     go) echo go-nocgo=1.26.3 ;;

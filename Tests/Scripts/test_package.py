@@ -40,4 +40,4 @@ class Folder(ProjectTest):
     def test_only_its_own_files_are_replaced_and_summed(self):
         status, lines = self.package("interlock")
         self.assertEqual((status, self.chart.read_text()), (0, "new\n"), lines)
-        self.assertEqual(self.shell("cd releases; sha256sum --check --quiet SHA256SUMS; wc -l <SHA256SUMS"), (0, ["7"]))
+        self.assertEqual(self.shell("cd releases; sha256sum --check --quiet SHA256SUMS; wc -l <SHA256SUMS"), (0, ["8"]))
