@@ -110,6 +110,8 @@ class Page:
         try:
             if block.is_file:
                 path = Path(PROJECT, block.argument)
+                if block.argument.startswith("examples/") and path.read_text(encoding="utf-8") != block.text:
+                    return f"the text of {block.argument}", "another text"
                 path.parent.mkdir(parents=True, exist_ok=True)
                 path.write_text(block.text, encoding="utf-8")
             elif block.argument:

@@ -27,7 +27,7 @@ while IFS= read -r -d '' __command <&8 && IFS= read -r -d '' __terminal <&8; do
 done
 """
 END = re.compile(rb"\x1e([0-9 ]*)\x1e([0-9 ]*)\x1e([^\x1e]*)\x1e")
-QUESTION = re.compile(rb"(?:\[y/N\]|Type (\S+) to go on:) ")
+QUESTION = re.compile(rb"(?:\[y/N\]|Type (\S+) to continue:) ")
 # The last line of a server that has started and keeps its terminal.
 STAYS = re.compile(rb"Ctrl-C [^\n]*\n$")
 # `head` makes the command before it exit with 141. Interlock's exit codes 2 and 3 are verdicts, not errors.
