@@ -32,7 +32,7 @@ GROUPS = [
         ("story 09: an approval by interlock approve counts", story.approval_by_command),
         ("story 09: an approval in the console's form counts, and the task succeeds", story.approval_in_console),
         ("story 10: the budget denies a task", story.over_budget),
-        ('story 11: "Try it yourself" of the README deletes the pool', story.try_it_yourself),
+        ("story 11: the commands of examples/README.md delete the pool", story.deletion),
         ("story 12: a later task scales the same pool", story.two_more),
         ("an approver reads every page of the console", operation.console_pages),
     ],

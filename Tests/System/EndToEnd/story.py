@@ -1,7 +1,6 @@
-"""examples/story with the results that examples/README.md states, and the README's "Try it yourself"."""
+"""examples/story with the results that examples/README.md states, and its section "Delete a pool"."""
 
 import re
-import shutil
 from pathlib import Path
 
 import team
@@ -92,17 +91,12 @@ def over_budget(cluster):
     cluster.expect_absent(PROD, "gpunodepool/h100-training")
 
 
-def try_it_yourself(cluster):
-    section = re.search(r"^## Try it yourself\n(.*?)^## ", (ROOT / "README.md").read_text(), re.M | re.S)
+def deletion(cluster):
+    section = re.search(r"^## Delete a pool\n(.*?)^## ", (ROOT / "examples/README.md").read_text(), re.M | re.S)
     script = "".join(re.findall(r"^```sh\n(.*?)^```", section[1] if section else "", re.M | re.S))
     if file(11).name not in script:
-        raise Failure(f'README.md has no section "Try it yourself" that creates {file(11).name}; adapt this check')
-    # The reader's folder, in which the build is the program under test.
-    folder = cluster.work / "reader"
-    (folder / ".build/debug").mkdir(parents=True)
-    (folder / ".build/debug/interlock").symlink_to(shutil.which("interlock"))
-    (folder / "examples").symlink_to(ROOT / "examples")
-    cluster.admin.run("bash", "-euo", "pipefail", "-c", script, folder=folder)
+        raise Failure(f'examples/README.md has no section "Delete a pool" that creates {file(11).name}; adapt this check')
+    cluster.admin.run("bash", "-euo", "pipefail", "-c", script, folder=ROOT)
     expect("the impact", cluster.wait_for_phase(PROD, "retire-h100", "Succeeded")["plan"]["impact"], "Destructive")
     cluster.expect_absent(PROD, "gpunodepool/h100-inference")
 
