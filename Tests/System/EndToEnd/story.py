@@ -95,7 +95,7 @@ def deletion(cluster):
     section = re.search(r"^## Delete a pool\n(.*?)^## ", (ROOT / "examples/README.md").read_text(), re.M | re.S)
     script = "".join(re.findall(r"^```sh\n(.*?)^```", section[1] if section else "", re.M | re.S))
     if file(11).name not in script:
-        raise Failure(f'examples/README.md has no section "Delete a pool" that creates {file(11).name}; adapt this check')
+        raise Failure(f'"Delete a pool" in examples/README.md does not create {file(11).name}; adapt this check')
     cluster.admin.run("bash", "-euo", "pipefail", "-c", script, folder=ROOT)
     expect("the impact", cluster.wait_for_phase(PROD, "retire-h100", "Succeeded")["plan"]["impact"], "Destructive")
     cluster.expect_absent(PROD, "gpunodepool/h100-inference")
