@@ -17,6 +17,7 @@ struct ControllerServices: Sendable {
     let ledgerRequests = LedgerRequests()
     let queryErrors = QueryErrors()
     let driftBackoff = DriftBackoff()
+    let taskMemory = TaskMemory()
     /// The optional parts are nil only in tests of a single reconciler.
     var capacity: ProviderCache?
     var nodes: (any PoolMachineSource)?

@@ -153,7 +153,7 @@ extension TaskReconciler {
     init(_ services: ControllerServices) {
         self.init(
             context: services.context, approvals: services.approvals, admission: services.admission,
-            ledgers: services.ledgers, checks: services.checks, marksTargets: true)
+            ledgers: services.ledgers, checks: services.checks, marksTargets: true, memory: services.taskMemory)
     }
 }
 

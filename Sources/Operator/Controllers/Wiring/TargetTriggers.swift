@@ -34,10 +34,7 @@ enum TargetTriggers {
 
     /// Whether the object's reconciler is about to write its status: it has not seen the spec, or has just admitted it.
     static func isAboutToChange<Resource: GuardedResource>(_ change: Change<Resource>) -> Bool {
-        guard case .updated(_, let object) = change, !object.isBeingDeleted else { return false }
-        guard object.isObserved else { return true }
-        return (object.document["status"]?["conditions"]?.elements ?? []).contains {
-            $0.string(at: "type") == ConditionType.ready && $0.string(at: "reason") == ConditionReason.admitted
-        }
+        guard case .updated(_, let object) = change else { return false }
+        return object.isAboutToChange
     }
 }

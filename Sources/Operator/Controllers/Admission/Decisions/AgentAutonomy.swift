@@ -18,12 +18,14 @@ struct AgentAutonomy: Sendable {
     ) async throws -> AutonomyHold? {
         guard !terms.isEmpty, let session = status.session?.id else { return nil }
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
-        // The cache may not show the last admission yet.
-        guard let agent = try await liveAgent(key) else { throw ControllerError.outdatedRead("AgentConfig \(key)") }
+        let counting = terms.filter(\.countsEarlierRuns).map(\.policy)
+        // Earlier runs are in the agent's status, and the cache may not show the last one yet.
+        guard let agent = counting.isEmpty ? context.cluster.agents.store[key]?.value : try await liveAgent(key) else {
+            throw ControllerError.outdatedRead("AgentConfig \(key)")
+        }
         let activity = AgentActivity(
             of: agent, inProgress: lock.assumed.applyingTasks(of: key, besides: task.metadata.uid), besides: session)
         if let hold = terms.lazy.compactMap({ $0.hold(on: activity, at: now) }).first { return hold }
-        let counting = terms.filter(\.countsEarlierRuns).map(\.policy)
         guard !counting.isEmpty else { return nil }
         var next = agent.status
         next.begin(session, of: task.metadata.name, countedBy: counting, breakers: breakers, at: now)

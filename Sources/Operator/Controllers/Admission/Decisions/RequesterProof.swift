@@ -9,9 +9,16 @@ extension ApprovalVerifier {
     ///
     /// - Returns: whether `provenance` is confirmed; false if there is no new requester.
     func confirmNewRequester(_ provenance: Provenance, after earlier: ApprovalStatus?) async throws -> Bool {
-        guard let requester = provenance.proof?.requester, requester != earlier?.proof?.requester else { return false }
+        guard provenance.hasNewRequester(after: earlier) else { return false }
         try await confirm(provenance)
         return true
+    }
+}
+
+extension Provenance {
+    /// Whether it proves a requester that the status does not contain yet.
+    func hasNewRequester(after earlier: ApprovalStatus?) -> Bool {
+        proof?.requester.map { $0 != earlier?.proof?.requester } ?? false
     }
 }
 

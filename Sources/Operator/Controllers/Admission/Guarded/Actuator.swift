@@ -13,6 +13,9 @@ protocol Actuator: Sendable {
         _ admitted: Resource.Spec, of resource: Resource, _ status: inout Resource.Status
     ) async throws -> ReadyState
 
+    /// The effect of a spec that `status` has just admitted, if it needs no write but that of the status; nil otherwise.
+    func immediateEffect(on resource: Resource, _ status: inout Resource.Status) -> ReadyState?
+
     /// Why the object's own spec could not be put into effect, one sentence each.
     func refusals(of resource: Resource) async throws -> [String]
 
@@ -37,6 +40,7 @@ protocol Actuator: Sendable {
 
 extension Actuator {
     func refusals(of resource: Resource) async throws -> [String] { [] }
+    func immediateEffect(on resource: Resource, _ status: inout Resource.Status) -> ReadyState? { nil }
 
     func advanceLeases(of resource: Resource, now: Timestamp) async throws -> Outcome? { nil }
     func nextEvent(of resource: Resource, after now: Timestamp) -> Duration? { nil }

@@ -71,13 +71,32 @@ extension GuardedReconciler {
     func admit(
         _ resource: Resource, _ earlier: Resource.Status, by source: AdmittedBy, now: Timestamp
     ) async throws -> (outcome: Outcome, write: StatusWrite) {
-        guard context.role.contains(.admitting) else {
-            throw TerminalError(ControllerError.notAdmitting("\(Resource.kind.kind) \(resource.key)"))
-        }
         var status = admittedStatus(of: resource, earlier, by: source, now: now)
         status.set(
             ReadyState(progress: .reconciling, reason: ConditionReason.admitted, message: "admitted; taking effect"),
             generation: resource.metadata.generation, at: now)
+        return try await write(admitted: status, of: resource)
+    }
+
+    /// Records the spec of a task as admitted, together with its effect if that needs no other write.
+    func adopt(
+        _ resource: Resource, _ earlier: Resource.Status, by source: AdmittedBy, now: Timestamp
+    ) async throws -> Outcome {
+        var status = admittedStatus(of: resource, earlier, by: source, now: now)
+        guard let ready = actuator.immediateEffect(on: resource, &status), let admitted = status.admitted else {
+            return try await admit(resource, earlier, by: source, now: now).outcome
+        }
+        markBounds(admitted, of: resource, &status, now: now)
+        markSettled(&status, of: resource, ready: ready, now: now)
+        return try await write(admitted: status, of: resource).outcome
+    }
+
+    private func write(
+        admitted status: Resource.Status, of resource: Resource
+    ) async throws -> (outcome: Outcome, write: StatusWrite) {
+        guard context.role.contains(.admitting) else {
+            throw TerminalError(ControllerError.notAdmitting("\(Resource.kind.kind) \(resource.key)"))
+        }
         let write = try await writer.save(status, of: resource)
         if write == .written { context.metrics.count(.admitted) }
         return (write == .outdated ? .requeue : .waitForChange, write)

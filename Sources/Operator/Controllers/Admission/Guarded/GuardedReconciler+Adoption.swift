@@ -14,6 +14,15 @@ extension GuardedReconciler {
         let isRollback: Bool
     }
 
+    /// The source of a spec that this process wrote for a task a moment ago; nil if it did not, or a policy objects.
+    func justWrittenSpec(of resource: Resource, now: Timestamp) -> AdmittedBy? {
+        guard context.role == .all, let key = TaskAdoption.claimedTask(of: resource.metadata),
+            let task = context.confirmedTasks.task(key, in: context.cluster, at: now), pendingSpec(of: resource) != nil,
+            let adopted = adoptedSpec(of: resource, from: task, now: now), adopted.denial == nil, !adopted.isRollback
+        else { return nil }
+        return adopted.source
+    }
+
     /// Nil if no admitted task wrote the spec.
     func adoptedSpec(of resource: Resource, now: Timestamp) async throws -> AdoptedSpec? {
         guard let key = TaskAdoption.claimedTask(of: resource.metadata) else { return nil }
@@ -27,6 +36,10 @@ extension GuardedReconciler {
             context.logger.warning("a task cannot be read", metadata: ["task": "\(key)", "error": "\(error)"])
             return nil
         }
+        return adoptedSpec(of: resource, from: task, now: now)
+    }
+
+    private func adoptedSpec(of resource: Resource, from task: AgentTask, now: Timestamp) -> AdoptedSpec? {
         guard let source = TaskAdoption.source(of: resource, task: task, at: now) else { return nil }
         let isRollback = task.status.phase == .rollingBack
         let tolerated = task.status.admission?.targets.first { $0.change == source.change }?.tolerated ?? []

@@ -39,6 +39,10 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
         if context.role == .admitting { return try await admitPendingSpec(of: resource, now: now) }
         var status = resource.status
         status.observedGeneration = resource.metadata.generation
+        // The earlier spec is about to be replaced, so its provider is not read once more.
+        if let source = justWrittenSpec(of: resource, now: now) {
+            return try await adopt(resource, status, by: source, now: now)
+        }
         var ready: ReadyState?
         var failure: Status?
         if let admitted = status.admitted {
@@ -78,7 +82,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
             if let message = adopted.denial {
                 return try await waitForHalt(resource, earlier: status, message: message, now: now)
             }
-            return try await admit(resource, status, by: adopted.source, now: now).outcome
+            return try await adopt(resource, status, by: adopted.source, now: now)
         }
         guard pending == .edit else { return try await settle(resource, earlier: status, ready: ready, now: now) }
         return try await judge(resource, status, now: now)
@@ -105,12 +109,16 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
         _ resource: Resource, earlier: Resource.Status, ready: ReadyState?, now: Timestamp
     ) async throws -> Outcome {
         var status = earlier
+        markSettled(&status, of: resource, ready: ready, now: now)
+        let written = try await writer.save(status, of: resource)
+        return written == .outdated ? .requeue : (ready?.progress == .reconciling ? .after(.seconds(30)) : .done)
+    }
+
+    func markSettled(_ status: inout Resource.Status, of resource: Resource, ready: ReadyState?, now: Timestamp) {
         status.withdrawPlan()
         // With the admission policies of now, the editors of later changes can be proven.
         status.remember(approvals.provenance(of: resource, .editor, resource.status.approvals).proof)
         status.admittedBy?.generation = resource.metadata.generation
         if let ready { status.set(ready, generation: resource.metadata.generation, at: now) }
-        let written = try await writer.save(status, of: resource)
-        return written == .outdated ? .requeue : (ready?.progress == .reconciling ? .after(.seconds(30)) : .done)
     }
 }

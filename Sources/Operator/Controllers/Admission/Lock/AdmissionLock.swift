@@ -6,6 +6,7 @@ final class AdmissionLock: Sendable {
     /// The admissions that caches may not show yet.
     let assumed: AssumedAdmissions
     private let lock = AsyncLock()
+    private let underWay = WritesUnderWay()
 
     init(cluster: ClusterCache) {
         assumed = AssumedAdmissions(cluster: cluster)
@@ -20,6 +21,38 @@ final class AdmissionLock: Sendable {
             if let entry { assumed.add(entry) }
             return result
         }
+    }
+
+    /// Decides alone, and writes the admission of a task after the lock is free.
+    ///
+    /// The admission counts for all later decisions as soon as `decide` returns its entry, and until the API server has
+    /// certainly refused it. So the next decision need not wait for the answer.
+    ///
+    /// - Returns: the decision, and what became of the write; nil for a decision without an entry.
+    func admitting<Decision: Sendable>(
+        _ decide: () async throws -> (Decision, AssumedAdmissions.Entry?),
+        then write: (Decision) async throws -> StatusWrite
+    ) async throws -> (decision: Decision, write: StatusWrite?) {
+        let (decision, admitted) = try await withLock {
+            let (decision, entry) = try await decide()
+            return ((decision, entry.map { (entry: $0, number: underWay.begin()) }), entry)
+        }
+        guard let admitted else { return (decision, nil) }
+        defer { underWay.end(admitted.number) }
+        do {
+            let result = try await write(decision)
+            if result == .outdated { assumed.withdraw(admitted.entry) }
+            return (decision, result)
+        } catch {
+            if Self.isRejection(error) { assumed.withdraw(admitted.entry) }
+            throw error
+        }
+    }
+
+    /// Returns when each admission that began before this call has been written, or has failed.
+    func waitForAdmissions() async {
+        await lock.withLock {}
+        await underWay.wait()
     }
 
     /// Writes an admission while the lock is held.

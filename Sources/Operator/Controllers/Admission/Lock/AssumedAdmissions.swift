@@ -20,6 +20,12 @@ final class AssumedAdmissions: Sendable {
             }
         }
 
+        fileprivate var version: String {
+            switch self {
+            case .task(_, _, let version, _), .pool(_, _, let version, _), .uncertainPool(_, _, let version, _): version
+            }
+        }
+
         /// The same, if it is not known whether it was written.
         var uncertain: Entry {
             guard case .pool(let key, let uid, let version, let status) = self else { return self }
@@ -36,6 +42,15 @@ final class AssumedAdmissions: Sendable {
     }
 
     func add(_ entry: Entry) { entries.withLock { $0.append(entry) } }
+
+    /// Takes back one entry whose write certainly failed. That of an earlier try stays: its write may still happen.
+    func withdraw(_ entry: Entry) {
+        entries.withLock { entries in
+            guard let index = entries.lastIndex(where: { $0.holder == entry.holder && $0.version == entry.version })
+            else { return }
+            entries.remove(at: index)
+        }
+    }
 
     /// The input of the gate. Without the admission lock it is a preview: another admission may come first.
     ///

@@ -7,13 +7,15 @@ enum TaskEvents {
         if after.newRefusal(after: before) != nil {
             return after.refusalReport.map { [ResourceEvent(EventReason.tooManyTasks, $0, isWarning: true)] } ?? []
         }
-        var events: [ResourceEvent] = []
-        if let planned = PlanName.event(before.plan, after.plan, needs: after.approvals?.shortNeeds) {
-            events.append(planned)
-        }
-        events += ApprovalEvents.between(before.approvals, after.approvals)
+        let planned = PlanName.event(before.plan, after.plan, needs: after.approvals?.shortNeeds)
+        let approvals = ApprovalEvents.between(before.approvals, after.approvals)
         let isAdmitted = after.admission != nil && after.admission?.digest != before.admission?.digest
-        if isAdmitted, let admission = after.admission { events.append(admitted(admission, after.approvals)) }
+        // The event Admitted includes a new plan, if nothing happened between the two.
+        let includesPlan = isAdmitted && planned != nil && approvals.isEmpty
+        var events = (includesPlan ? [] : [planned].compactMap(\.self)) + approvals
+        if isAdmitted, let admission = after.admission {
+            events.append(admitted(admission, after.approvals, with: includesPlan ? after.plan : nil))
+        }
         // The event Succeeded includes the only change.
         for step in after.steps where step.phase == .done && !(after.phase == .succeeded && after.steps.count == 1) {
             if before.steps.first(where: { $0.name == step.name })?.phase == .done { continue }
@@ -51,9 +53,13 @@ enum TaskEvents {
         return events
     }
 
-    private static func admitted(_ admission: TaskAdmission, _ approvals: ApprovalStatus?) -> ResourceEvent {
+    private static func admitted(_ admission: TaskAdmission, _ approvals: ApprovalStatus?, with plan: PlanStatus?)
+        -> ResourceEvent
+    {
         let approvers = (approvals?.given ?? []).filter { $0.counts && $0.answer != .deny }.map(\.by)
         let how = approvers.isEmpty ? "no approval was needed" : "approved by \(approvers.joined(separator: ", "))"
-        return ResourceEvent(EventReason.admitted, "plan \(PlanName.short(admission.digest)) is admitted; \(how)")
+        let weight = plan.map { "; \(PlanName.weight(of: $0))" } ?? ""
+        return ResourceEvent(
+            EventReason.admitted, "plan \(PlanName.short(admission.digest)) is admitted; \(how)\(weight)")
     }
 }

@@ -15,39 +15,71 @@ struct TaskReconciler: Reconciler {
     let checks: CheckMeasurement?
     /// See `TargetAccess.marksTargets`.
     let marksTargets: Bool
+    var memory: TaskMemory = TaskMemory()
+    /// Set while a plan is made. See `TargetAccess.dryRuns`.
+    var dryRuns: DryRuns?
+    /// Set while the reconcile that admitted a task goes on to its first change.
+    var fresh: FreshAdmission?
 
     var autonomy: AgentAutonomy { AgentAutonomy(context: context, lock: admission.lock) }
-    var gate: WriteGate { WriteGate(context: context, admission: admission) }
+    var gate: WriteGate { WriteGate(context: context, admission: admission, fresh: fresh) }
     private var breakGlass: BreakGlassReviewer {
         BreakGlassReviewer(context: context, approvals: approvals, admission: admission)
     }
     func targets(of task: AgentTask) -> TargetAccess {
-        TargetAccess(task: task.key, context: context, marksTargets: marksTargets)
+        TargetAccess(task: task.key, context: context, marksTargets: marksTargets, dryRuns: dryRuns)
     }
 
     /// The new status of a task, and when to reconcile it again.
     struct Update: Sendable {
         var status: AgentTaskStatus
         var outcome: Outcome = .waitForChange
-        /// Whether the status is written already. An admission is written while the admission lock is held.
+        /// Whether the status is written already. The admission lock has an admission written.
         var isWritten = false
+        /// The task's version after its admission was written.
+        var admittedVersion: String?
+        /// Nil if the first change is left to the next reconcile.
+        var fresh: FreshAdmission?
+        /// The pool or agent that this reconcile has written.
+        var writtenTarget: AdmittedTarget?
     }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         let found = context.cluster.tasks.store[key]
         if context.isAhead(of: found, key) { return .outdatedCache }
-        guard let cached = found else { return .done }
+        guard let cached = found, !cached.isBeingDeleted else {
+            memory.forget(key)
+            return .done
+        }
         switch cached.content {
         case .failure(let failure):
             guard context.role.contains(.carryingOut) else { return .waitForChange }
             try await context.reportUndecodable(AgentTask.kind, key: key, failure: failure)
             return .waitForChange
         case .success(let task):
-            return task.metadata.isBeingDeleted ? .done : try await advance(task)
+            return try await advance(task)
         }
     }
 
-    private func advance(_ task: AgentTask) async throws -> Outcome {
+    /// Goes on from the step that the stored status lacks, if there is one.
+    private func advance(_ stored: AgentTask) async throws -> Outcome {
+        guard context.role.contains(.carryingOut), let step = memory[unrecordedStep: stored.key],
+            let status = step.added(to: stored)
+        else { return try await advance(stored, storedAs: stored) }
+        // A new session has to know what the last one has written.
+        guard status.observedGeneration == stored.metadata.generation else {
+            _ = try await save(status, of: stored)
+            return .requeue
+        }
+        if step.at.isMomentAgo(at: context.now()), targets(of: stored).awaitsAnswer(from: step.target) {
+            return .after(.moment)
+        }
+        var task = stored
+        task.status = status
+        return try await advance(task, storedAs: stored)
+    }
+
+    private func advance(_ task: AgentTask, storedAs stored: AgentTask) async throws -> Outcome {
         var update: Update
         do {
             update = try await nextUpdate(of: task)
@@ -60,16 +92,34 @@ struct TaskReconciler: Reconciler {
             return .requeue
         } catch let error as Status {
             // The status shows the error, and the queue's back-off decides when to try again.
-            _ = try await save(status(of: task, after: error), of: task)
+            _ = try await save(status(of: task, after: error), of: stored)
             throw error
         }
-        guard !update.isWritten else { return update.outcome }
+        guard !update.isWritten else { return try await applyAtOnce(task, after: update) }
         if context.role.contains(.carryingOut),
             let delay = await breakGlass.review(of: task, .creator, &update.status, task: task, now: context.now())
         {
             update.outcome = update.outcome.atLatest(after: delay)
         }
-        return try await save(update.status, of: task) == .outdated ? .requeue : update.outcome
+        if let target = update.writtenTarget,
+            let step = UnrecordedStep(writing: target, of: stored, next: update.status, at: context.now())
+        {
+            memory[unrecordedStep: task.key] = step
+            return update.outcome.atLatest(after: .moment)
+        }
+        return try await save(update.status, of: stored) == .outdated ? .requeue : update.outcome
+    }
+
+    /// Writes the first change of a task that was just admitted, while the API server's answers still serve.
+    private func applyAtOnce(_ task: AgentTask, after update: Update) async throws -> Outcome {
+        guard context.role.contains(.carryingOut), let fresh = update.fresh, fresh.at.isMomentAgo(at: context.now()),
+            let version = update.admittedVersion
+        else { return update.outcome }
+        var (admitted, applier) = (task, self)
+        admitted.status = update.status
+        admitted.metadata.resourceVersion = version
+        applier.fresh = fresh
+        return try await applier.advance(admitted, storedAs: admitted)
     }
 
     /// Ends the Jobs and the sandbox that the task no longer needs. A halt holds that, too.
@@ -163,6 +213,7 @@ struct TaskReconciler: Reconciler {
 
     /// Writes the status, records its events, and counts it.
     func save(_ status: AgentTaskStatus, of task: AgentTask) async throws -> StatusWrite {
+        guard status != task.status else { return .unchanged }
         guard
             context.role.contains(.admitting) || status.admission == nil
                 || status.admission == task.status.admission
@@ -171,8 +222,11 @@ struct TaskReconciler: Reconciler {
         if let phase = status.phase, phase.isEnd, phase != .denied, task.status.phase?.isEnd != true {
             try await autonomy.end(task, hasFailed: phase != .succeeded, at: context.now())
         }
+        context.confirmedTasks.forget(task.key)
         let result = try await context.write(status, of: task)
         guard result == .written else { return result }
+        memory[unrecordedStep: task.key] = nil
+        if status.phase != .awaitingApproval { memory[waitingPlan: task.key] = nil }
         context.record(task, TaskEvents.between(task.status, status))
         breakGlass.recordEvents(of: task, task.status.breakGlass, status.breakGlass, now: context.now())
         if let refusal = status.newRefusal(after: task.status) { context.metrics.count(refusedBy: refusal.limit) }

@@ -12,7 +12,7 @@ struct PoolActuator: Actuator {
     func apply(
         _ admitted: GPUNodePoolSpec, of pool: GPUNodePool, _ status: inout GPUNodePoolStatus
     ) async throws -> ReadyState {
-        status.price(at: providers.context.cluster.prices(at: providers.context.now()))
+        defer { price(&status) }
         switch ProviderChoice(for: admitted) {
         case .unavailable(let message):
             return ReadyState(progress: .stalled, reason: ConditionReason.providerUnavailable, message: message)
@@ -22,6 +22,24 @@ struct PoolActuator: Actuator {
             if let message = status.missingNodes { ready.message += "; \(message)" }
             return ready
         }
+    }
+
+    /// A pool without a provider has nothing to wait for, unless it must leave an earlier one.
+    func immediateEffect(on pool: GPUNodePool, _ status: inout GPUNodePoolStatus) -> ReadyState? {
+        guard let admitted = status.admitted, !admitted.hasMachines, status.provider == nil,
+            !pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer),
+            case .provider(let provider) = ProviderChoice(for: admitted)
+        else { return nil }
+        var pool = pool
+        pool.status = status
+        let provisioner = PoolProvisioner(admitted, provider: provider, of: pool, providers: providers)
+        guard provider.target(of: provisioner.admitted) == nil else { return nil }
+        defer { price(&status) }
+        return provisioner.stateWithoutTarget(&status)
+    }
+
+    private func price(_ status: inout GPUNodePoolStatus) {
+        status.price(at: providers.context.cluster.prices(at: providers.context.now()))
     }
 
     func refusals(of pool: GPUNodePool) async throws -> [String] {

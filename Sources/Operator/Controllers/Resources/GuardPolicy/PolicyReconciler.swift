@@ -71,8 +71,7 @@ struct PolicyReconciler: Reconciler {
             $0.name == policy.metadata.name && $0.spec == policy.spec
         }
         guard isKnown else { return false }
-        // An admission under the earlier version ends before the lock is free.
-        try await lock.withLock { ((), nil) }
+        await lock.waitForAdmissions()
         return true
     }
 

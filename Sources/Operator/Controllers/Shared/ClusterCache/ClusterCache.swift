@@ -43,6 +43,7 @@ final class ClusterCache: Sendable {
     /// PriceBooks, pools and the list of workloads, if they cannot be read: costs are then unknown. An unreadable policy
     /// denies changes by itself.
     private let unreadable = Mutex<[String: DecodingFailure]>([:])
+    private let taskVersion = Mutex<UInt64>(0)
     let committed: CommittedPools
     let requests: TaskRequests
     let ledgerCache: LedgerAssumeCache
@@ -84,6 +85,8 @@ final class ClusterCache: Sendable {
     var caches: [any Syncing] { registered.map(\.informer) }
 
     var policySetNow: PolicySet { policySet.withLock { $0 } }
+    /// The version of the last change of a task that the cache has seen; 0 if it is no number.
+    var lastTaskVersion: UInt64 { taskVersion.withLock { $0 } }
     var signerFilesNow: SignerFiles { signerFiles.withLock { $0 } }
     /// The spending in all ledgers that have not counted their whole period.
     var spendBookNow: SpendBook { openLedgers.withLock { $0.book(from: ledgerCache) } }
@@ -160,6 +163,7 @@ final class ClusterCache: Sendable {
             committed.recount(pool: change.key)
         }
         tasks.onChange { [self] change in committed.recount(task: change.key) }
+        tasks.onChange { [self] change in taskVersion.withLock { $0 = UInt64(change.object.resourceVersion) ?? 0 } }
         agents.onChange { [self] change in if change.changesLabels { agentCoverage.forget() } }
         namespaces.onChange { [self] change in
             guard change.changesLabels else { return }

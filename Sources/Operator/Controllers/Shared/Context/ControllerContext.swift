@@ -11,6 +11,7 @@ struct ControllerContext: Sendable {
     let metrics: InterlockMetrics
     let logger: Logger
     let writes = RecentWrites()
+    let confirmedTasks = ConfirmedTasks()
     /// Nil without a journal.
     var journal: JournalQueue?
     /// The part of each object's work that this process does. A single leader does all of it.

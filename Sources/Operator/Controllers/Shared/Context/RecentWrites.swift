@@ -12,8 +12,12 @@ final class RecentWrites: Sendable {
     /// - Parameter version: nil if the answer had none.
     func record(_ version: String?, of reference: ResourceReference) {
         guard let number = version.flatMap({ UInt64($0) }) else { return }
-        versions.withLock { $0[reference] = number }
+        // A task and the reconciler of its target write the same object, and their answers can come in any order.
+        versions.withLock { $0[reference] = max(number, $0[reference] ?? 0) }
     }
+
+    /// The version that this process wrote last; nil if `isAhead` has found it in the cache since.
+    func version(of reference: ResourceReference) -> String? { versions.withLock { $0[reference] }.map { "\($0)" } }
 
     /// Whether this process wrote a newer version than the cache has. The cache's next change reconciles the object.
     ///

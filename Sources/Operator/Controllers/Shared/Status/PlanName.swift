@@ -14,7 +14,8 @@ enum PlanName {
         return ResourceEvent(EventReason.planned, note)
     }
 
-    private static func weight(of plan: PlanStatus) -> String {
+    /// The impact and the cost.
+    static func weight(of plan: PlanStatus) -> String {
         let impact = "impact \(plan.impact.rawValue)"
         guard let cost = plan.cost else { return impact }
         return impact + ", \(cost.hourlyDelta.signedText) \(cost.currency) per hour"

@@ -89,6 +89,58 @@ struct LostAdmissionTests {
         try await withAdmissionLock { #expect(await reserved($0, after: error, of: poolEntry(6)) == nil) }
     }
 
+    private func claims(_ lock: AdmissionLock) -> Int? {
+        let commitments = lock.assumed.gateContext(for: "another", at: Timestamp(seconds: 1_000_000)).commitments
+        return commitments[Self.pool]?.claims.map(\.spec.desiredReplicas).max()
+    }
+
+    @Test("the next decision does not wait for the write of a task's admission, and counts it")
+    func underWay() async throws {
+        try await withAdmissionLock { lock in
+            _ = try await lock.admitting {
+                ((), taskEntry)
+            } then: { _ in
+                let seen = try await lock.withLock { (claims(lock), nil) }
+                #expect(seen == 6)
+                return .outdated
+            }
+            #expect(claims(lock) == nil)
+        }
+    }
+
+    @Test("a refused write of a task takes back its own admission, and not that of an earlier try without an answer")
+    func refusedAfterLost() async throws {
+        let refusal = Status(code: 403, reason: "Forbidden", message: "no")
+        let tries: [(error: any Error, claims: Int?)] = [(refusal, nil), (ConnectionLost(), 6), (refusal, 6)]
+        try await withAdmissionLock { lock in
+            for (error, expected) in tries {
+                await #expect(throws: (any Error).self) {
+                    try await lock.admitting({ ((), taskEntry) }, then: { _ in throw error })
+                }
+                #expect(claims(lock) == expected)
+            }
+        }
+    }
+
+    @Test("a new policy is in force only after the admissions that were decided before it are written")
+    func barrier() async throws {
+        try await withAdmissionLock { lock in
+            let (order, record) = AsyncStream.makeStream(of: String.self)
+            _ = try await lock.admitting {
+                ((), taskEntry)
+            } then: { _ in
+                Task {
+                    await lock.waitForAdmissions()
+                    record.yield("in force")
+                }
+                for _ in 0..<100 { await Task.yield() }
+                record.yield("written")
+                return .written
+            }
+            #expect(await order.prefix(2).reduce([]) { $0 + [$1] } == ["written", "in force"])
+        }
+    }
+
     @Test("nodes that may have been released count until that is certain")
     func smaller() async throws {
         try await withAdmissionLock { lock in

@@ -112,6 +112,17 @@ struct TaskEventsTests {
                 "Admitted: plan 3f2a9c013f2a is admitted; approved by alice",
             ]),
         Case(
+            testDescription: "a plan that is admitted at once has one event, with its impact and cost",
+            after: {
+                $0.phase = .applying
+                $0.plan = plan(digest)
+                $0.admission = TaskAdmission()
+                $0.admission?.digest = digest
+            },
+            expected: [
+                "Admitted: plan 3f2a9c013f2a is admitted; no approval was needed; impact High, +393.28 USD per hour"
+            ]),
+        Case(
             testDescription: "a denial by a rule, with its name",
             after: {
                 $0.phase = .denied

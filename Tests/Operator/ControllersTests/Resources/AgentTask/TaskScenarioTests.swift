@@ -525,9 +525,10 @@ struct TaskScenarioTests {
                 try await scenario.policy { $0.approvals = [.make(quorum: 1)] }
             }
             let isApproved = Mutex(false)
-            let conflicts = Mutex(2)
+            // The write that follows the admission, and the dry runs of the next two tries.
+            let conflicts = Mutex(3)
             let faulty = FaultyAccess(scenario.cluster.controller.access) { moment, call in
-                guard moment == .before, case .apply(let address, let manager, let mode) = call, mode.isDryRun,
+                guard moment == .before, case .apply(let address, let manager, _) = call,
                     manager.hasPrefix("interlock/"), isApproved.withLock({ $0 }),
                     try await scenario.cluster.read(AgentTask.self, scenario.key("task"))?.status.phase == .applying,
                     conflicts.withLock({ left in
@@ -546,7 +547,7 @@ struct TaskScenarioTests {
                 try await scenario.cluster.expectPhase(.succeeded, of: key)
                 #expect(try await scenario.admittedReplicas() == 6)
             }
-            #expect(conflicts.withLock { $0 } < 0, "both conflicts occurred")
+            #expect(conflicts.withLock { $0 } < 0, "all conflicts occurred")
         }
     }
 }

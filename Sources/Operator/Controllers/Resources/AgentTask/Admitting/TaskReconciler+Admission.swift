@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Providers
 
 extension TaskReconciler {
     /// Admits the plan, or records why not.
@@ -25,8 +26,8 @@ extension TaskReconciler {
             return held(task, earlier: status, result: preview, by: message, until: nil, now: now)
         }
         guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
-        if !isConfirmed { try await approvals.confirm(evidence.provenance) }
-        return try await admission.lock.withLock {
+        if !isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
+        var (update, write) = try await admission.lock.admitting { () -> (Update, AssumedAdmissions.Entry?) in
             if let message = context.cluster.notReadyReason() { throw ControllerError.blocked(message) }
             for target in targets where !target.kind.isOwn {
                 // Another task may have been admitted after the plan was made.
@@ -38,7 +39,9 @@ extension TaskReconciler {
             let workloads = try ledgers.workloadLedger(for: request)
             var targets = try ledgers.targets(targets, leasedBy: request, at: now)
             // Another change may have been admitted after the preview, so only this result counts.
-            let result = gateResult(request, evidence, earlier: status, after: preview, now: now)
+            let result = gateResult(
+                request, evidence, earlier: status, explained: (preview.assessment.plan, preview.assessment.verdict),
+                now: now)
             if let update = waiting(for: result, status, of: task, now: now) { return (update, nil) }
             admission.recordDenials(result.assessment, of: AgentTask.kind, task.metadata, at: now)
             if task.spec.onFailure == .rollback || !result.assessment.verification.isEmpty {
@@ -58,16 +61,33 @@ extension TaskReconciler {
                     request, isApproved: result.assessment.verdict.decision == .requireApproval,
                     jobs: jobNames(of: task, status), in: workloads, at: now)
             }
-            let entry = AssumedAdmissions.Entry.task(
-                task.key, uid: task.metadata.uid, version: task.metadata.resourceVersion, targets: targets)
-            switch try await admission.lock.writing(entry, { try await save(update.status, of: task) }) {
-            case .outdated:
-                update.outcome = .requeue
-                return (update, nil)
-            case .written, .unchanged:
-                return (update, entry)
-            }
+            return (
+                update,
+                .task(task.key, uid: task.metadata.uid, version: task.metadata.resourceVersion, targets: targets)
+            )
+        } then: { update in
+            try await save(update.status, of: task)
         }
+        if write == .outdated { update.outcome = .requeue }
+        if write == .written {
+            update.admittedVersion = context.writes.version(of: ResourceReference(kind: AgentTask.kind, key: task.key))
+        }
+        return update
+    }
+
+    /// The status of a task that waits for approval; nil if the gate has another answer. Records nothing.
+    ///
+    /// - Parameter keepsExplanation: whether the stored words serve for the same plan and verdict.
+    func waitForApproval(
+        of task: AgentTask, _ status: AgentTaskStatus, request: ChangeRequest, targets: [AdmittedTarget],
+        evidence: ApprovalEvidence, keepsExplanation: Bool, now: Timestamp
+    ) -> Update? {
+        let stored = keepsExplanation ? (status.plan, status.verdict) : (nil, nil)
+        let result = gateResult(request, evidence, earlier: status, explained: stored, now: now)
+        guard case .waiting = result.admission, ledgers.unknownSpendReason(for: result.assessment) == nil else {
+            return nil
+        }
+        return recorded(result, of: task, earlier: status, targets: targets, now: now)
     }
 
     /// Records which bounds the targets violate already, so that only newer ones stop a rollback.
@@ -81,19 +101,19 @@ extension TaskReconciler {
         }
     }
 
-    /// - Parameter preview: its explanation serves for the same plan and verdict, so that the lock is not held for words.
+    /// - Parameter explained: its explanation serves for the same plan and verdict, so that the lock is not held for words.
     private func gateResult(
         _ request: ChangeRequest, _ evidence: ApprovalEvidence, earlier: AgentTaskStatus,
-        after preview: GateResult? = nil, now: Timestamp
+        explained: (plan: PlanStatus?, verdict: VerdictStatus?) = (nil, nil), now: Timestamp
     ) -> GateResult {
         let gateContext = ledgers.gateContext(for: request, at: now)
         var result = GateResult(
             request, in: gateContext, evidence: evidence, earlier: earlier.approvals,
             before: (earlier.plan, earlier.verdict))
-        if let known = preview?.assessment, known.plan.digest == result.assessment.plan.digest,
-            known.verdict == result.assessment.verdict
+        if let known = explained.plan, known.digest == result.assessment.plan.digest,
+            explained.verdict == result.assessment.verdict
         {
-            result.assessment.plan.explanation = known.plan.explanation
+            result.assessment.plan.explanation = known.explanation
         } else {
             result.explain(request, in: gateContext, stored: (earlier.plan, earlier.verdict, earlier.approvals))
         }

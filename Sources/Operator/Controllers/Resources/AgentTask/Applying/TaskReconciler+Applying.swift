@@ -95,22 +95,33 @@ extension TaskReconciler {
     }
 
     private func applyChange(_ step: inout TaskStep) async throws {
-        let access = targets(of: step.task)
-        var live = try await access.live(step.change.target, fields: step.change.content)
-        if let written = live, step.status.phase == .waiting {
-            live = try await access.withCause(written, of: step.change.target)
-        }
-        let isMarked = live?.isMarked(by: step.task.key, plan: step.admission.digest) ?? false
-        let action = StepMachine.action(
-            change: step.change, admitted: step.admitted, step: step.status, live: live, isMarked: isMarked,
-            now: step.now)
-        guard step.record(action) else { return }
+        let live = try await target(of: step)
+        guard step.record(step.action(on: live)) else { return }
         let title = step.admitted.title
         let result = try await gate.perform(
             .change(step.change, step.admitted, live: live), for: step.task, at: step.now)
         try step.record(
             result,
             written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
+        if result == .written, step.change.operation == .apply, step.change.target.kind.isOwn { step.awaitAnswer() }
+    }
+
+    /// From the cache where a newer version could not make the step's action wrong; nil if the target does not exist.
+    private func target(of step: TaskStep) async throws -> GuardedSnapshot? {
+        let access = targets(of: step.task)
+        if let cached = access.cached(step.change.target) {
+            // The API server had this version when the task was admitted, a moment ago.
+            if fresh?.dryRuns.answer(to: step.change, on: cached) != nil { return cached }
+            // The cache has the write. It was ready then, or its next change continues the step.
+            if step.status.phase == .waiting, step.isMarked(cached) {
+                switch step.action(on: cached) {
+                case .done, .wait: return cached
+                case .start, .written, .replan, .fail: break
+                }
+            }
+        }
+        guard let live = try await access.live(step.change.target, fields: step.change.content) else { return nil }
+        return step.status.phase == .waiting ? try await access.withCause(live, of: step.change.target) : live
     }
 
     /// Writes no target: the pool's reconciler adopts the lease from this task's status, as soon as the step has begun.
@@ -128,5 +139,16 @@ extension TaskReconciler {
         }
         if step.status.phase == .pending { step.countAttempt() }
         step.wait("waits for \(step.admitted.title) to adopt the lease")
+    }
+}
+
+extension TaskStep {
+    fileprivate func isMarked(_ live: GuardedSnapshot?) -> Bool {
+        live?.isMarked(by: task.key, plan: admission.digest) ?? false
+    }
+
+    fileprivate func action(on live: GuardedSnapshot?) -> StepAction {
+        StepMachine.action(
+            change: change, admitted: admitted, step: status, live: live, isMarked: isMarked(live), now: now)
     }
 }

@@ -97,6 +97,9 @@ struct TaskStep: Sendable {
     /// Has the status written, and the step go on at once.
     mutating func continueSoon() { update.outcome = .requeue }
 
+    /// Lets the status wait for the answer of the pool or agent that was just written.
+    mutating func awaitAnswer() { update.writtenTarget = admitted }
+
     mutating func record(_ job: JobResult) { status.job = job }
 
     mutating func countAttempt() { status.attempts += 1 }

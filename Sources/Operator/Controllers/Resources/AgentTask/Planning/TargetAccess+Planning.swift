@@ -7,8 +7,22 @@ import Providers
 extension TargetAccess {
     /// Finds out what a change would do, with a server-side dry run.
     func plan(_ change: TaskChange) async throws -> PlannedTarget {
+        // The dry run fails if the cached version is not the newest. Without its answer, the cache decides nothing.
+        if change.operation == .apply, let cached = cached(change.target), cached.isObserved,
+            !cached.metadata.isBeingDeleted, !cached.hasPendingEdit(besidesTask: task)
+        {
+            switch try await dryRun(change, on: cached, plan: nil) {
+            case .applied(let after, _): return try await tried(change, live: cached, after: after)
+            case .conflict(let conflict) where conflict.isBetweenTasks:
+                return .waiting(conflict.message(target: change.target.title))
+            case .conflict, .rejected, .outdated: break
+            }
+        }
+        return try await plan(change, on: try await live(change.target, fields: nil))
+    }
+
+    private func plan(_ change: TaskChange, on live: GuardedSnapshot?) async throws -> PlannedTarget {
         let title = change.target.title
-        let live = try await live(change.target, fields: nil)
         if let live {
             guard live.isObserved else { return .waiting("\(title) has not been reconciled yet") }
             // An object that is being deleted may wait for admission, and a task's Delete can provide it.
@@ -27,8 +41,7 @@ extension TargetAccess {
             return .planned(change, live: live, after: nil)
         case .apply:
             switch try await dryRun(change, on: live, plan: nil) {
-            case .applied(let after, _):
-                return planned(change, live: live, after: after, denials: try await providerRefusals(of: change, after))
+            case .applied(let after, _): return try await tried(change, live: live, after: after)
             case .rejected(let message): return .denied(message)
             case .outdated: return .waiting("\(title) changed while it was read")
             case .conflict(let conflict):
@@ -42,11 +55,20 @@ extension TargetAccess {
         }
     }
 
-    private func providerRefusals(of change: TaskChange, _ after: GuardedSnapshot) async throws -> [String] {
+    private func tried(_ change: TaskChange, live: GuardedSnapshot?, after: GuardedSnapshot) async throws
+        -> PlannedTarget
+    {
+        planned(
+            change, live: live, after: after, denials: try await providerRefusals(of: change, live: live, after: after))
+    }
+
+    private func providerRefusals(of change: TaskChange, live: GuardedSnapshot?, after: GuardedSnapshot) async throws
+        -> [String]
+    {
         guard change.target.kind == .gpuNodePool else { return [] }
         let spec = try GPUNodePoolSpec(json: after.spec)
         guard spec.hasMachines else { return [] }
-        let pool = try await livePool(change.target) ?? GPUNodePool(metadata: after.metadata, spec: spec)
+        let pool = try await pool(change.target, seenAs: live) ?? GPUNodePool(metadata: after.metadata, spec: spec)
         return try await ProviderTrial(context: context).refusals(of: spec, for: pool).map {
             "\(change.target.title): \($0)"
         }

@@ -15,14 +15,18 @@ extension TaskReconciler {
             return Update(status: status, outcome: .after(.seconds(5)))
         }
         let evidence = await approvals.evidence(on: task, .creator, status.approvals)
-        let isConfirmed = try await approvals.confirmNewRequester(evidence.provenance, after: status.approvals)
+        let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
+        if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
         // Also in a task that waits for something else: its requester stays proven when the admission policies are
         // replaced.
         status.remember(evidence.provenance.proof)
         if task.spec.changes.isEmpty, let proposed = ProposedTask(for: task, in: context.cluster) {
             return proposed.follow(status, generation: generation, now: now)
         }
-        switch try await planning(of: task, requestedBy: evidence.provenance) {
+        if let same = try await sameWait(of: task, status, evidence: evidence, now: now) { return same }
+        memory[waitingPlan: task.key] = nil
+        let (dryRuns, inputs) = (DryRuns(), WaitingPlan.Inputs(context.cluster, at: now))
+        switch try await using(dryRuns).planning(of: task, requestedBy: evidence.provenance) {
         case .waiting(let message):
             status.enter(.planning, message: message, generation: generation, at: now)
             return Update(status: status, outcome: .after(.seconds(30)))
@@ -38,10 +42,41 @@ extension TaskReconciler {
                 status.hold(in: phase, because: message, needs: earlier.needs, generation: generation, at: now)
                 return Update(status: status, outcome: .after(.seconds(60)))
             }
-            return try await admit(
+            var update = try await admit(
                 task, status: status, request: request, targets: targets, evidence: evidence, isConfirmed: isConfirmed,
                 now: now)
+            // The changes of a lease are not written, and a sandbox comes first.
+            guard task.spec.lease == nil, task.spec.sandbox == nil else { return update }
+            if update.status.phase == .awaitingApproval, dryRuns.cover(task.spec.allChanges, as: self.targets(of: task))
+            {
+                memory[waitingPlan: task.key] = WaitingPlan(of: task, dryRuns: dryRuns, from: inputs)
+            } else if let first = targets.first, first.kind.isOwn, first.operation == .apply {
+                update.fresh = FreshAdmission(dryRuns: dryRuns, at: now)
+            }
+            return update
         }
+    }
+
+    /// Finds without a request that a task still waits as its status says. Nil if that is not certain.
+    private func sameWait(
+        of task: AgentTask, _ status: AgentTaskStatus, evidence: ApprovalEvidence, now: Timestamp
+    ) async throws -> Update? {
+        guard status.phase == .awaitingApproval, let known = memory[waitingPlan: task.key], known.isPlan(of: task),
+            known.dryRuns.cover(task.spec.allChanges, as: targets(of: task)),
+            case .request(let request, let targets) = try await using(known.dryRuns)
+                .planning(of: task, requestedBy: evidence.provenance),
+            admission.haltMessage(for: request, agent: admission.agent(of: task), at: now) == nil,
+            let update = waitForApproval(
+                of: task, status, request: request, targets: targets, evidence: evidence,
+                keepsExplanation: known.keepsExplanation(in: context.cluster, at: now), now: now)
+        else { return nil }
+        return update.status == task.status ? update : nil
+    }
+
+    private func using(_ dryRuns: DryRuns) -> TaskReconciler {
+        var planner = self
+        planner.dryRuns = dryRuns
+        return planner
     }
 
     /// Reads the agent and all targets of the task.

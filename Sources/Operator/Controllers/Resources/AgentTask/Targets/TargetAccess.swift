@@ -10,6 +10,8 @@ struct TargetAccess: Sendable {
     let context: ControllerContext
     /// Whether applied objects name the task and its plan. Only the controller may write these annotations.
     let marksTargets: Bool
+    /// Dry runs that are not repeated. New ones are added.
+    var dryRuns: DryRuns?
 
     enum ApplyResult: Sendable {
         /// - Parameter isForced: whether the change takes fields from other managers.
@@ -52,6 +54,15 @@ struct TargetAccess: Sendable {
     ///   - live: the target as it was read; nil creates it. If it was written since, the result is `outdated`.
     ///   - plan: the digest of the admitted plan; nil in a dry run for a new plan.
     func dryRun(_ change: TaskChange, on live: GuardedSnapshot?, plan: String?) async throws -> ApplyResult {
+        if let known = dryRuns?.answer(to: change, on: live) { return .applied(known.after, isForced: known.isForced) }
+        let result = try await newDryRun(change, on: live, plan: plan)
+        if let live, case .applied(let after, let isForced) = result {
+            dryRuns?.record(change, on: live, after: after, isForced: isForced)
+        }
+        return result
+    }
+
+    private func newDryRun(_ change: TaskChange, on live: GuardedSnapshot?, plan: String?) async throws -> ApplyResult {
         do {
             return try await dryRun(change, on: live, plan: plan, isForced: false)
         } catch let status as Status {

@@ -8,6 +8,8 @@ import Providers
 struct WriteGate: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
+    /// Nil unless this reconcile has admitted the task.
+    var fresh: FreshAdmission?
 
     /// Private, so that no other code can get the client in the name of the gate.
     private struct Key: ObjectOwner {}
@@ -15,7 +17,8 @@ struct WriteGate: Sendable {
     /// Finds out what the API server would store, asks the gate about that, and writes it.
     func perform(_ write: GatedWrite, for task: AgentTask, at now: Timestamp) async throws -> WriteResult {
         let agent = admission.agent(of: task)
-        let access = TargetAccess(task: task.key, context: context, marksTargets: true)
+        let fresh = fresh.flatMap { $0.covers(write, at: context.now()) ? $0 : nil }
+        let access = TargetAccess(task: task.key, context: context, marksTargets: true, dryRuns: fresh?.dryRuns)
         let preparation = WritePreparation(task: task, access: access)
         func objection(to changes: [TargetChange], for purpose: WritePurpose) -> WriteResult? {
             switch admission.objection(
@@ -33,19 +36,30 @@ struct WriteGate: Sendable {
         case .ready(let ready): prepared = ready
         case .impossible(let result): return result
         }
-        // The caches may be outdated: nothing is written past a new halt, or for a task that was edited, suspended or deleted.
-        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
-        if prepared.purpose != .upkeep {
-            let current = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key))
-            guard current?[path: "metadata", "resourceVersion"]?.stringValue == task.metadata.resourceVersion else {
-                throw ControllerError.outdatedRead("AgentTask \(task.key)")
-            }
-        }
+        let confirmedAt = fresh?.at ?? context.now()
+        if fresh == nil { try await confirm(task, for: prepared.purpose) }
         if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
+        let isGuarded = [GPUNodePool.kind, AgentConfig.kind].contains(prepared.reference.kind)
+        // Before the write, whose watch event can be faster than its answer.
+        if isGuarded, case .change = write { context.confirmedTasks.record(task, confirmedAt: confirmedAt) }
         do {
-            return prepared.result(try await send(prepared, as: TaskFieldManager.name(of: task.key)))
+            let stored = try await send(prepared, as: TaskFieldManager.name(of: task.key))
+            if isGuarded {
+                context.writes.record(stored?[path: "metadata", "resourceVersion"]?.stringValue, of: prepared.reference)
+            }
+            return prepared.result(stored)
         } catch let status as Status {
             return try prepared.failure(status)
+        }
+    }
+
+    /// The caches may be outdated: nothing is written past a new halt, or for a task that was edited, suspended or deleted.
+    private func confirm(_ task: AgentTask, for purpose: WritePurpose) async throws {
+        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
+        guard purpose != .upkeep else { return }
+        let current = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key))
+        guard current?[path: "metadata", "resourceVersion"]?.stringValue == task.metadata.resourceVersion else {
+            throw ControllerError.outdatedRead("AgentTask \(task.key)")
         }
     }
 

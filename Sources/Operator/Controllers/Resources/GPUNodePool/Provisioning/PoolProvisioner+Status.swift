@@ -70,7 +70,7 @@ extension PoolProvisioner {
             retry: state.isReady ? nil : ProviderCache.interval)
     }
 
-    /// Records the existing nodes, and what they cost.
+    /// Records the existing nodes. The caller prices them.
     ///
     /// - Parameter machines: nil for a provider without any.
     func count(_ machines: [PoolMachine]?, _ status: inout GPUNodePoolStatus) {
@@ -104,7 +104,6 @@ extension PoolProvisioner {
             status.leaving = []
             status.conditions.remove(ConditionType.nodesHeld)
         }
-        status.price(at: prices)
     }
 
     func readyState(of error: ProvisioningError, _ status: inout GPUNodePoolStatus) -> ReadyState {

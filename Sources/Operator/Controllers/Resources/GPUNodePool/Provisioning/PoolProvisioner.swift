@@ -33,8 +33,7 @@ struct PoolProvisioner: Sendable {
             if pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer), !pool.metadata.isBeingDeleted {
                 try await setFinalizer(false)
             }
-            let state = provider.status(of: admitted, observed: CapacityObservation(capabilities: capabilities))
-            return readyState(of: state, &status)
+            return stateWithoutTarget(&status)
         }
         guard pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer) || pool.metadata.isBeingDeleted else {
             // The finalizer comes before the target. Otherwise a deletion of the pool could leave the target behind.
@@ -46,6 +45,11 @@ struct PoolProvisioner: Sendable {
                 progress: .reconciling, reason: ConditionReason.waiting, message: reason, retry: ProviderCache.interval)
         }
         return try await apply(to: target, &status)
+    }
+
+    func stateWithoutTarget(_ status: inout GPUNodePoolStatus) -> ReadyState {
+        readyState(
+            of: provider.status(of: admitted, observed: CapacityObservation(capabilities: capabilities)), &status)
     }
 
     static let startingState = ReadyState(

@@ -51,6 +51,7 @@ extension PoolProvisioner {
         }
         let state = provider.status(of: admitted, observed: observed)
         count(state.areNodesUnknown ? nil : state.nodes, &status)
+        status.price(at: providers.context.cluster.prices(at: now))
         status.readyReplicas = state.readyReplicas
         var emptied = admitted
         emptied.spec.replicas = 0

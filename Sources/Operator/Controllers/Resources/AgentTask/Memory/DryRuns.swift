@@ -1,0 +1,44 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Synchronization
+
+/// What the API server answered to the dry runs of one plan, for pools and agents that exist.
+///
+/// An answer serves only for the same change of the same version of its target. The write names that version, too.
+final class DryRuns: Sendable {
+    struct Answer: Sendable {
+        let change: TaskChange
+        let uid: String
+        let version: String
+        let after: GuardedSnapshot
+        let isForced: Bool
+    }
+
+    // A mutex, only because later reconciles of the task read it.
+    private let answers = Mutex<[String: Answer]>([:])
+
+    func record(_ change: TaskChange, on live: GuardedSnapshot, after: GuardedSnapshot, isForced: Bool) {
+        guard change.target.kind.isOwn else { return }
+        let answer = Answer(
+            change: change, uid: live.metadata.uid, version: live.metadata.resourceVersion, after: after,
+            isForced: isForced)
+        answers.withLock { $0[change.name] = answer }
+    }
+
+    func answer(to change: TaskChange, on live: GuardedSnapshot?) -> Answer? {
+        guard let answer = answers.withLock({ $0[change.name] }), answer.change.target == change.target,
+            answer.change.content == change.content, answer.uid == live?.metadata.uid,
+            answer.version == live?.metadata.resourceVersion
+        else { return nil }
+        return answer
+    }
+
+    /// Whether each of the changes has an answer, for the version of its target that the cache has.
+    func cover(_ changes: [TaskChange], as access: TargetAccess) -> Bool {
+        changes.allSatisfy { change in
+            guard let answer = answers.withLock({ $0[change.name] }) else { return false }
+            return access.cachedVersion(of: change.target) == answer.version
+        }
+    }
+}

@@ -1,0 +1,44 @@
+import Gate
+import InterlockAPI
+import KubeCore
+
+/// What the plan of a task that waits for approval was made from.
+///
+/// It serves only to find that nothing is new. Whatever is written comes from new dry runs.
+struct WaitingPlan: Sendable {
+    /// Read before the plan is made, so that a change in between counts as new.
+    struct Inputs: Sendable {
+        let policies: PolicySet
+        let prices: PriceTable
+        let at: Timestamp
+
+        init(_ cluster: ClusterCache, at now: Timestamp) {
+            policies = cluster.policySetNow
+            prices = cluster.prices(at: now)
+            at = now
+        }
+    }
+
+    let dryRuns: DryRuns
+    private let uid: String
+    private let generation: Int
+    private let inputs: Inputs
+
+    /// Approvers read the budgets in the explanation, and those are looked at again after this time at the earliest.
+    private static let explanationLife = Duration.seconds(30)
+
+    init(of task: AgentTask, dryRuns: DryRuns, from inputs: Inputs) {
+        self.dryRuns = dryRuns
+        uid = task.metadata.uid
+        generation = task.metadata.generation
+        self.inputs = inputs
+    }
+
+    func isPlan(of task: AgentTask) -> Bool { uid == task.metadata.uid && generation == task.metadata.generation }
+
+    /// Whether the same plan and verdict would get the same words.
+    func keepsExplanation(in cluster: ClusterCache, at now: Timestamp) -> Bool {
+        inputs.at <= now && now < inputs.at + Self.explanationLife && cluster.prices(at: now).isSame(as: inputs.prices)
+            && cluster.policySetNow.policies.elementsEqual(inputs.policies.policies) { $0.isSame(as: $1) }
+    }
+}
