@@ -16,9 +16,11 @@ struct AcceleratorMachines {
         self.pool = pool
         allStaying = all.machines.filter { KarpenterProvider.isStaying($0) && Self.isLaunched($0) }
         let listed = Set(pool.spec.allInstanceTypes)
+        // Many machines have few types, and each is looked up in the tables of all clouds.
+        let types = Set((all.machines + all.nodes).compactMap(Self.type(of:)))
+            .filter { listed.contains($0) || MachineType($0) != nil }
         func hasAccelerators(_ object: JSONValue) -> Bool {
-            let type = Self.type(of: object)
-            return type.map { listed.contains($0) || MachineType($0) != nil } == true || Self.offered(by: object) != nil
+            Self.type(of: object).map(types.contains) == true || Self.offered(by: object) != nil
         }
         // A claim has its type only once it is launched. Until then it may tell why the cloud refuses.
         let claims = all.machines.filter { !Self.isLaunched($0) || hasAccelerators($0) }

@@ -11,7 +11,8 @@ extension NodePoolProvider {
     public func status(of pool: AdmittedPool, observed: CapacityObservation) -> ProviderStatus {
         let error = error(for: pool, observed)
         let accelerators = AcceleratorMachines(of: pool, observed)
-        let machines = machines(of: pool, observed: observed)
+        let inventory = accelerators.inventory
+        let machines = governs(pool, observed) ? inventory.machines : []
         let ready = machines.filter { $0.isReady && !$0.isDraining }.reduce(0) { $0 + $1.size }
         let widening = error == nil ? observed.target.flatMap { self.widening(of: $0, beyond: pool) } : nil
         let progress =
@@ -20,7 +21,7 @@ extension NodePoolProvider {
                 let effect = pool.correctsDrift ? "the pool gets no new node" : "its limit does not rise"
                 return ProviderProgress(
                     ProvisioningError.Reason.unconfirmedType.rawValue, "\($0); until then \(effect)")
-            } ?? progress(of: pool, accelerators, ready: ready)
+            } ?? progress(of: pool, accelerators, inventory.karpenter, ready: ready)
         var status = ProviderStatus(
             isReady: progress.isReady, reason: progress.reason, replicas: max(0, pool.spec.desiredReplicas),
             readyReplicas: ready, nodes: machines, message: ProviderConditions.bounded(progress.message),
@@ -45,7 +46,9 @@ extension NodePoolProvider {
         hasTakenOver(pool) || observed.target.map { Self.isMarked($0, by: pool) } == true
     }
 
-    private func progress(of pool: AdmittedPool, _ accelerators: AcceleratorMachines, ready: Int) -> ProviderProgress {
+    private func progress(
+        of pool: AdmittedPool, _ accelerators: AcceleratorMachines, _ inventory: KarpenterInventory, ready: Int
+    ) -> ProviderProgress {
         let (spec, observed) = (pool.spec, accelerators.observed)
         let wanted = max(0, spec.desiredReplicas)
         guard let target = observed.target else {
@@ -63,7 +66,6 @@ extension NodePoolProvider {
                 ConditionReason.provisioning,
                 "Karpenter has not accepted \(title) yet; if that lasts, check that it runs")
         }
-        let inventory = accelerators.inventory.karpenter
         let draining = KarpenterProvider.draining(inventory.machines.count - inventory.staying)
         guard wanted > 0 else {
             return ProviderProgress(
