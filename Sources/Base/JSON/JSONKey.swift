@@ -16,7 +16,8 @@ struct JSONKey: Hashable {
 
     @inline(__always)
     static func areSame(_ left: String, _ right: String) -> Bool {
-        // Most comparisons end at the length.
+        // Short keys are stored in the string itself, so equal ones are identical. Most others differ in length.
+        if left._isIdentical(to: right) { return true }
         guard left.utf8.count == right.utf8.count else { return false }
         let isSame = left.utf8.withContiguousStorageIfAvailable { left in
             right.utf8.withContiguousStorageIfAvailable { UTF8.areSame(left, $0) }

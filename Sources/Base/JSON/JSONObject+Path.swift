@@ -19,60 +19,74 @@ public struct JSONPathHints: Sendable, Hashable {
     }
 }
 
+/// Where a path of members ends in a document.
+package enum JSONPathEnd {
+    /// The value itself, not a copy. It is valid while the document exists and is not changed.
+    case value(UnsafePointer<JSONValue>)
+    /// Only the last member is missing.
+    case absent
+    /// An earlier member is missing, or is not an object.
+    case unreachable
+}
+
 extension JSONObject {
     /// The value at the end of a path of members; nil if one is missing or is not an object.
     public func value(at path: [String], hints: inout JSONPathHints) -> JSONValue? {
-        withLastMember(of: path, &hints) { members, position in position.map { members[$0].value } } ?? nil
+        withExtendedLifetime(self) {
+            guard case .value(let value) = end(of: path, hints: &hints) else { return nil }
+            return value.pointee
+        }
     }
 
     /// Whether the last member of a path exists; nil if an earlier one is missing.
     public func hasValue(at path: [String], hints: inout JSONPathHints) -> Bool? {
-        withLastMember(of: path, &hints) { _, position in position != nil }
-    }
-
-    /// The members that contain the path's last one, and its position; nil if an earlier member is missing.
-    ///
-    /// Nothing is copied or retained, because this object owns all values until the end.
-    @inline(__always)
-    private func withLastMember<Result>(
-        of path: [String], _ hints: inout JSONPathHints,
-        _ body: (UnsafeBufferPointer<Slot>, Int?) -> Result
-    ) -> Result? {
-        path.withUnsafeBufferPointer { path in
-            members.withUnsafeBufferPointer { members in
-                var members = members
-                var depth = 0
-                while depth < path.count {
-                    var position: Int? = hints[depth]
-                    if hints[depth] >= members.count || !JSONKey.areSame(members[hints[depth]].key, path[depth]) {
-                        // Nested objects are searched here without their indexes.
-                        guard members.count <= Self.indexThreshold else { return search(path, &hints, body) }
-                        position = members.indices.first { JSONKey.areSame(members[$0].key, path[depth]) }
-                        if let position { hints[depth] = position }
-                    }
-                    if depth + 1 == path.count { return body(members, position) }
-                    guard let position, case .object(let object) = members[position].value else { return nil }
-                    members = object.members.withUnsafeBufferPointer { $0 }
-                    depth += 1
-                }
-                return nil
-            }
+        switch end(of: path, hints: &hints) {
+        case .value: true
+        case .absent: false
+        case .unreachable: nil
         }
     }
 
-    /// The same with the objects' indexes.
+    /// Follows a path. Nothing is copied or retained, because this object owns all values until the end.
+    package func end(of path: [String], hints: inout JSONPathHints) -> JSONPathEnd {
+        path.withUnsafeBufferPointer { path in
+            var members = members.withUnsafeBufferPointer { $0 }
+            var outer: UnsafePointer<JSONValue>?
+            for depth in 0..<path.count {
+                var position = hints[depth]
+                if position >= members.count || !members[position].key._isIdentical(to: path[depth]) {
+                    guard let found = search(path[depth], at: position, in: members, of: outer) else {
+                        return depth &+ 1 == path.count ? .absent : .unreachable
+                    }
+                    position = found
+                    hints[depth] = found
+                }
+                guard let first = members.baseAddress, let value = (first + position).pointer(to: \.value) else {
+                    break
+                }
+                if depth &+ 1 == path.count { return .value(value) }
+                guard case .object(let object) = value.pointee else { break }
+                members = object.members.withUnsafeBufferPointer { $0 }
+                outer = value
+            }
+            return .unreachable
+        }
+    }
+
+    /// The position of a key that is long, or is not at its hint.
+    ///
+    /// - Parameter outer: the object that has these members; nil for this one.
     @inline(never)
-    private func search<Result>(
-        _ path: UnsafeBufferPointer<String>, _ hints: inout JSONPathHints,
-        _ body: (UnsafeBufferPointer<Slot>, Int?) -> Result
-    ) -> Result? {
-        var object = self
-        for depth in path.indices {
-            let position = object.position(of: path[depth])
-            if let position { hints[depth] = position }
-            if depth + 1 == path.count { return object.members.withUnsafeBufferPointer { body($0, position) } }
-            guard let position, case .object(let inner) = object.members[position].value else { return nil }
-            object = inner
+    private func search(
+        _ key: String, at hint: Int, in members: UnsafeBufferPointer<Slot>, of outer: UnsafePointer<JSONValue>?
+    ) -> Int? {
+        if hint < members.count, JSONKey.areSame(members[hint].key, key) { return hint }
+        guard members.count <= Self.indexThreshold else {
+            return (outer?.pointee.objectValue ?? self).position(of: key)
+        }
+        let length = key.utf8.count
+        for position in 0..<members.count where members[position].key.utf8.count == length {
+            if JSONKey.areSame(members[position].key, key) { return position }
         }
         return nil
     }

@@ -1,12 +1,14 @@
 /// The state of one evaluation: variables, local names, and the cost so far.
+///
+/// It owns nothing, because counting references would take as long as a short rule. All that it points to belongs to
+/// `Program.evaluate`, which creates the frame and outlives it.
 struct Frame: ~Copyable {
-    let variables: ContiguousArray<VariableSlot>
+    let variables: UnsafeBufferPointer<VariableSlot>
     /// The values of local names; nil if a name is not computed yet.
-    ///
-    /// The memory is on the stack of `Program.evaluate`, which creates the frame and outlives it.
     let locals: UnsafeMutablePointer<Value?>
-    let unknowns: [Attribute]
-    let limits: Limits
+    let unknowns: UnsafeBufferPointer<Attribute>
+    let costLimit: UInt64
+    private let limits: UnsafePointer<Limits>
     var cost: UInt64 = 0
     /// The number of elements in lists created by additions. An addition costs 1 for any size, so this limit is
     /// separate.
@@ -14,13 +16,14 @@ struct Frame: ~Copyable {
     private var iterations: UInt32 = 0
 
     init(
-        variables: ContiguousArray<VariableSlot>, locals: UnsafeMutablePointer<Value?>, unknowns: [Attribute],
-        limits: Limits
+        variables: UnsafeBufferPointer<VariableSlot>, locals: UnsafeMutablePointer<Value?>,
+        unknowns: UnsafeBufferPointer<Attribute>, limits: UnsafePointer<Limits>
     ) {
         self.variables = variables
         self.locals = locals
         self.unknowns = unknowns
         self.limits = limits
+        costLimit = limits.pointee.cost
     }
 
     @inline(__always)
@@ -29,14 +32,14 @@ struct Frame: ~Copyable {
         self.cost = overflow ? .max : sum
     }
 
-    var isOverLimit: Bool { cost > limits.cost }
+    var isOverLimit: Bool { cost > costLimit }
 
     /// Whether the additional cost exceeds the limit. If so, the budget is used up and the evaluation ends.
     @inline(__always)
     mutating func wouldExceed(_ more: UInt64) -> Bool {
         guard more > 0 else { return false }
         let (sum, overflow) = cost.addingReportingOverflow(more)
-        guard overflow || sum > limits.cost else { return false }
+        guard overflow || sum > costLimit else { return false }
         spend(more)
         return true
     }
@@ -55,14 +58,14 @@ struct Frame: ~Copyable {
     }
 
     private func checkInterrupt() -> Value? {
-        guard let interrupt = limits.interrupt, interrupt() else { return nil }
+        guard let interrupt = limits.pointee.interrupt, interrupt() else { return nil }
         return .failure(.interrupted, "the evaluation was interrupted")
     }
 
     /// Call it before a list of this size is created from others. Returns an error if the evaluation must end.
     mutating func grow(_ elements: Int) -> Value? {
         growth &+= UInt64(elements)
-        return growth > limits.cost ? Self.costError : nil
+        return growth > costLimit ? Self.costError : nil
     }
 
     /// The value of a variable.
@@ -77,8 +80,8 @@ struct Frame: ~Copyable {
     }
 
     private mutating func compute(_ lazy: LazyValue, _ name: String) -> Value {
-        var rest = limits
-        rest.cost = limits.cost - min(cost, limits.cost)
+        var rest = limits.pointee
+        rest.cost = costLimit - min(cost, costLimit)
         let evaluation = lazy.value(name, limits: rest)
         spend(evaluation.cost)
         return evaluation.value
@@ -86,6 +89,14 @@ struct Frame: ~Copyable {
 
     private static func missing(_ name: String) -> Value {
         .failure(.noSuchVariable, "the variable \(name) has no value")
+    }
+
+    /// Whether nothing in a variable is unknown.
+    @inline(__always)
+    func knows(_ variable: String) -> Bool { unknowns.isEmpty || !hasUnknown(in: variable) }
+
+    private func hasUnknown(in variable: String) -> Bool {
+        unknowns.contains { $0.variable.hasSameBytes(as: variable) }
     }
 
     /// The unknown value for an attribute; nil if the attribute is known.

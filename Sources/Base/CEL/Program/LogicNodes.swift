@@ -2,6 +2,8 @@
 /// ignored.
 final class LogicNode: Node, @unchecked Sendable {
     private let terms: [Node]
+    /// The same nodes, which `terms` retains. Counting a reference to each would take as long as a simple operand.
+    private let unretained: [Unmanaged<Node>]
     /// The operand that decides the result: false for `&&`, true for `||`.
     private let deciding: Bool
     private let offset: Int32
@@ -9,6 +11,7 @@ final class LogicNode: Node, @unchecked Sendable {
     init(deciding: Bool, terms: [Node], offset: Int32) {
         self.deciding = deciding
         self.terms = terms
+        unretained = terms.map { Unmanaged.passUnretained($0) }
         self.offset = offset
     }
 
@@ -17,8 +20,8 @@ final class LogicNode: Node, @unchecked Sendable {
     func isSame(deciding: Bool) -> Bool { self.deciding == deciding }
 
     override func evaluate(_ frame: inout Frame) -> Value {
-        for index in 0..<terms.count {
-            switch terms[index].evaluate(&frame) {
+        for index in 0..<unretained.count {
+            switch unretained[index]._withUnsafeGuaranteedRef({ $0.evaluate(&frame) }) {
             case .bool(let flag): if flag == deciding { return .bool(deciding) }
             case let other: return evaluateRest(from: index + 1, after: other, &frame)
             }
@@ -27,6 +30,7 @@ final class LogicNode: Node, @unchecked Sendable {
     }
 
     /// Evaluates the operands after the first one that is not a boolean.
+    @inline(never)
     private func evaluateRest(from start: Int, after first: Value, _ frame: inout Frame) -> Value {
         var rest = UndecidedOperands(offset: offset)
         rest.add(first, of: deciding ? Operator.or : Operator.and)

@@ -17,7 +17,9 @@ extension Planner {
         // A function without arguments may return a different value each time, so the call is not a constant.
         case 0: return CallNode(dispatch, nodes, offset: offset)
         case 1: return folded(UnaryCallNode(dispatch, nodes[0], offset: offset), nodes)
-        case 2: return folded(BinaryCallNode(dispatch, nodes[0], nodes[1], offset: offset), nodes)
+        case 2:
+            let node = BinaryCallNode(dispatch, nodes[0], nodes[1], offset: offset)
+            return planAffix(overloads, nodes, otherwise: node) ?? folded(node, nodes)
         default: return folded(CallNode(dispatch, nodes, offset: offset), nodes)
         }
     }
@@ -55,6 +57,16 @@ extension Planner {
         switch overloads[0].id {
         case "optional_or_optional": return AlternativeNode(nodes[0], nodes[1], unwraps: false)
         case "optional_orValue_value": return AlternativeNode(nodes[0], nodes[1], unwraps: true)
+        default: return nil
+        }
+    }
+
+    /// `a.b.startsWith('x')` and `a.b.endsWith('x')`.
+    private func planAffix(_ overloads: [Overload], _ nodes: [Node], otherwise node: Node) -> Node? {
+        guard overloads.count == 1, overloads[0].cost == nil else { return nil }
+        switch overloads[0].id {
+        case "starts_with_string": return TextTestNode(.prefix, of: nodes[0], with: nodes[1], otherwise: node)
+        case "ends_with_string": return TextTestNode(.suffix, of: nodes[0], with: nodes[1], otherwise: node)
         default: return nil
         }
     }

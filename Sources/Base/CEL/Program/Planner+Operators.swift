@@ -53,7 +53,8 @@ extension Planner {
     private mutating func planMembership(_ arguments: [Expression], _ offset: Int32) -> Node {
         let (element, container) = (plan(arguments[0]), plan(arguments[1]))
         if let constant = container as? ConstantNode, case .list(let list) = constant.value {
-            return folded(ConstantMembershipNode(element, in: list, listCost: constant.cost), [element])
+            let node = ConstantMembershipNode(element, in: list, listCost: constant.cost)
+            return TextTestNode(.oneOf, of: element, with: constant, otherwise: node) ?? folded(node, [element])
         }
         return folded(MembershipNode(element, in: container, offset: offset), [element, container])
     }
@@ -81,10 +82,15 @@ extension Planner {
         let (left, right) = (plan(arguments[0]), plan(arguments[1]))
         let node: Node =
             switch kind {
-            case .equality(let isNegated): EqualityNode(left, right, isNegated: isNegated)
+            case .equality(let isNegated): Self.equality(left, right, isNegated: isNegated)
             case .order(let relation): OrderNode(relation, function: function, left, right, offset: offset)
             case .arithmetic(let operation): ArithmeticNode(operation, function: function, left, right, offset: offset)
             }
         return folded(node, [left, right])
+    }
+
+    private static func equality(_ left: Node, _ right: Node, isNegated: Bool) -> Node {
+        let node = EqualityNode(left, right, isNegated: isNegated)
+        return TextTestNode(isNegated ? .unequal : .equal, of: left, with: right, otherwise: node) ?? node
     }
 }

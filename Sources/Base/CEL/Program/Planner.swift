@@ -85,9 +85,13 @@ struct Planner {
         for part in parts where !(part is ConstantNode) { return node }
         return withUnsafeTemporaryAllocation(of: Value?.self, capacity: 1) { places in
             guard let locals = places.baseAddress else { return node }
-            var frame = Frame(variables: [], locals: locals, unknowns: [], limits: Limits(cost: Self.foldingLimit))
-            let value = node.evaluate(&frame)
-            return value.isFailure || frame.isOverLimit ? node : ConstantNode(value, cost: frame.cost)
+            return withUnsafePointer(to: Limits(cost: Self.foldingLimit)) { limits in
+                var frame = Frame(
+                    variables: UnsafeBufferPointer(start: nil, count: 0), locals: locals,
+                    unknowns: UnsafeBufferPointer(start: nil, count: 0), limits: limits)
+                let value = node.evaluate(&frame)
+                return value.isFailure || frame.isOverLimit ? node : ConstantNode(value, cost: frame.cost)
+            }
         }
     }
 

@@ -47,16 +47,31 @@ public struct Program: Sendable {
         evaluate([], unknowns: [], limits: limits)
     }
 
+    @inline(__always)
     private func evaluate(
         _ variables: ContiguousArray<VariableSlot>, unknowns: [Attribute], limits: Limits
     ) -> Evaluation {
+        variables.withUnsafeBufferPointer { variables in
+            unknowns.withUnsafeBufferPointer { unknowns in
+                withUnsafePointer(to: limits) { limits in evaluate(variables, unknowns: unknowns, limits: limits) }
+            }
+        }
+    }
+
+    @inline(__always)
+    private func evaluate(
+        _ variables: UnsafeBufferPointer<VariableSlot>, unknowns: UnsafeBufferPointer<Attribute>,
+        limits: UnsafePointer<Limits>
+    ) -> Evaluation {
         withUnsafeTemporaryAllocation(of: Value?.self, capacity: max(placeCount, 1)) { places in
-            places.initialize(repeating: nil)
-            defer { places.deinitialize() }
             guard let locals = places.baseAddress else { return Evaluation(value: .failure(.other, "no memory")) }
+            locals.initialize(repeating: nil, count: placeCount)
+            // Most rules have no local names, and the call is not free for none.
+            defer { if placeCount > 0 { locals.deinitialize(count: placeCount) } }
             var frame = Frame(variables: variables, locals: locals, unknowns: unknowns, limits: limits)
             let value = root.evaluate(&frame)
             if frame.isOverLimit { return Evaluation(value: Frame.costError, cost: frame.cost) }
+            if case .bool(let flag) = value { return Evaluation(value: .bool(flag), cost: frame.cost) }
             return Evaluation(
                 value: value.holdsAtMost(Self.maximumExtent) ? value : Frame.sizeError, cost: frame.cost)
         }

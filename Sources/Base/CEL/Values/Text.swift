@@ -3,7 +3,8 @@ extension String {
     /// equal.
     @inline(__always)
     func hasSameBytes(as other: String) -> Bool {
-        // Most strings already differ in length.
+        // Short strings are stored in place, so equal ones are identical. Most others differ in length.
+        if _isIdentical(to: other) { return true }
         guard utf8.count == other.utf8.count else { return false }
         return withBytes { bytes in other.withBytes { bytes.isEqual(to: $0) } }
     }
