@@ -7,21 +7,35 @@ import KubeCore
 /// Measures how fast the gate decides.
 enum GateSection {
     static let policies = 10
-    private static let pools = 200
+    private static let now: Timestamp = Timestamp(seconds: 1_795_000_000)
 
     static func measure(_ sizes: Sizes) -> [Figure] {
-        let compiled = (0..<policies).map { PolicySet.compile(policy($0)) }
-        let context = GateContext(
-            policies: PolicySet(compiled), prices: PriceTable(books: [.make()], at: Timestamp(seconds: 1_795_000_000)),
-            commitments: commitments(),
-            now: Timestamp(seconds: 1_795_000_000))
+        func measure(_ what: String, unit: String = "assessments/s", _ body: () -> Int) -> Figure {
+            Repetition.measure(.gate, what, runs: sizes.runs, work: 1, unit: unit, body)
+        }
         var figures: [Figure] = []
-        for changes in [1, 5] {
+        for (changes, policies, pools) in [
+            (1, policies, 200), (5, policies, 200), (1, policies, 2_000), (1, 100, 2_000),
+        ] {
+            let context = context(policies: (0..<policies).map(policy), pools: pools)
             let request = request(changes: changes)
-            let what = "assess \(changes) change\(changes == 1 ? "" : "s"), \(policies) policies, \(pools) pools"
             figures.append(
-                Repetition.measure(.gate, what, runs: sizes.runs, work: 1, unit: "assessments/s") {
+                measure("assess \(changes) change\(changes == 1 ? "" : "s"), \(policies) policies, \(pools) pools") {
                     Gate.assess(request, in: context).verdict.rules.count
+                })
+        }
+        for (policies, pools) in [(policies, 200), (policies, 2_000), (100, 2_000)] {
+            let context = context(policies: (0..<policies).map(policyForEachAgent), pools: pools)
+            let request = request(changes: 1)
+            let size = "\(policies) policies, \(pools) agents"
+            figures.append(
+                measure("reserve and assess, \(size)") {
+                    Gate.assess(request, in: reserving(in: context)).verdict.rules.count
+                })
+            figures.append(
+                measure("update the totals, \(size)", unit: "updates/s") {
+                    let next = reserving(in: context).commitments
+                    return context.policies.policies.count { $0.totals(in: context.commitments) != $0.totals(in: next) }
                 })
         }
         let first = policy(0)
@@ -53,6 +67,32 @@ enum GateSection {
         }
     }
 
+    /// The same with a sum for each agent, of which there are as many as pools.
+    private static func policyForEachAgent(_ index: Int) -> GuardPolicy {
+        var policy = policy(index)
+        policy.spec.bounds?.maxGPUsPerAgent = 1_000
+        policy.spec.budget?.per = .agent
+        return policy
+    }
+
+    private static func context(policies: [GuardPolicy], pools: Int) -> GateContext {
+        GateContext(
+            policies: PolicySet(policies.map { PolicySet.compile($0) }), prices: PriceTable(books: [.make()], at: now),
+            commitments: commitments(pools: pools), now: now)
+    }
+
+    /// As the controller makes the context while its caches lack an admission: a copy of the totals with one other pool.
+    private static func reserving(in context: GateContext) -> GateContext {
+        var commitments = context.commitments
+        let key = ObjectKey(namespace: SampleTasks.namespace, name: "pool-7")
+        if var pool = commitments[key] {
+            pool.reserved = pool.admitted
+            pool.reserved?.replicas = 3
+            commitments[key] = pool
+        }
+        return GateContext(policies: context.policies, prices: context.prices, commitments: commitments, now: now)
+    }
+
     private static func request(changes: Int) -> ChangeRequest {
         ChangeRequest(
             uid: "task", namespace: SampleTasks.namespace, namespaceLabels: ["env": "prod"], requester: "agent-bot",
@@ -64,12 +104,14 @@ enum GateSection {
             })
     }
 
-    private static func commitments() -> Commitments {
+    private static func commitments(pools: Int) -> Commitments {
         Commitments(
             pools: (0..<pools).map { index in
-                Commitments.Pool(
+                var committed = Commitments.Pool(
                     key: ObjectKey(namespace: SampleTasks.namespace, name: "pool-\(index)"),
                     namespaceLabels: ["env": "prod"], admitted: pool(index, replicas: 2))
+                committed.agent = "agent-\(index)"
+                return committed
             })
     }
 

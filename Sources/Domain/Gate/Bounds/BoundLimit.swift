@@ -46,6 +46,8 @@ struct TotalCheck: Sendable {
     let measure: Measure
     /// Which pools are added up: all that match, or those of one namespace, agent or task.
     let per: BudgetScope
+    /// The sum above which `overrun` asks for the largest scope; nil where it never does.
+    let ceiling: Int128?
     let findings: @Sendable (PolicyTotal, String) -> [Finding]
     /// Why committed pools exceed the limit already; nil where they do not.
     let overrun: @Sendable (PolicyLedger) -> String?

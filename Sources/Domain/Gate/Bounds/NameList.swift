@@ -20,6 +20,8 @@ struct NameList: Sendable {
     /// Why a name is denied; nil where it is allowed.
     func denial(of name: String, by bound: String) -> String? {
         if matches(deny, name) { return "\(name) is denied by \(bound)" }
+        // The usual case needs no other name of a GPU class.
+        if deny.isEmpty, allow.isEmpty || matches(allow, name) { return nil }
         let aliases = comparison == .gpuClass ? GPUClassNames.all(of: name).dropFirst() : []
         if let alias = aliases.first(where: deny.matchesName) {
             return "\(name), which is \(alias), is denied by \(bound)"

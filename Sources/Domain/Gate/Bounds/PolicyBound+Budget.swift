@@ -5,9 +5,9 @@ extension PolicyBound {
     /// The amounts of a budget. A change that costs nothing more is never denied by them.
     static let amounts: [PolicyBound] = [
         PolicyBound(budget: "maxPerTask", \.maxPerTask, kind: .hourlyBudget) { limit, budget in
-            limited(limit, "changes that add more than \(limit.text) \(budget.currency) per hour", per: .policy) {
-                taskFindings(limit, budget, $0, $1)
-            }
+            limited(
+                limit, "changes that add more than \(limit.text) \(budget.currency) per hour", per: .policy,
+                findings: { taskFindings(limit, budget, $0, $1) })
         },
         PolicyBound(budget: "maxHourly", \.maxHourly, kind: .hourlyBudget) { limit, budget in
             limited(
@@ -29,20 +29,22 @@ extension PolicyBound {
         let charge = budget.chargesRunning ? ", counting the nodes that run in autoscaled pools" : ""
         return limited(
             limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.per.pools)\(charge)",
-            per: budget.per
-        ) { total, bound in
-            WindowCheck(kind, limit: limit, of: total).map { windowFindings($0, budget, total, bound) } ?? []
-        }
+            per: budget.per,
+            findings: { total, bound in
+                WindowCheck(kind, limit: limit, of: total).map { windowFindings($0, budget, total, bound) } ?? []
+            })
     }
 
     private static func limited(
         _ limit: Money, _ denied: String, per scope: BudgetScope,
-        overrun: @escaping @Sendable (PolicyLedger) -> String? = { _ in nil },
+        overrun: (@Sendable (PolicyLedger) -> String?)? = nil,
         findings: @escaping @Sendable (PolicyTotal, String) -> [TotalCheck.Finding]
     ) -> BoundLimit {
-        BoundLimit(
-            denies: [denied], problems: limit < .zero ? ["must not be negative"] : [],
-            checks: [.total(TotalCheck(measure: .cost, per: scope, findings: findings, overrun: overrun))])
+        let check = TotalCheck(
+            measure: .cost, per: scope, ceiling: overrun.map { _ in Int128(limit.millionths) }, findings: findings
+        ) { overrun?($0) }
+        return BoundLimit(
+            denies: [denied], problems: limit < .zero ? ["must not be negative"] : [], checks: [.total(check)])
     }
 
     private static func taskFindings(
@@ -81,7 +83,7 @@ extension PolicyBound {
     private static func rateOverrun(_ limit: Money, _ budget: Budget, _ ledger: PolicyLedger) -> String? {
         var (cost, place) = (ledger.hourlyAdmitted, "")
         if budget.per != .policy {
-            let largest = ledger.largest(.cost, per: budget.per)
+            let largest = ledger.largest(.cost, per: budget.per, above: Int128(limit.millionths))
             cost = largest.map { Money(clamping: $0.amount) }
             place = largest?.scope.title.map { " for \($0)" } ?? ""
         }

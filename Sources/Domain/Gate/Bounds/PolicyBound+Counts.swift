@@ -13,7 +13,7 @@ extension PolicyBound {
         _ name: String, _ limit: @escaping @Sendable (PolicyBounds) -> Int?, of count: PoolCount, per scope: BudgetScope
     ) -> PolicyBound {
         PolicyBound(name, limit, kind: .gpuTotal, limits: LimitedField.size + [.pool("gpusPerNode")]) { limit, _ in
-            let check = TotalCheck(measure: .count(count), per: scope) { total, bound in
+            let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total, bound in
                 if total.raise > 0, let problem = total.problem {
                     return [.denied("the \(count.unit) that \(bound) limits are unknown: \(problem)")]
                 }
@@ -26,9 +26,7 @@ extension PolicyBound {
                         """)
                 ]
             } overrun: { ledger in
-                guard let largest = ledger.largest(.count(count), per: scope), largest.amount > Int128(limit) else {
-                    return nil
-                }
+                guard let largest = ledger.largest(.count(count), per: scope, above: Int128(limit)) else { return nil }
                 let place = largest.scope.title.map { " in \($0)" } ?? ""
                 return
                     "\(largest.amount) \(count.unit) are committed\(place), more than the \(limit) of spec.bounds.\(name)"

@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 /// One bound of a GuardPolicy: its name, the fields that it limits, its checks, and its text for people.
 ///
@@ -85,11 +86,21 @@ public struct PolicyBound: Sendable {
 }
 
 /// A bound that a policy sets.
-struct SetBound: Sendable {
+final class SetBound: Sendable {
     let bound: PolicyBound
     let limit: BoundLimit
+    /// As messages name it: `maxGPUs of policy gpu-guard`.
+    let title: String
 
-    static func all(in spec: GuardPolicySpec) -> [SetBound] {
-        PolicyBound.all.compactMap { bound in bound.limit(spec).map { SetBound(bound: bound, limit: $0) } }
+    private init(_ bound: PolicyBound, limit: BoundLimit, of policy: String) {
+        self.bound = bound
+        self.limit = limit
+        title = "\(bound.name) of \(CompiledPolicy.title(of: policy))"
+    }
+
+    static func all(of policy: GuardPolicy) -> [SetBound] {
+        PolicyBound.all.compactMap { bound in
+            bound.limit(policy.spec).map { SetBound(bound, limit: $0, of: policy.metadata.name) }
+        }
     }
 }

@@ -22,43 +22,34 @@ struct PolicyTotal {
     /// Why it is not known what the request adds; nil where it is.
     private(set) var unknownIncrease: ChangeProblem?
     private var hasWorkloads = false
-    private let measure: Measure
+    let measure: Measure
     /// What the days and months of a budget that charges what runs count; nil for any other total.
     private var running: (before: ChargedCost, after: ChargedCost)?
 
     init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, input: GateInput) {
         (self.policy, self.measure, self.scope, context) = (policy, measure, scope, input.context)
-        let commitments = context.commitments
-        let ledger = commitments.ledger(of: policy)
-        var others = commitments.forecast(measure, of: scope, ledger)
+        let ledger = context.commitments.ledger(of: policy)
+        var others = context.commitments.forecast(measure, of: scope, ledger)
         var unpriced = ledger.unpriced
         var endings = ledger.endings
-        var changed: Set<ObjectKey> = []
-        for change in input.changes {
-            guard case .pool(let before, let after) = change.content else { continue }
-            let key = ObjectKey(namespace: input.request.namespace, name: change.change.target)
-            guard changed.insert(key).inserted else { continue }
-            let entry = commitments.entry(key)
-            if let entry, ledger.counts(entry.pool) {
-                others.add(entry.forecast(measure, of: scope, from: commitments.dates), times: -1)
+        for pool in input.pools {
+            if let entry = pool.committed, ledger.counts(entry) {
+                others.add(entry.forecast(measure, of: scope), times: -1)
                 for (index, later) in entry.laterCosts.enumerated() where later.ending != nil {
                     endings[index + 1] -= 1
                 }
                 if !entry.cost.problems.isEmpty { unpriced -= 1 }
             }
-            let isCounted = policy.spec?.match.covers(
-                .gpuNodePool, labels: change.change.labels, unknown: change.change.unprovenLabels,
-                namespace: key.namespace, namespaceLabels: input.request.namespaceLabels)
-            if isCounted ?? true {
-                if let pool = input.pools[key] { add(pool) }
-                increase += value(of: after) - value(of: change.released == nil ? before : nil)
-            }
+            let isCounted = policy.match.covers(
+                .gpuNodePool, labels: pool.change.change.labels, unknown: pool.change.change.unprovenLabels,
+                namespace: pool.key.namespace, namespaceLabels: input.request.namespaceLabels)
+            if isCounted { add(pool) }
         }
         forecastBefore.add(others)
         forecastAfter.add(others)
         // Closing lowers only pools.
         if measure == .closable || measure == .closing { return }
-        add(WorkloadTotal(of: policy, measure, for: scope, input: input))
+        if !input.workloads.isEmpty { add(WorkloadTotal(of: policy, measure, for: scope, input: input)) }
         guard measure == .cost else { return }
         if let budget = policy.spec?.budget, budget.chargesRunning, budget.per == scope.per {
             let closable = PolicyTotal(of: policy, .closable, for: scope, input: input)
@@ -68,12 +59,16 @@ struct PolicyTotal {
                 ChargedCost(forecastAfter, closable: closable.forecastAfter, closing: closing.forecastAfter)
             )
         }
-        if let index = endings.indices.first(where: { endings[$0] > 0 }),
-            let (key, problem) = commitments.ending(index, without: changed, ledger)
+        var changed: Set<ObjectKey> { Set(input.pools.map(\.key)) }
+        if let index = endings.firstIndex(where: { $0 > 0 }),
+            let (key, problem) = context.commitments.ending(index, without: changed, ledger)
         {
-            note(commitments.dates[index], Self.message(key, problem))
+            note(context.commitments.dates[index], Self.message(key, problem))
         }
-        if problem == nil, unpriced > 0 { problem = Self.firstProblem(in: commitments, without: changed, ledger) }
+        if problem == nil, unpriced > 0, let (key, first) = context.commitments.firstUnpriced(without: changed, ledger)
+        {
+            problem = Self.message(key, first)
+        }
     }
 
     /// Workloads count with today's prices on later dates, too.
@@ -90,13 +85,13 @@ struct PolicyTotal {
 
     /// Adds a pool that the request changes.
     private mutating func add(_ pool: ChangedPool) {
-        let dates = context.commitments.dates
-        forecastBefore.add(pool.before.forecast(measure, of: scope, from: dates))
-        forecastAfter.add(pool.after.forecast(measure, of: scope, from: dates))
+        forecastBefore.add(pool.before.forecast(measure, of: scope))
+        forecastAfter.add(pool.after.forecast(measure, of: scope))
+        increase += pool.increase(of: measure)
         guard measure == .cost else { return }
-        problem = problem ?? pool.after.cost.problems.first.map { Self.message(pool.after.pool.key, $0) }
-        for (date, later) in zip(dates.dropFirst(), pool.after.laterCosts) {
-            if let problem = later.ending { note(date, Self.message(pool.after.pool.key, problem)) }
+        problem = problem ?? pool.after.cost.problems.first.map { Self.message(pool.key, $0) }
+        for (date, later) in zip(context.commitments.dates.dropFirst(), pool.after.laterCosts) {
+            if let problem = later.ending { note(date, Self.message(pool.key, problem)) }
         }
     }
 
@@ -116,26 +111,7 @@ struct PolicyTotal {
     /// What the request adds, with reservations.
     var raise: Int128 { after - before }
 
-    /// The first by name, so that the message does not depend on the order of pools.
-    private static func firstProblem(
-        in commitments: Commitments, without changed: Set<ObjectKey>, _ ledger: PolicyLedger
-    ) -> String? {
-        let key = commitments.unpriced.lazy.filter { key in
-            !changed.contains(key) && commitments.entry(key).map { ledger.counts($0.pool) } == true
-        }.min()
-        guard let key, let problems = commitments.entry(key)?.cost.problems else { return nil }
-        return problems.min { $0.message < $1.message }.map { message(key, $0) }
-    }
-
     private static func message(_ key: ObjectKey, _ problem: PriceProblem) -> String {
         "GPUNodePool \(key): \(problem.message)"
-    }
-
-    private func value(of spec: GPUNodePoolSpec?) -> Int128 {
-        switch measure {
-        case .count(let count): spec.map(count.value) ?? 0
-        case .cost: context.prices.knownMillionths(of: spec)
-        case .closable, .closing: 0
-        }
     }
 }

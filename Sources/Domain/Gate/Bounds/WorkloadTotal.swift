@@ -62,9 +62,8 @@ struct WorkloadTotal {
 extension CompiledPolicy {
     /// Whether the policy may limit the GPUs or the cost of workloads of a kind.
     public func limitsWorkloads(of kind: TargetKind, in namespace: String) -> Bool {
-        let hasTotals = bounds.flatMap(\.limit.checks).contains { if case .total = $0 { true } else { false } }
-        let kinds = spec?.match.kinds ?? []
-        return hasTotals && (kinds.isEmpty || kinds.contains(kind)) && covers(namespace: namespace, labels: nil)
+        !totalChecks.isEmpty && (match.kinds.isEmpty || match.kinds.contains(kind))
+            && covers(namespace: namespace, labels: nil)
     }
 
     /// The workloads that count to this policy now.

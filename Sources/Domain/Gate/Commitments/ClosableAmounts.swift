@@ -10,6 +10,7 @@ struct ClosableAmounts: Sendable {
 
     /// Nil for a pool that reserves its size in every budget.
     init?(of pool: Commitments.Pool, _ whole: PoolAmounts, value: (GPUNodePoolSpec) -> Int128) {
+        if pool.admitted?.isClosable(autoscaled: pool.autoscaled) == false { return nil }
         var specs = [pool.admitted, pool.base, pool.reserved].compactMap(\.self) + pool.claims.map(\.spec)
         // The nodes of a pool that is being deleted go as they would have gone before.
         if specs.isEmpty, let last = pool.followed { specs = [last] }

@@ -135,6 +135,7 @@ extension Commitments.Pool {
     }
 
     var leases: [Commitments.Lease] {
+        if claims.isEmpty, activeLeases.isEmpty { return [] }
         let beneath = nodesBeneathLeases
         let removalTime = (base ?? self.admitted).map(\.removalTime) ?? .seconds(0)
         func gone(after end: Timestamp) -> Timestamp? { removalTime.map { end + $0.duration } }

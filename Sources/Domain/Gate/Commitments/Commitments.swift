@@ -7,47 +7,19 @@ import KubeCore
 /// A value that is cheap to copy and to change by one pool. It keeps the totals of the policies that it is prepared for: a
 /// pool is priced when it is added, and not for each request.
 public struct Commitments: Sendable {
-    struct Entry: Sendable {
-        let pool: Pool
-        /// With the prices that are in force.
-        let cost: PoolCost
-        /// With the prices of each later date.
-        let laterCosts: [PoolCost]
-        private let counts: [PoolCount: PoolAmounts]
-
-        /// - Parameter timeline: the prices from now on; with none, everything costs nothing.
-        init(_ pool: Pool, _ timeline: [PriceTable]) {
-            self.pool = pool
-            cost = PoolCost(of: pool, prices: timeline.first)
-            laterCosts = timeline.dropFirst().map { PoolCost(of: pool, prices: $0) }
-            counts = Dictionary(
-                uniqueKeysWithValues: PoolCount.allCases.map { count in
-                    (count, PoolAmounts(of: pool, running: count.running(in: pool), value: count.value))
-                })
-        }
-
-        func forecast(_ measure: Measure, of scope: SpendScope, from dates: [Timestamp]) -> CostForecast {
-            switch measure {
-            case .cost: CostForecast(([cost] + laterCosts).map { $0.amounts.hourly(of: scope) }, from: dates)
-            case .closable:
-                CostForecast(([cost] + laterCosts).map { $0.closable?.hourly(of: scope) ?? .nothing }, from: dates)
-            case .closing:
-                CostForecast(([cost] + laterCosts).map { $0.closable?.closing(of: scope) ?? .nothing }, from: dates)
-            // A number of things does not depend on prices.
-            case .count(let count): CostForecast([counts[count]?.hourly(of: scope) ?? .nothing], from: dates)
-            }
-        }
-    }
-
     // Trees share what has not changed: each decision copies the commitments and changes one pool.
     private var entries: TreeDictionary<ObjectKey, Entry> = [:]
     /// Pools with a missing price.
-    private(set) var unpriced: TreeSet<ObjectKey> = []
+    private var unpriced: SortedKeys = SortedKeys()
+    /// For each later date, the pools that have no price from then on.
+    private var ending: [SortedKeys] = []
     /// Pools that govern an existing object, or will.
     private(set) var references: TreeSet<ObjectKey> = []
     private var prices: PriceTable?
     /// These prices, and those that are known for later dates.
     private(set) var timeline: [PriceTable] = []
+    /// When each of these prices begins.
+    private(set) var dates: [Timestamp] = []
     /// By the digest of the policy's content.
     private var ledgers: [String: PolicyLedger] = [:]
     /// How many pools were priced to make this value.
@@ -76,8 +48,12 @@ public struct Commitments: Sendable {
             } else {
                 references.remove(key)
             }
-            if new?.cost.problems.isEmpty ?? true { unpriced.remove(key) } else { unpriced.insert(key) }
-            for digest in ledgers.keys { ledgers[digest]?.replace(old, by: new) }
+            noteMissingPrices(of: key, new)
+            ledgers = ledgers.mapValues { ledger in
+                var ledger = ledger
+                ledger.replace(old, by: new)
+                return ledger
+            }
         }
     }
 
@@ -117,31 +93,34 @@ public struct Commitments: Sendable {
     func forecast(_ measure: Measure, of scope: SpendScope, _ ledger: PolicyLedger) -> CostForecast {
         if let sum = ledger.forecast(measure, of: scope) { return sum }
         var sum = CostForecast([], from: [])
-        for (_, entry) in entries where ledger.counts(entry.pool) {
-            sum.add(entry.forecast(measure, of: scope, from: dates))
+        for (_, entry) in entries where ledger.counts(entry) {
+            sum.add(entry.forecast(measure, of: scope))
         }
         return sum
     }
 
     /// The scopes that have a part in a pool without a price, of those that the ledger's policy matches.
     func unpricedScopes(_ per: BudgetScope, _ ledger: PolicyLedger) -> [SpendScope] {
-        unpriced.compactMap { entries[$0] }.filter { ledger.counts($0.pool) }.flatMap { $0.cost.amounts.scopes(per) }
+        unpriced.keys.compactMap { entries[$0] }.filter(ledger.counts).flatMap { $0.cost.amounts.scopes(per) }
     }
-
-    /// When each of the prices begins.
-    var dates: [Timestamp] { timeline.map(\.instant) }
 
     private mutating func appraise(at prices: PriceTable) {
         self.prices = prices
         timeline = prices.timeline
+        dates = timeline.map(\.instant)
         ledgers = [:]
-        unpriced = []
-        for key in entries.keys {
-            guard let pool = entries[key]?.pool else { continue }
-            let entry = appraise(pool)
+        unpriced = SortedKeys()
+        ending = dates.dropFirst().map { _ in SortedKeys() }
+        for (key, old) in entries {
+            let entry = appraise(old.pool)
             entries[key] = entry
-            if !entry.cost.problems.isEmpty { unpriced.insert(key) }
+            noteMissingPrices(of: key, entry)
         }
+    }
+
+    private mutating func noteMissingPrices(of key: ObjectKey, _ entry: Entry?) {
+        unpriced.set(key, isMember: entry?.cost.problems.isEmpty == false)
+        for index in ending.indices { ending[index].set(key, isMember: entry?.laterCosts[index].ending != nil) }
     }
 
     private mutating func appraise(_ pool: Pool) -> Entry {
@@ -149,13 +128,24 @@ public struct Commitments: Sendable {
         return Entry(pool, timeline)
     }
 
-    /// The first pool by name that has no price from a date on. Looks through all pools.
-    func ending(
-        _ index: Int, without changed: Set<ObjectKey>, _ ledger: PolicyLedger
-    ) -> (ObjectKey, PriceProblem)? {
-        let found = entries.lazy.filter { key, entry in
-            !changed.contains(key) && entry.laterCosts[index - 1].ending != nil && ledger.counts(entry.pool)
-        }.min { $0.key < $1.key }
-        return found.flatMap { key, entry in entry.laterCosts[index - 1].ending.map { (key, $0) } }
+    /// The first pool by name that has no price now, so that a message does not depend on the order of pools.
+    func firstUnpriced(without changed: Set<ObjectKey>, _ ledger: PolicyLedger) -> (ObjectKey, PriceProblem)? {
+        first(of: unpriced, without: changed, ledger).flatMap { entry in
+            entry.cost.problems.min { $0.message < $1.message }.map { (entry.pool.key, $0) }
+        }
+    }
+
+    /// The first pool by name that has no price from a date on.
+    func ending(_ index: Int, without changed: Set<ObjectKey>, _ ledger: PolicyLedger) -> (ObjectKey, PriceProblem)? {
+        first(of: ending[index - 1], without: changed, ledger).flatMap { entry in
+            entry.laterCosts[index - 1].ending.map { (entry.pool.key, $0) }
+        }
+    }
+
+    private func first(of pools: SortedKeys, without changed: Set<ObjectKey>, _ ledger: PolicyLedger) -> Entry? {
+        for key in pools.keys where !changed.contains(key) {
+            if let entry = entries[key], ledger.counts(entry) { return entry }
+        }
+        return nil
     }
 }

@@ -6,20 +6,19 @@ extension CompiledPolicy {
     ///
     /// - Parameter labels: nil where they are not known.
     public func covers(namespace: String, labels: [String: String]?) -> Bool {
-        spec.map { $0.match.namespaceAnswer(namespace, labels: labels) != .no } ?? true
+        match.namespaceAnswer(namespace, labels: labels) != .no
     }
 
     /// Whether the policy matches an object, for any requester.
     public func covers(
         _ kind: TargetKind, labels: [String: String], namespace: String, namespaceLabels: [String: String]?
     ) -> Bool {
-        spec?.match.covers(kind, labels: labels, namespace: namespace, namespaceLabels: namespaceLabels) ?? true
+        match.covers(kind, labels: labels, namespace: namespace, namespaceLabels: namespaceLabels)
     }
 
     /// Whether the policy matches what an agent does in a namespace, whatever the target. Unknown labels match.
     public func covers(_ agent: RequestingAgent?, in namespace: String, labels: [String: String]?) -> Bool {
-        spec.map { min($0.match.namespaceAnswer(namespace, labels: labels), $0.match.agentAnswer(agent)) != .no }
-            ?? true
+        min(match.namespaceAnswer(namespace, labels: labels), match.agentAnswer(agent)) != .no
     }
 
     /// Whether the policy's `match` may match a request; its match conditions are not evaluated.
@@ -29,7 +28,7 @@ extension CompiledPolicy {
 
     /// Whether the policy may match the requester, agent and namespace of a request, whatever it changes.
     public func mayBeAbout(requesterOf request: ChangeRequest) -> Bool {
-        spec.map { $0.match.answer(for: request) != .no } ?? true
+        match.answer(for: request) != .no
     }
 
     /// The sums of the pools that the policy matches; nil where the commitments are not prepared for the policy.
@@ -61,10 +60,6 @@ public struct CommittedTotals: Sendable, Hashable {
             clamping: workloads.reduce(ledger.forecast(.count(.gpus), of: .all)?.now.peak ?? 0) { $0 + Int128($1.gpus) }
         )
         hourlyAdmitted = ledger.hourlyAdmitted.map { pools in workloads.reduce(pools) { $0 + $1.hourly } }
-        overruns =
-            policy.enforcement == .enforce
-            ? policy.bounds.flatMap(\.limit.checks).compactMap { check in
-                if case .total(let total) = check { total.overrun(ledger) } else { nil }
-            } : []
+        overruns = policy.isEnforced ? policy.totalChecks.compactMap { $0.overrun(ledger) } : []
     }
 }

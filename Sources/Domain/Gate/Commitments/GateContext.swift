@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 /// The surroundings of a request: policies, prices, committed pools, spending, and the time.
-public struct GateContext: Sendable {
+public final class GateContext: Sendable {
     public let policies: PolicySet
     public let prices: PriceTable
     public let commitments: Commitments

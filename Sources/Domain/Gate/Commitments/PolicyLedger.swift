@@ -3,16 +3,9 @@ import KubeCore
 
 /// The sums of all pools that one policy matches, kept up to date while pools come, change and go.
 struct PolicyLedger: Sendable {
-    /// One sum: of a measure, over the pools of a scope.
-    private struct Key: Hashable {
-        var measure: Measure
-        var scope: SpendScope
-    }
-
-    private let match: PolicyMatch?
+    private let policy: CompiledPolicy
     /// The sums that the policy's bounds need, and those that its status reports.
-    private let kept: [Measure: Set<BudgetScope>]
-    private var sums: [Key: CostForecast] = [:]
+    private var kept: [ScopeSums] = []
     private let dates: [Timestamp]
     private(set) var pools = 0
     /// For each date, how many pools have no price from then on.
@@ -26,42 +19,38 @@ struct PolicyLedger: Sendable {
     init(_ policy: CompiledPolicy, dates: [Timestamp]) {
         self.dates = dates
         endings = dates.map { _ in 0 }
-        match = policy.spec?.match
+        self.policy = policy
         // Rules in CEL read the budget's sum, too.
         let perBudget = policy.spec?.budget?.per ?? .policy
-        var kept: [Measure: Set<BudgetScope>] = [.cost: [.policy, perBudget], .count(.gpus): [.policy]]
-        if policy.spec?.budget?.chargesRunning == true {
-            (kept[.closable], kept[.closing]) = ([perBudget], [perBudget])
+        var wanted: [(Measure, BudgetScope)] = [(.cost, .policy), (.cost, perBudget), (.count(.gpus), .policy)]
+        if policy.spec?.budget?.chargesRunning == true { wanted += [(.closable, perBudget), (.closing, perBudget)] }
+        wanted += policy.totalChecks.map { ($0.measure, $0.per) }
+        for (measure, per) in wanted where place(of: measure, per: per) == nil {
+            let ceilings = policy.totalChecks.filter { $0.measure == measure && $0.per == per }.compactMap(\.ceiling)
+            kept.append(ScopeSums(of: measure, per: per, ceiling: ceilings.min()))
         }
-        for case .total(let check) in policy.bounds.flatMap(\.limit.checks) {
-            kept[check.measure, default: []].insert(check.per)
-        }
-        self.kept = kept
+    }
+
+    private func place(of measure: Measure, per: BudgetScope) -> Int? {
+        kept.indices.first { kept[$0].measure == measure && kept[$0].per == per }
     }
 
     /// Whether the policy matches the pool. A policy that cannot be read matches all.
-    func counts(_ pool: Commitments.Pool) -> Bool {
-        match?.covers(
-            .gpuNodePool, labels: pool.labels, namespace: pool.key.namespace, namespaceLabels: pool.namespaceLabels)
-            ?? true
+    func counts(_ entry: Commitments.Entry) -> Bool {
+        policy.match.covers(
+            .gpuNodePool, labels: entry.pool.labels, namespace: entry.pool.key.namespace,
+            namespaceLabels: entry.pool.namespaceLabels)
     }
 
     mutating func replace(_ old: Commitments.Entry?, by new: Commitments.Entry?) {
-        if let old, counts(old.pool) { add(old, times: -1) }
-        if let new, counts(new.pool) { add(new, times: 1) }
+        if let old, counts(old) { add(old, times: -1) }
+        if let new, counts(new) { add(new, times: 1) }
     }
 
     private mutating func add(_ entry: Commitments.Entry, times sign: Int) {
         pools += sign
         for (index, later) in entry.laterCosts.enumerated() where later.ending != nil { endings[index + 1] += sign }
-        for (measure, scopes) in kept {
-            for scope in scopes.flatMap(entry.cost.amounts.scopes) {
-                let key = Key(measure: measure, scope: scope)
-                var sum = sums[key] ?? CostForecast([], from: [])
-                sum.add(entry.forecast(measure, of: scope, from: dates), times: Int128(sign))
-                sums[key] = sum.isNothing ? nil : sum
-            }
-        }
+        for index in kept.indices { kept[index].add(entry, times: Int128(sign)) }
         admittedCost += entry.cost.admitted * Int128(sign)
         if !entry.cost.isAdmittedPriced { unpricedAdmitted += sign }
         if !entry.cost.problems.isEmpty { unpriced += sign }
@@ -69,20 +58,20 @@ struct PolicyLedger: Sendable {
 
     /// The sum for a scope; nil where the policy does not keep it.
     func forecast(_ measure: Measure, of scope: SpendScope) -> CostForecast? {
-        guard kept[measure]?.contains(scope.per) == true else { return nil }
-        return sums[Key(measure: measure, scope: scope)] ?? CostForecast(dates.map { _ in .nothing }, from: dates)
+        guard let place = place(of: measure, per: scope.per) else { return nil }
+        return kept[place][scope] ?? CostForecast(dates.map { _ in .nothing }, from: dates)
     }
 
     /// The scopes whose sum is not zero.
     func scopes(of measure: Measure, per: BudgetScope) -> Set<SpendScope> {
-        Set(sums.keys.filter { $0.measure == measure && $0.scope.per == per }.map(\.scope))
+        place(of: measure, per: per).map { kept[$0].scopes } ?? []
     }
 
-    /// The scope with the largest sum now; nil where none has any.
-    func largest(_ measure: Measure, per: BudgetScope) -> (scope: SpendScope, amount: Int128)? {
-        sums.filter { $0.key.measure == measure && $0.key.scope.per == per && $0.key.scope.hasOwner }
-            .map { (scope: $0.key.scope, amount: $0.value.now.peak) }
-            .max { ($0.amount, $1.scope) < ($1.amount, $0.scope) }
+    /// The scope with the largest sum now, if that exceeds the limit.
+    ///
+    /// - Parameter limit: the `ceiling` of one of the policy's checks on this sum.
+    func largest(_ measure: Measure, per: BudgetScope, above limit: Int128) -> (scope: SpendScope, amount: Int128)? {
+        place(of: measure, per: per).flatMap { kept[$0].largest(above: limit) }
     }
 
     /// The cost of admitted pools, without reservations; nil where a price is missing.

@@ -34,26 +34,38 @@ struct PoolAmounts: Sendable, Hashable {
         let running = max(running, machines.places)
         base = Share(amount: 0, isBase: true, agent: pool.agent, task: pool.task)
         let admitted = pool.admitted.map(value) ?? 0
-        let own = pool.base ?? pool.admitted
-        let ownAmount = own == pool.admitted ? admitted : own.map(value) ?? 0
+        let ownAmount = pool.base.map(value) ?? admitted
         // Without leases no time matters.
-        let lasting = own?.effectiveSpec(leases: [], scaleDowns: pool.scaleDowns, at: Timestamp(seconds: 0))
-        let lastingAmount = lasting == own ? ownAmount : lasting.map(value) ?? 0
+        let lastingAmount =
+            pool.scaleDowns.isEmpty
+            ? ownAmount
+            : (pool.base ?? pool.admitted).map {
+                value($0.effectiveSpec(leases: [], scaleDowns: pool.scaleDowns, at: Timestamp(seconds: 0)))
+            } ?? 0
         // Nodes that a scale-down removes cost their owner until they are gone.
         base.amount = max(lastingAmount, min(ownAmount, running))
 
         let claims = pool.lastingClaims
         shares = claims.map { Share(amount: value($0.spec), isBase: true, agent: $0.agent, task: $0.task) }
+        addLeases(of: pool, over: claims, value)
+        let most = shares.reduce(base.amount) { max($0, $1.amount) }
+        excess = max(most, admitted, running) - most + machines.extra
+    }
+
+    /// Each of the bases can be the one under a lease.
+    private mutating func addLeases(
+        of pool: Commitments.Pool, over claims: [Commitments.Claim], _ value: (GPUNodePoolSpec) -> Int128
+    ) {
+        let leases = pool.leases
+        if leases.isEmpty { return }
+        let own = pool.base ?? pool.admitted
         let ownClaim = own.map { Commitments.Claim(pool: pool.key, spec: $0, agent: pool.agent, task: pool.task) }
         let bases = [ownClaim].compactMap(\.self) + claims
-        // Each of the bases can be the one under the lease.
-        for lease in pool.leases {
+        for lease in leases {
             for base in bases {
                 add(lease, over: base, isAsAsked: own.map(base.spec.hasSameNodes(as:)) ?? true, value)
             }
         }
-        let most = shares.reduce(base.amount) { max($0, $1.amount) }
-        excess = max(most, admitted, running) - most + machines.extra
     }
 
     /// Adds a lease over one base. The lease pays for the nodes that it adds, and the base for those beneath. A lease pays
@@ -101,9 +113,12 @@ struct PoolAmounts: Sendable, Hashable {
         return hourly
     }
 
-    /// The scopes that have a part in it.
-    func scopes(_ per: BudgetScope) -> Set<SpendScope> {
-        Set(([base] + shares).map { SpendScope(per, namespace: namespace, agent: $0.agent, task: $0.task) })
+    /// The scopes that have a part in it, each once.
+    func scopes(_ per: BudgetScope) -> [SpendScope] {
+        ([base] + shares).reduce(into: []) { scopes, share in
+            let scope = SpendScope(per, namespace: namespace, agent: share.agent, task: share.task)
+            if !scopes.contains(scope) { scopes.append(scope) }
+        }
     }
 }
 

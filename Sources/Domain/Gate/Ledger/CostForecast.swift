@@ -21,6 +21,10 @@ struct CostForecast: Sendable, Hashable {
     var isNothing: Bool { pieces.allSatisfy(\.hourly.isNothing) }
 
     mutating func add(_ other: CostForecast, times sign: Int128 = 1) {
+        if pieces.isEmpty, sign == 1 {
+            pieces = other.pieces
+            return
+        }
         if pieces.isEmpty { pieces = other.pieces.map { Piece(from: $0.from, hourly: .nothing) } }
         for (index, piece) in other.pieces.enumerated() where pieces.indices.contains(index) {
             pieces[index].hourly.add(piece.hourly, times: sign)

@@ -31,6 +31,7 @@ struct HourlyCost: Sendable, Hashable {
 
     mutating func add(_ other: HourlyCost, times sign: Int128 = 1) {
         lasting += other.lasting * sign
+        if other.ending.isEmpty { return }
         for (until, amount) in other.ending {
             let sum = ending[until, default: 0] + amount * sign
             ending[until] = sum == 0 ? nil : sum

@@ -16,7 +16,10 @@ public enum GPUClassNames {
         known.flatMap { names in names.map { ($0, names) } }, uniquingKeysWith: { first, _ in first })
 
     /// Every name of the class, `name` first.
-    public static func all(of name: String) -> [String] { [name] + (sets[name] ?? []).filter { $0 != name } }
+    public static func all(of name: String) -> [String] {
+        guard let names = sets[name] else { return [name] }
+        return names.first == name ? names : [name] + names.filter { $0 != name }
+    }
 
     /// Whether both are names of one class.
     public static func areSame(_ one: String, _ other: String) -> Bool {

@@ -8,8 +8,11 @@ struct NamePattern: Sendable, Hashable {
 
     /// Takes at most time in proportion to the product of both lengths.
     func matches(_ name: String) -> Bool {
-        let pattern = Array(text.utf8)
-        let name = Array(name.utf8)
+        var (text, name) = (text, name)
+        return text.withUTF8 { pattern in name.withUTF8 { Self.matches(pattern, $0) } }
+    }
+
+    private static func matches(_ pattern: UnsafeBufferPointer<UInt8>, _ name: UnsafeBufferPointer<UInt8>) -> Bool {
         let star = UInt8(ascii: "*")
         var (at, position) = (0, 0)
         var (afterStar, resume) = (-1, 0)

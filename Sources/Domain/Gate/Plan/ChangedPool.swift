@@ -2,33 +2,56 @@ import InterlockAPI
 import KubeCore
 
 /// A pool that a request changes, as it counts before and after. It is made once for all policies that add it to a total.
-///
-/// A class, because a dictionary reserves room for up to three times its values, and these have kilobytes.
 final class ChangedPool: Sendable {
+    let key: ObjectKey
+    let change: DecodedChange
+    /// As the totals have it; nil for a pool that they do not know.
+    let committed: Commitments.Entry?
     let before: Commitments.Entry
     let after: Commitments.Entry
+    /// What the request adds to the admitted pool.
+    private let increase: (cost: Int128, counts: [(count: PoolCount, amount: Int128)])
 
-    init(before: Commitments.Entry, after: Commitments.Entry) {
-        self.before = before
-        self.after = after
+    private init(
+        _ key: ObjectKey, from old: GPUNodePoolSpec?, to new: GPUNodePoolSpec?, by change: DecodedChange,
+        of request: ChangeRequest, _ context: GateContext
+    ) {
+        self.key = key
+        self.change = change
+        let timeline = context.commitments.timeline
+        committed = context.commitments.entry(key)
+        if let committed, let old, committed.pool.admitted == old {
+            before = committed
+        } else {
+            let known = committed?.pool ?? Commitments.Pool(key: key, namespaceLabels: nil, admitted: nil)
+            before = Commitments.Entry(known.before(old), timeline)
+        }
+        after = Commitments.Entry(before.pool.after(new, by: request, at: context.now), timeline)
+        let old = change.released == nil ? old : nil
+        increase = (
+            context.prices.knownMillionths(of: new) - context.prices.knownMillionths(of: old),
+            PoolCount.allCases.map { ($0, (new.map($0.value) ?? 0) - (old.map($0.value) ?? 0)) }
+        )
     }
 
-    static func all(
-        in changes: [DecodedChange], of request: ChangeRequest, _ context: GateContext
-    ) -> [ObjectKey: ChangedPool] {
-        var pools: [ObjectKey: ChangedPool] = [:]
-        for change in changes {
-            guard case .pool(let before, let after) = change.content else { continue }
-            let key = ObjectKey(namespace: request.namespace, name: change.change.target)
-            guard pools[key] == nil else { continue }
-            let known = context.commitments[key] ?? Commitments.Pool(key: key, namespaceLabels: nil, admitted: nil)
-            let unchanged = known.before(before)
-            pools[key] = ChangedPool(
-                before: Commitments.Entry(unchanged, context.commitments.timeline),
-                after: Commitments.Entry(
-                    unchanged.after(after, by: request, at: context.now), context.commitments.timeline))
+    /// Without reservations.
+    func increase(of measure: Measure) -> Int128 {
+        switch measure {
+        case .cost: increase.cost
+        case .count(let count): increase.counts.first { $0.count == count }?.amount ?? 0
+        case .closable, .closing: 0
         }
-        return pools
+    }
+
+    static func all(in changes: [DecodedChange], of request: ChangeRequest, _ context: GateContext) -> [ChangedPool] {
+        var names: Set<String> = []
+        return changes.compactMap { change in
+            guard case .pool(let before, let after) = change.content, names.insert(change.change.target).inserted else {
+                return nil
+            }
+            let key = ObjectKey(namespace: request.namespace, name: change.change.target)
+            return ChangedPool(key, from: before, to: after, by: change, of: request, context)
+        }
     }
 }
 

@@ -84,9 +84,11 @@ struct CostEstimate: Sendable {
     }
 
     private mutating func add(_ spec: GPUNodePoolSpec, of change: DecodedChange, prices: PriceTable) {
-        var needed = ["replicas", "gpuClass", "gpusPerNode", "capacityType"]
-        if !prices.isSameEverywhere(spec) { needed.append("region") }
-        if let field = change.change.unproven.first(where: { needed.contains($0.field) }) {
+        func isNeeded(_ unproven: UnprovenField) -> Bool {
+            ["replicas", "gpuClass", "gpusPerNode", "capacityType"].contains(unproven.field)
+                || unproven.field == "region" && !prices.isSameEverywhere(spec)
+        }
+        if let field = change.change.unproven.first(where: isNeeded) {
             unproven.append(
                 ChangeProblem("\(change.title): its cost is not known, because \(field.reason)", of: change.change))
             return

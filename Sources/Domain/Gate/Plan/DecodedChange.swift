@@ -3,8 +3,10 @@ import JSON
 import KubeCore
 
 /// A change with decoded specs, or the reason why they cannot be decoded.
-struct DecodedChange: Sendable {
-    /// Indirect: specs are large, and every policy has a copy of each change.
+///
+/// A class, because it is large and every policy reads it. `@unchecked`: only its initialisers set its properties.
+final class DecodedChange: @unchecked Sendable {
+    /// Indirect, because specs are large.
     indirect enum Content: Sendable {
         case pool(before: GPUNodePoolSpec?, after: GPUNodePoolSpec?)
         case agent(before: AgentConfigSpec?, after: AgentConfigSpec?)
@@ -31,10 +33,16 @@ struct DecodedChange: Sendable {
     private var sums: [StepSum] = []
     /// Every field of `/spec` that changes.
     let differences: [FieldDifference]
+    let hasChanges: Bool
+    /// For messages: `GPUNodePool h100-inference`.
+    let title: String
+    /// What bounds ask about, which is the same for all policies.
+    private(set) var extent: ChangeExtent = ChangeExtent()
 
     init(_ change: TargetChange) {
         self.change = change
-        content = Self.content(of: change)
+        title = "\(change.kind.name) \(change.target)"
+        content = Self.content(of: change, title: title)
         let after = change.operation == .delete ? nil : change.after
         pods = change.kind.isOwn ? nil : ObjectPods(in: after, of: change.kind)
         podsBefore = change.kind.isOwn ? nil : ObjectPods(in: change.before, of: change.kind)
@@ -42,10 +50,13 @@ struct DecodedChange: Sendable {
         differences = JSONDifference.between(before: change.before, after: after).map {
             FieldDifference(path: "/\(field)" + $0.path, from: $0.from, to: $0.to)
         }
+        hasChanges =
+            change.operation == .delete
+            ? change.targetUID != nil || change.before != nil : !differences.isEmpty || !change.unproven.isEmpty
     }
 
     /// With what depends on the cluster: the cost of a Job, the impact, and earlier steps.
-    init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
+    convenience init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
         self.init(request.changes[place])
         workload = workloads.changes[place]
         if change.operation == .run, let size = workload?.after {
@@ -56,12 +67,10 @@ struct DecodedChange: Sendable {
         }
         unlisted = ImpactTable.unlisted(in: self, of: request, context)
         if let sum = StepSum(self, of: request, in: context) { sums = [sum] }
+        extent = ChangeExtent(of: self, at: context.now)
     }
 
     var sum: StepSum? { sums.first }
-
-    /// For messages: `GPUNodePool h100-inference`.
-    var title: String { "\(change.kind.name) \(change.target)" }
 
     /// Why one of these fields is not known after the change; nil where all are.
     func unproven(_ fields: String...) -> String? {
@@ -102,13 +111,7 @@ struct DecodedChange: Sendable {
         return poolEffect
     }
 
-    var hasChanges: Bool {
-        change.operation == .delete
-            ? change.targetUID != nil || change.before != nil : !differences.isEmpty || !change.unproven.isEmpty
-    }
-
-    private static func content(of change: TargetChange) -> Content {
-        let title = "\(change.kind.name) \(change.target)"
+    private static func content(of change: TargetChange, title: String) -> Content {
         if change.operation != .delete, change.after == nil {
             return .unreadable("the spec of \(title) after the change is not known; plan it again")
         }

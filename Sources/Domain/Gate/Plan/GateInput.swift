@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 /// A request with the values that several rules need.
-struct GateInput: Sendable {
+final class GateInput: Sendable {
     let request: ChangeRequest
     let context: GateContext
     let changes: [DecodedChange]
@@ -10,7 +10,8 @@ struct GateInput: Sendable {
     let estimate: CostEstimate
     /// With the recent steps that nobody approved. Expressions see this one.
     let summedEstimate: CostEstimate
-    let pools: [ObjectKey: ChangedPool]
+    /// In the order of the request, each once.
+    let pools: [ChangedPool]
     let workloads: WorkloadSurvey
     /// For expressions; nil where no policy has any.
     let facts: RuleFacts?
@@ -20,7 +21,8 @@ struct GateInput: Sendable {
         self.context = context
         let workloads = WorkloadSurvey(of: request, in: context)
         self.workloads = workloads
-        changes = request.changes.indices.map { DecodedChange(at: $0, of: request, workloads, in: context) }
+        let changes = request.changes.indices.map { DecodedChange(at: $0, of: request, workloads, in: context) }
+        self.changes = changes
         impacts = changes.map(ImpactTable.impact)
         let isLease = request.lease != nil
         estimate = CostEstimate(of: changes, isLease: isLease, prices: context.prices, at: context.now)
@@ -32,7 +34,8 @@ struct GateInput: Sendable {
         pools = ChangedPool.all(in: changes, of: request, context)
         facts =
             context.policies.hasRules
-            ? RuleFacts(request, changes: changes, impacts: impacts, estimate: estimate) : nil
+            ? RuleFacts(request, changes: changes, impacts: impacts, estimate: estimate, summedEstimate: summedEstimate)
+            : nil
     }
 
     private static func summed(_ decoded: DecodedChange) -> DecodedChange {

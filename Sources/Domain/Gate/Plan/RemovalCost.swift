@@ -18,7 +18,9 @@ struct RemovalCost: Sendable {
                 old.replicas = replacement.most
                 overlap += prices.knownMillionths(of: old)
             }
-            let added = prices.timeline.map { $0.knownMillionths(of: after) - $0.knownMillionths(of: before) }.max()
+            var added: Int128? {
+                prices.timeline.map { $0.knownMillionths(of: after) - $0.knownMillionths(of: before) }.max()
+            }
             guard let time = after.removalTime else {
                 let beginsToWait = before?.waitsForPods == false && after.desiredReplicas > 0
                 if added ?? 0 > 0 || change.replacement != nil || beginsToWait {
@@ -26,7 +28,7 @@ struct RemovalCost: Sendable {
                 }
                 continue
             }
-            guard isLease, after.hasMachines, let added, added > 0 else { continue }
+            guard isLease, after.hasMachines, let added = added, added > 0 else { continue }
             afterLease = afterLease + ExactAmount(rate: added, seconds: (time.milliseconds + 999) / 1_000)
             let exception = after.enforcedDrainTime == nil ? "; a pod that cannot be evicted keeps its node longer" : ""
             assumptions.append("with \(time) to remove the nodes of \(change.title)\(exception)")

@@ -2,9 +2,10 @@ import CEL
 import InterlockAPI
 import JSON
 import KubeCore
+import Synchronization
 
 /// The values of one request for the expressions of all policies, and which of them are not known.
-struct RuleFacts: Sendable {
+final class RuleFacts: Sendable {
     /// A value that is not known, with the reason.
     struct Gap: Sendable {
         var attribute: Attribute
@@ -18,8 +19,25 @@ struct RuleFacts: Sendable {
     private let namespace: Value
     private let requester: Value
     private let gaps: [Gap]
+    private let summedEstimate: CostEstimate
 
-    init(_ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], estimate: CostEstimate) {
+    private struct Shared {
+        let subject: RuleEvaluator.Subject
+        let window: Int64
+        let activation: Activation
+    }
+
+    // A mutex, because a lazy variable keeps the input, and has to be Sendable.
+    private let shared = Mutex<[Shared]>([])
+    /// A Terraform plan has thousands of changes, and their values are not worth the memory.
+    private static let mostShared: Int = 64
+
+    /// - Parameter summedEstimate: with the recent steps that nobody approved. Expressions see this one.
+    init(
+        _ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], estimate: CostEstimate,
+        summedEstimate: CostEstimate
+    ) {
+        self.summedEstimate = summedEstimate
         targets = changes.map { RuleTarget($0, of: request) }
         let planned: [JSONValue] = zip(request.changes, impacts).map { change, impact in
             [
@@ -44,9 +62,32 @@ struct RuleFacts: Sendable {
         gaps = Self.gaps(of: request, estimate)
     }
 
-    /// The values for one change. The evaluator adds those of its policy.
-    func activation(of target: RuleTarget.View, in environment: Environment) -> Activation {
+    /// For policies that have no variables and do not read their budget: it is made once for all of them.
+    func sharedActivation(of subject: RuleEvaluator.Subject, window: DurationString) -> Activation {
+        let milliseconds = window.milliseconds
+        return shared.withLock { shared in
+            if let known = shared.firstIndex(where: { $0.subject == subject && $0.window == milliseconds }) {
+                return shared[known].activation
+            }
+            let activation = activation(of: subject, window: window, in: RuleEnvironment.base)
+            if shared.count == Self.mostShared { shared.removeLast() }
+            shared.append(Shared(subject: subject, window: milliseconds, activation: activation))
+            return activation
+        }
+    }
+
+    /// How many activations the policies share.
+    var sharedCount: Int { shared.withLock { $0.count } }
+
+    /// The values for one machine of one change. The evaluator adds those of its policy.
+    ///
+    /// - Parameter window: for the worst case of the cost.
+    func activation(of subject: RuleEvaluator.Subject, window: DurationString, in environment: Environment)
+        -> Activation
+    {
+        let target = targets[subject.change].view(ofMachine: subject.machine)
         var activation = Activation(environment)
+        activation["cost"] = RuleCost.value(summedEstimate, window: window)
         activation["object"] = target.object
         activation["oldObject"] = target.oldObject
         activation["plan"] = plan

@@ -30,6 +30,8 @@ struct WorkloadSurvey: Sendable {
         }
     }
 
+    var isEmpty: Bool { changes.isEmpty && others.isEmpty }
+
     /// In the order of the request.
     var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value) }
 

@@ -2,7 +2,9 @@ import InterlockAPI
 import KubeCore
 
 /// A policy ready for use, with its errors. Compiled once for each version of the policy.
-public struct CompiledPolicy: Sendable {
+///
+/// A class, like the other large values that each policy's review holds: copying them took longer than deciding.
+public final class CompiledPolicy: Sendable {
     public let name: String
     /// Nil where the policy could not be decoded.
     public let spec: GuardPolicySpec?
@@ -18,6 +20,17 @@ public struct CompiledPolicy: Sendable {
     public let budgetZone: (any TimeZoneRules)?
     /// Identifies the content. Policies that could not be decoded share one.
     public let contentDigest: String
+    /// A policy that cannot be read is enforced.
+    public let enforcement: Enforcement
+    let isEnforced: Bool
+    /// As messages name it: `policy gpu-guard`.
+    let title: String
+    /// A policy that cannot be read matches everything.
+    let match: PolicyMatch
+    /// The longest time that a person may take to approve.
+    let longestWindow: DurationString
+    /// The checks of `bounds` that limit a sum over pools.
+    let totalChecks: [TotalCheck]
 
     init(
         name: String, spec: GuardPolicySpec?, bounds: [SetBound] = [], problems: [PolicyProblem], rules: CompiledRules,
@@ -32,19 +45,21 @@ public struct CompiledPolicy: Sendable {
         self.bounds = bounds
         ignoredEntries = spec.map { EntryCheck($0, bounds).ignored } ?? []
         contentDigest = spec.map { ContentDigest.sha256($0.json) } ?? ""
+        enforcement = spec?.enforcement ?? .enforce
+        isEnforced = enforcement == .enforce
+        title = Self.title(of: name)
+        match = spec?.match ?? PolicyMatch()
+        longestWindow = (spec?.approvals.map(\.validFor).max()) ?? .hours(4)
+        totalChecks = bounds.flatMap(\.limit.checks).compactMap {
+            if case .total(let check) = $0 { check } else { nil }
+        }
     }
 
-    /// A policy that cannot be read is enforced.
-    public var enforcement: Enforcement { spec?.enforcement ?? .enforce }
+    static func title(of name: String) -> String { "policy \(name)" }
 
     /// Whether both have the same content, and so the same verdicts.
     public func isSame(as other: CompiledPolicy) -> Bool {
         name == other.name && contentDigest == other.contentDigest && problems == other.problems
-    }
-
-    /// The longest time that a person may take to approve.
-    var longestWindow: DurationString {
-        (spec?.approvals.map(\.validFor).max()) ?? .hours(4)
     }
 }
 
@@ -68,7 +83,7 @@ public struct PolicySet: Sendable {
     public static func compile(
         _ policy: GuardPolicy, zones: any TimeZoneDatabase = SystemTimeZones()
     ) -> CompiledPolicy {
-        let bounds = SetBound.all(in: policy.spec)
+        let bounds = SetBound.all(of: policy)
         var problems = PolicyCheck(policy.spec, bounds).problems
         let rules = CompiledRules(policy.spec, problems: &problems)
         let freezes = freezes(of: policy.spec, zones: zones, problems: &problems)

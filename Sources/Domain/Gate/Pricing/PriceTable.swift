@@ -163,21 +163,28 @@ public struct PriceTable: Sendable {
     private func price(of spec: GPUNodePoolSpec, at instant: Timestamp) -> Money? {
         if let price = spec.instanceType.flatMap({ best(.instanceType($0), for: spec, at: instant) }) { return price }
         // A price with the exact name of the class comes before one with another of its names.
-        let prices = GPUClassNames.all(of: spec.gpuClass).lazy.compactMap {
-            best(.gpuClass($0), for: spec, at: instant)
+        for name in GPUClassNames.all(of: spec.gpuClass) {
+            if let price = best(.gpuClass(name), for: spec, at: instant) { return price * max(1, spec.gpusPerNode) }
         }
-        return prices.first.map { $0 * max(1, spec.gpusPerNode) }
+        return nil
     }
 
     private func best(_ subject: Subject, for spec: GPUNodePoolSpec, at instant: Timestamp) -> Money? {
-        let candidates = (prices[subject] ?? []).filter { price in
-            (price.region == nil || price.region == spec.region)
-                && (price.capacityType == nil || price.capacityType == spec.capacityType)
-                && (price.from.map { $0 <= instant } ?? true) && (price.until.map { instant < $0 } ?? true)
+        var best: (specificity: Int, hourly: Money)?
+        for price in prices[subject] ?? [] {
+            var specificity = 0
+            if let region = price.region {
+                guard region == spec.region else { continue }
+                specificity += 1
+            }
+            if let capacityType = price.capacityType {
+                guard capacityType == spec.capacityType else { continue }
+                specificity += 1
+            }
+            guard price.from.map({ $0 <= instant }) ?? true, price.until.map({ instant < $0 }) ?? true else { continue }
+            if best.map({ $0 < (specificity, price.hourly) }) ?? true { best = (specificity, price.hourly) }
         }
-        let specificity = { (price: Price) in (price.region == nil ? 0 : 1) + (price.capacityType == nil ? 0 : 1) }
-        guard let most = candidates.map(specificity).max() else { return nil }
-        return candidates.filter { specificity($0) == most }.map(\.hourly).max()
+        return best?.hourly
     }
 
     private static func problem(of books: [PriceBook]) -> String? {

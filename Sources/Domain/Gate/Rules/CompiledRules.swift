@@ -32,10 +32,22 @@ struct CompiledRules: Sendable {
         var digest: String
     }
 
-    struct Approval: Sendable {
-        var rule: ApprovalRule
-        var when: RuleProgram
-        var digest: String
+    /// A class, because a rule is large, and each review reads it.
+    final class Approval: Sendable {
+        let rule: ApprovalRule
+        let when: RuleProgram
+        let digest: String
+        let requiresNoApproval: Bool
+        /// The condition as a verdict quotes it.
+        let quote: String
+
+        init(_ rule: ApprovalRule, when: RuleProgram) {
+            self.rule = rule
+            self.when = when
+            digest = ContentDigest.sha256(rule.terms)
+            requiresNoApproval = rule.requiresNoApproval
+            quote = String((PolicyReview.line(rule.when) ?? "").prefix(200))
+        }
     }
 
     private(set) var environment = RuleEnvironment.base
@@ -43,6 +55,8 @@ struct CompiledRules: Sendable {
     private(set) var conditions: [Condition] = []
     private(set) var validations: [Validation] = []
     private(set) var approvals: [Approval] = []
+    /// False only if no expression reads `budget`.
+    private(set) var mayReadBudget: Bool = false
 
     static let none = CompiledRules()
 
@@ -88,9 +102,10 @@ struct CompiledRules: Sendable {
         for (index, rule) in spec.approvals.enumerated() {
             let field = "spec.approvals[\(index)].when"
             guard let when = compiler.compile(rule.when, field, expecting: .bool) else { continue }
-            approvals.append(Approval(rule: rule, when: when, digest: ContentDigest.sha256(rule.terms)))
+            approvals.append(Approval(rule, when: when))
         }
         environment = compiler.environment
+        mayReadBudget = compiler.mayReadBudget
         problems += compiler.problems
         for (index, check) in (spec.verification?.checks ?? []).enumerated() {
             if check.job != nil {
@@ -110,6 +125,7 @@ struct CompiledRules: Sendable {
         var problems: [PolicyProblem] = []
         /// What the variables so far read.
         var variables: MachineFields = []
+        var mayReadBudget: Bool = false
         /// The most errors that are reported for one expression.
         private static let maximumProblems = 4
 
@@ -118,6 +134,9 @@ struct CompiledRules: Sendable {
         }
 
         mutating func compile(_ text: String, _ field: String, expecting type: ValueType? = nil) -> RuleProgram? {
+            // A name cannot be written in any other way.
+            let bytes = Array(text.utf8)
+            if bytes.indices.contains(where: { bytes[$0...].starts(with: "budget".utf8) }) { mayReadBudget = true }
             do throws(CompileError) {
                 let parsed = try environment.parse(Source(text))
                 return RuleProgram(

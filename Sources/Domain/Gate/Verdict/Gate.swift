@@ -10,22 +10,22 @@ public enum Gate {
     ///
     /// Every matching policy is checked, and the strictest decision wins. Nothing is thrown: missing or wrong input becomes a
     /// denial with a message. Takes time in proportion to the changes times the policies, for any number of committed pools.
-    /// Only the message about a missing price looks through all pools.
+    /// Only the message about a missing price looks through pools: those without one, up to the first that the policy matches.
     public static func assess(_ request: ChangeRequest, in context: GateContext) -> Assessment {
         let input = GateInput(request, in: context)
-        let matching = context.policies.policies.compactMap { PolicyScope($0, of: input) }
-        let enforced = matching.filter { $0.policy.enforcement == .enforce }.map { PolicyReview($0, of: input) }
-        let others = matching.filter { $0.policy.enforcement != .enforce }.map { PolicyReview($0, of: input) }
-        let window = input.window(of: enforced.map(\.policy))
+        var findings = PolicyFindings()
+        for policy in context.policies.policies {
+            if let scope = PolicyScope(policy, of: input) { findings.add(PolicyReview(scope, of: input)) }
+        }
+        let window = input.window(of: findings.enforced.map(\.policy))
 
         var rules = BuiltInRules.verdicts(for: input, worstCase: input.estimate.worstCase(over: window))
         rules += NodePoolGrants.denials(of: input)
-        rules += OpenKinds.denials(of: input, enforced.map(\.scope))
-        rules += OpenKinds.sandboxDenials(of: input, enforced.map(\.scope))
-        rules += enforced.flatMap(\.rules)
-        var requirements = enforced.flatMap(\.requirements)
-        let answered = enforced.reduce(into: Set()) { $0.formUnion($1.answered) }
-        if let impact = input.impact(except: answered), impact >= .high {
+        rules += OpenKinds.denials(of: input, findings.enforced)
+        rules += OpenKinds.sandboxDenials(of: input, findings.enforced)
+        rules += findings.rules
+        var requirements = findings.requirements
+        if let impact = input.impact(except: findings.answered), impact >= .high {
             let (verdict, requirement) = BuiltInRules.baseline(impact: impact)
             rules.append(verdict)
             requirements.append(requirement)
@@ -33,32 +33,27 @@ public enum Gate {
         if request.requester == nil, request.isRequesterUnknowable {
             requirements = requirements.map(\.askingOneForRequester)
         }
-        let contents = enforced.reduce(into: [:]) { $0.merge($1.contents) { first, _ in first } }
         for index in rules.indices where rules[index].decision == .requireApproval {
-            rules[index].content = contents[rules[index].name.description]
+            rules[index].content = findings.contents[rules[index].name.description]
         }
         var verdict = VerdictStatus()
         verdict.decision = rules.map(\.decision).max() ?? .allow
         verdict.rules = rules
-        verdict.warnings = others.filter { $0.policy.enforcement == .warn }.flatMap(\.rules)
+        verdict.warnings = findings.warnings
 
         var assessment = Assessment(
             plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
-            advisories: others.flatMap(\.rules))
-        assessment.uncounted = enforced.flatMap(\.uncountedDenials)
+            advisories: findings.advisories)
+        assessment.uncounted = findings.uncounted
         assessment.sumChangesAt = input.changes.compactMap { $0.sum?.until ?? $0.workload?.sumChangesAt }.min()
         assessment.uid = request.uid
         assessment.involved = InvolvedPerson.all(in: request, input.changes)
         assessment.identities = context.policies.identities
-        assessment.breakGlass = enforced.compactMap(\.offer)
-        assessment.autonomy = enforced.compactMap { review in
-            review.policy.spec?.autonomy.map { AutonomyTerms(policy: review.policy.name, limits: $0) }
-        }
-        assessment.verification = enforced.compactMap { review in
-            review.policy.spec?.verification.map { PolicyChecks(policy: review.policy.name, verification: $0) }
-        }
-        assessment.evidence = enforced.filter { $0.policy.spec?.evidence == .required }.map(\.policy.name)
-        assessment.subjects = (enforced + others).reduce(into: [:]) { $0.merge($1.subjects) { first, _ in first } }
+        assessment.breakGlass = findings.breakGlass
+        assessment.autonomy = findings.autonomy
+        assessment.verification = findings.verification
+        assessment.evidence = findings.evidence
+        assessment.subjects = findings.subjects
         return assessment
     }
 

@@ -80,10 +80,11 @@ extension PolicyReview {
         for approval in policy.rules.approvals {
             var reason: String?
             for (index, _) in scope.placed {
-                let subjects = scope.subjects(ofChange: index).filter { reason == nil || !answered.contains($0) }
+                var subjects = scope.subjects(ofChange: index)
+                if reason != nil { subjects.removeAll(where: answered.contains) }
                 for (subject, answer) in zip(subjects, evaluator.answers(approval.when, of: subjects)) {
                     let applies = answer != .fails && answer != .foreign
-                    if applies || approval.rule.requiresNoApproval { skipBaseline(for: subject) }
+                    if applies || approval.requiresNoApproval { skipBaseline(for: subject) }
                     guard reason == nil, let why = Self.reason(for: approval, answer) else { continue }
                     reason = why + evaluator.suffix(for: subject, of: approval.when)
                 }
@@ -101,7 +102,7 @@ extension PolicyReview {
     private static func reason(for approval: CompiledRules.Approval, _ answer: RuleEvaluator.Answer) -> String? {
         switch answer {
         case .fails, .foreign: nil
-        case .holds: line(approval.rule.when).map { String($0.prefix(200)) } ?? ""
+        case .holds: approval.quote
         case .unproven, .broken, .gone: answer.whyUnanswered
         }
     }
@@ -131,7 +132,7 @@ extension PolicyReview {
     }
 
     /// A text as one line of bounded length; nil for white space.
-    private static func line(_ text: String?) -> String? {
+    static func line(_ text: String?) -> String? {
         guard let text else { return nil }
         let line = text.split(whereSeparator: { $0.isWhitespace || $0.isNewline }).joined(separator: " ")
         return line.isEmpty ? nil : String(line.prefix(1024))

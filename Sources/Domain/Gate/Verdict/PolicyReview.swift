@@ -27,8 +27,8 @@ struct PolicyReview {
     init(_ scope: PolicyScope, of input: GateInput) {
         (self.scope, self.input) = (scope, input)
         reviewProblems()
-        guard let spec = policy.spec else { return }
-        if spec.halt {
+        guard let isHalted = policy.spec?.halt else { return }
+        if isHalted {
             deny(.halt, "\(title) halts every change that it matches; to allow them, set its spec.halt to false")
         }
         reviewFreezes()
@@ -50,10 +50,10 @@ struct PolicyReview {
     var policy: CompiledPolicy { scope.policy }
 
     /// As messages name the policy.
-    var title: String { "policy \(policy.name)" }
+    var title: String { policy.title }
 
     /// The changes that the policy matches, without those that change nothing.
-    var changes: [DecodedChange] { scope.changes.filter(\.hasChanges) }
+    var changes: [DecodedChange] { scope.placed.compactMap { $0.change.hasChanges ? $0.change : nil } }
 
     var uncountedDenials: [RuleVerdict] {
         rules.filter { $0.decision == .deny && uncounted.contains(PolicyRule(name: $0.rule, kind: $0.kind)) }
@@ -93,6 +93,7 @@ struct PolicyReview {
 
     /// Adds how many denials are not listed. Comes last.
     private mutating func countUnlisted() {
+        if unlisted.isEmpty { return }
         let sorted = unlisted.sorted { ($0.key.name, $0.key.kind.rawValue) < ($1.key.name, $1.key.kind.rawValue) }
         for (rule, more) in sorted {
             let message = "\(rule.name) of \(title) denies \(more.count) more that are not listed"

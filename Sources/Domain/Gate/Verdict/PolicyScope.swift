@@ -1,61 +1,62 @@
 import InterlockAPI
 
 /// A policy that may match a request, and the changes that it matches.
-struct PolicyScope {
+final class PolicyScope {
     let policy: CompiledPolicy
-    /// All changes of the request, which the policies share, and the places of those that this one matches.
-    private let all: [DecodedChange]
-    private let places: [Int]
+    /// With their places in the request, in its order.
+    let placed: [(index: Int, change: DecodedChange)]
     /// Nil where the policy has no expressions.
     let evaluator: RuleEvaluator?
-    /// The places of changes that match for certain, with all their machines and nothing unknown.
-    let sure: Set<Int>
-    /// For changes that are not among these: how the machines match that may do so.
+    /// The places of those changes that may not match: something is unknown, or only some of their machines match.
+    private let unsure: Set<Int>
+    /// For these changes: how the machines match that may do so.
     private let partial: [RuleEvaluator.Subject: MatchAnswer]
 
     /// Nil where the policy matches nothing in the request.
     init?(_ policy: CompiledPolicy, of input: GateInput) {
-        self.policy = policy
-        let evaluator = input.facts.flatMap {
-            policy.rules.isEmpty ? nil : RuleEvaluator(policy, facts: $0, input: input)
-        }
-        var places: [Int] = []
-        var sure: Set<Int> = []
+        var evaluator: RuleEvaluator?
+        var placed: [(index: Int, change: DecodedChange)] = []
+        var unsure: Set<Int> = []
         var partial: [RuleEvaluator.Subject: MatchAnswer] = [:]
         for (index, change) in input.changes.enumerated() {
             let answer = policy.answer(for: change.change, of: input.request)
             guard answer != .no else { continue }
+            if evaluator == nil, !policy.rules.isEmpty, let facts = input.facts {
+                evaluator = RuleEvaluator(policy, facts: facts, input: input)
+            }
             var isSure = answer == .surely
-            if let evaluator {
+            if let evaluator, !isSure || !policy.rules.conditions.isEmpty {
                 let machines = evaluator.subjects(ofChange: index)
                 let matching = evaluator.matching(policy.rules.conditions, among: machines, atMost: answer)
                 guard !matching.isEmpty else { continue }
                 isSure = matching.count { $0.answer == .surely } == machines.count
                 if !isSure { for match in matching { partial[match.subject] = match.answer } }
             }
-            if isSure { sure.insert(index) }
-            places.append(index)
+            if !isSure { unsure.insert(index) }
+            placed.append((index, change))
         }
-        if places.isEmpty { return nil }
-        all = input.changes
-        self.places = places
-        self.sure = sure
+        if placed.isEmpty { return nil }
+        self.policy = policy
+        self.placed = placed
+        self.unsure = unsure
         self.partial = partial
         self.evaluator = evaluator
     }
 
-    /// With their places in the request, in its order.
-    var placed: [(index: Int, change: DecodedChange)] { places.map { (index: $0, change: all[$0]) } }
-    var changes: [DecodedChange] { places.map { all[$0] } }
+    var changes: [DecodedChange] { placed.map(\.change) }
 
-    /// The machines of a change for which the expressions of the policy are evaluated.
+    /// The places of changes that match for certain, with all their machines and nothing unknown.
+    private(set) lazy var sure: Set<Int> = Set(placed.map(\.index)).subtracting(unsure)
+
+    /// The machines of a change in `placed` for which the expressions of the policy are evaluated.
     func subjects(ofChange index: Int) -> [RuleEvaluator.Subject] {
         let all = evaluator?.subjects(ofChange: index) ?? []
-        return sure.contains(index) ? all : all.filter { partial[$0] != nil }
+        return unsure.contains(index) ? all.filter { partial[$0] != nil } : all
     }
 
+    /// - Parameter subject: of a change in `placed`.
     func isSure(of subject: RuleEvaluator.Subject) -> Bool {
-        sure.contains(subject.change) || partial[subject] == .surely
+        !unsure.contains(subject.change) || partial[subject] == .surely
     }
 }
 

@@ -35,25 +35,22 @@ final class RuleEvaluator {
         var machine: Int
     }
 
-    private let rules: CompiledRules
-    private let namesKinds: Bool
+    private let policy: CompiledPolicy
     private let facts: RuleFacts
-    private let cost: Value
-    private let currency: String?
-    private let budget: @Sendable (Limits) -> Evaluation
+    private let input: GateInput
+    /// Those with values of this policy alone.
     private var activations: [Subject: Activation] = [:]
     private var rest = RuleLimits.perPolicy
     /// Explanations have a limit of their own, so that they change no answer.
     private var restForFacts: UInt64 = RuleLimits.perExpression
 
     init(_ policy: CompiledPolicy, facts: RuleFacts, input: GateInput) {
-        rules = policy.rules
-        namesKinds = policy.spec?.match.kinds.isEmpty == false
+        self.policy = policy
         self.facts = facts
-        currency = input.estimate.currency
-        cost = RuleCost.value(input.summedEstimate, window: input.window(of: [policy]))
-        budget = { _ in Evaluation(value: RuleCost.budget(of: policy, input: input)) }
+        self.input = input
     }
+
+    private var rules: CompiledRules { policy.rules }
 
     /// All machines of the change at this place.
     func subjects(ofChange index: Int) -> [Subject] {
@@ -96,7 +93,7 @@ final class RuleEvaluator {
         case .bool(let isTrue): return isTrue ? .holds : .fails
         case .unknown(let unknown): return .unproven(facts.reason(for: unknown, of: view(of: subject)))
         case .error(let error):
-            if !namesKinds, facts.isForeign(error.attribute, toChange: index) { return .foreign }
+            if policy.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
             let reason = describe(error, in: program)
             return facts.isGone(error.attribute, inChange: index) ? .gone(reason) : .broken(reason)
         case let other: return .broken("its value is neither true nor false but of type \(other.typeName)")
@@ -112,7 +109,8 @@ final class RuleEvaluator {
     /// The parts of a condition that give it its value, in words; empty for a literal.
     func facts(of condition: CompiledRules.RuleProgram, being truth: Bool, for subject: Subject) -> [String] {
         let variables = Dictionary(rules.variables.map { ($0.name, $0.syntax) }) { _, last in last }
-        let words = ValueWords(kind: facts.targets[subject.change].kind, currency: currency, variables: variables)
+        let words = ValueWords(
+            kind: facts.targets[subject.change].kind, currency: input.estimate.currency, variables: variables)
         let activation = activation(of: subject)
         var finder = ConditionFacts(variables: variables, words: words) { [self] part in
             let program = Program(ParsedExpression(source: condition.program.source, root: part), in: rules.environment)
@@ -138,10 +136,13 @@ final class RuleEvaluator {
     }
 
     private func activation(of subject: Subject) -> Activation {
+        let window = input.request.lease ?? policy.longestWindow
+        if policy.rules.variables.isEmpty, !policy.rules.mayReadBudget {
+            return facts.sharedActivation(of: subject, window: window)
+        }
         if let activation = activations[subject] { return activation }
-        var activation = facts.activation(of: view(of: subject), in: rules.environment)
-        activation["cost"] = cost
-        activation.set("budget", lazily: budget)
+        var activation = facts.activation(of: subject, window: window, in: rules.environment)
+        activation.set("budget") { [policy, input] _ in Evaluation(value: RuleCost.budget(of: policy, input: input)) }
         // In order: each variable sees those before it. It is evaluated when an expression reads it.
         for variable in rules.variables {
             let seen = activation

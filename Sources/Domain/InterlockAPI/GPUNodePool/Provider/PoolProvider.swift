@@ -67,7 +67,14 @@ public struct PoolProvider: SchemaObject {
 
 extension GPUNodePoolSpec {
     /// Whether a provider makes machines for the pool, which cost money.
-    public var hasMachines: Bool { ProviderKind.allCases.contains { $0.makesMachines && provider.has($0) } }
+    public var hasMachines: Bool {
+        // Asked for every price, so it does not go through `ProviderKind.allCases`. A test compares the two.
+        if case .some = provider.karpenter { return true }
+        if case .some = provider.clusterAPI { return true }
+        if case .some = provider.nodePool { return true }
+        if case .some = provider.nodeGroup { return true }
+        return false
+    }
 
     /// Whether the pool governs an object that was there before it, and whose nodes go on running after its deletion.
     public var isReference: Bool { provider.nodePool != nil || provider.nodeGroup != nil }
