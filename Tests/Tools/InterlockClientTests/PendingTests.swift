@@ -31,7 +31,7 @@ struct PendingTests {
             lines == [
                 "OBJECT       ASKED BY          IMPACT  COST/H   NEEDS                    AGE",
                 "triple-h100  devops-assistant  High    +393.28  2 of platform-approvers  30m",
-                "  " + (try item("x").object.attentionText),
+                "  " + GuardedObject(ApprovingFixture.task("x")).attentionText,
             ])
         let expiring = PendingTable(now: ApprovingFixture.now).lines(
             [try item("x") { $0.spec.deadline = .hours(2) }], on: pipe)
@@ -72,7 +72,7 @@ struct PendingTests {
             try item("dear", delta: "900", waiting: 10), try item("old", delta: "-5", waiting: 9_000),
             try item("unpriced", delta: nil, waiting: 100),
         ]
-        #expect(order.sorted(items).map(\.object.metadata.name) == expected)
+        #expect(order.sorted(items).map(\.rank.key.name) == expected)
         #expect(
             PendingTable.summary(items)
                 == "3 changes wait for approval; 1 without a price; the rest adds up to 900.00 USD an hour")
@@ -123,7 +123,7 @@ struct PendingTests {
 
     @Test("the JSON has the same content, with the digest to approve")
     func document() throws {
-        let document = try item("triple-h100").json
+        let document = try item("triple-h100").document.value
         #expect(document["digest"] == .string(ApprovingFixture.digest))
         #expect(document[path: "cost", "hourlyDelta"] == "393.28")
         #expect(document["needs"]?[0]?["quorum"] == 2)

@@ -22,8 +22,8 @@ struct QueueTests {
             WaitingPlan.task("large", pool: "a", hourly: 90),
             WaitingPlan.task("gone", pool: "c", impact: .destructive, hourly: -26),
         ])
-        #expect(queue.sorted(by: .danger).map(\.object.metadata.name) == ["gone", "large", "small", "middle"])
-        #expect(queue.sorted(by: .cost).map(\.object.metadata.name) == ["large", "middle", "small", "gone"])
+        #expect(queue.sorted(by: .danger).map(\.listed.key.name) == ["gone", "large", "small", "middle"])
+        #expect(queue.sorted(by: .cost).map(\.listed.key.name) == ["large", "middle", "small", "gone"])
         let text = text(queue)
         #expect(text.contains("1 is destructive") && text.contains("1 other plan for the same object"))
     }
@@ -59,12 +59,16 @@ struct QueueTests {
     func tasks() {
         var denied = WaitingPlan.task("refused", pool: "h100")
         (denied.status.phase, denied.status.message) = (.denied, "over the budget")
-        let all = [denied, WaitingPlan.task("open", pool: "h100"), WaitingPlan.task("other", pool: "l4")].map(
-            GuardedObject.init)
+        let all = [denied, WaitingPlan.task("open", pool: "h100"), WaitingPlan.task("other", pool: "l4")]
         func text(_ query: [String: String]) -> String {
-            WaitingPlan.text(
-                of: TasksPage(tasks: all, address: PageAddress("/tasks", query: query), scope: "", now: WaitingPlan.now)
-                    .page)
+            let entries = all.compactMap {
+                TaskEntry(WaitingPlan.listed($0), searchedFor: query["q"].map(SearchWords.init))
+            }
+            return WaitingPlan.text(
+                of: TasksPage(
+                    tasks: entries, address: PageAddress("/tasks", query: query), scope: "", now: WaitingPlan.now
+                )
+                .page)
         }
         let found = text(["q": "H100", "phase": "Denied"])
         #expect(

@@ -1,6 +1,7 @@
 import HTTPServer
 import InterlockAPI
 import InterlockTestKit
+import JSON
 import KubeCore
 
 @testable import InterlockClient
@@ -31,11 +32,14 @@ enum WaitingPlan {
     }
 
     static func queue(_ tasks: [AgentTask], eligibility: ApproverEligibility = .counts([])) -> Queue {
-        let objects = tasks.map(GuardedObject.init)
-        return Queue(
-            items: objects.compactMap { PendingItem($0, policies: nil, eligibility: eligibility) },
-            others: objects.filter { !$0.isWaiting && $0.attention != nil }, objects: objects)
+        var queue = Queue()
+        for task in tasks {
+            queue.add(GuardedObject(task), from: listed(task), eligibility: eligibility, policies: nil)
+        }
+        return queue
     }
+
+    static func listed(_ task: AgentTask) -> ListedObject { ListedObject(PackedJSON(task.json), kind: AgentTask.kind) }
 
     /// As the browser gets it.
     static func text(of page: ConsolePage) -> String {

@@ -40,7 +40,8 @@ struct TerminalSafetyTests {
             lines += try answerLines(object, caller, eligibility, justification: text)
         }
         lines += ObjectTable.lines(
-            [object], showsNamespaces: true, now: ApprovingFixture.now, on: RecordedOutput().terminal)
+            [ObjectBrief(object, as: .text)], showsNamespaces: true, now: ApprovingFixture.now,
+            on: RecordedOutput().terminal)
         lines += documentLines(WhyDocument.json(for: object, broughtBy: object))
         for phase in [TaskPhase.denied, .planning, .applying] {
             var task = try AgentTask(json: json)
@@ -55,7 +56,7 @@ struct TerminalSafetyTests {
     private func pendingLines(_ object: GuardedObject, _ eligibility: ApproverEligibility) throws -> [String] {
         let item = try #require(
             PendingItem(object, policies: ApprovingFixture.policies(), eligibility: eligibility))
-        var lines = [PendingTable.summary([item])] + documentLines(item.json)
+        var lines = [PendingTable.summary([item])] + documentLines(item.document.value)
         for (isWide, shows) in [(false, false), (false, true), (true, true)] {
             lines += PendingTable(
                 isWide: isWide, showsNamespaces: shows, showsCaller: shows, now: ApprovingFixture.now

@@ -38,7 +38,7 @@ extension AgentTools {
         let list = try await session.client.listAll(
             Resource.kind, namespace: Resource.kind.isNamespaced ? session.namespace : "",
             options: ListOptions(labelSelector: labelled, limit: 500, dropsManagedFields: true))
-        return try list.objects.map { json in try Resource(json: json) }
+        return try list.items.map { item in try Resource(json: item.value) }
     }
 
     func standing() async throws -> Standing {

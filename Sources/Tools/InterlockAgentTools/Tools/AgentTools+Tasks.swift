@@ -21,7 +21,11 @@ extension AgentTools {
 
     func ownTasks() async throws -> TaskList {
         let user = try await caller().user
-        return TaskList(try await objects(AgentTask.self).filter { $0.isRequested(by: user) }, now: .systemNow())
+        let own = try await session.reduce(AgentTask.kind, in: [session.namespace], into: [AgentTask]()) { own, item in
+            let task = try AgentTask(json: item.value)
+            if task.isRequested(by: user) { own.append(task) }
+        }
+        return TaskList(own, now: .systemNow())
     }
 
     func wait(for call: MCPTool.Call) async throws -> TaskState {

@@ -87,7 +87,7 @@ extension ClusterSession {
         let found = try await wait(
             for: kind, namespace: before.metadata.namespace, name: before.metadata.name, limit: limit
         ) { json in
-            guard let object = GuardedObject.decodable(among: json.map { [$0] } ?? [], kind: kind).first else {
+            guard let object = json.flatMap({ ListedObject(PackedJSON($0), kind: kind).decoded() }) else {
                 return true
             }
             return object.approvals?.given != answers || object.breakGlass != emergencies

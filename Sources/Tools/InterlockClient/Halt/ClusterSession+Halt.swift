@@ -49,11 +49,12 @@ extension ClusterSession {
     }
 
     private func applyingTasks() async throws -> Int? {
-        do throws(APIError) {
-            let list = try await client.listAll(AgentTask.kind)
-            return list.objects.count { $0[path: "status", "phase"] == .string(TaskPhase.applying.rawValue) }
+        do {
+            return try await reduce(AgentTask.kind, in: [""], into: 0) { count, item in
+                if ListedObject(item, kind: AgentTask.kind).phase == .applying { count += 1 }
+            }
         } catch {
-            guard error.isForbidden else { throw error }
+            guard ClientError(error).kind == .forbidden else { throw error }
             return nil
         }
     }

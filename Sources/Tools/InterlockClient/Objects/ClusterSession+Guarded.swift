@@ -1,5 +1,4 @@
 import InterlockAPI
-import KubeClient
 import KubeCore
 
 extension ClusterSession {
@@ -13,17 +12,19 @@ extension ClusterSession {
         }
     }
 
-    /// All objects of a kind that has plans.
+    /// What lists print of the objects of a kind that has plans.
     ///
-    /// - Parameter namespaces: the empty name stands for all.
-    package func guarded(_ kind: NamedKind, in namespaces: [String]) async throws -> [GuardedObject] {
-        var found: [GuardedObject] = []
-        for namespace in namespaces {
-            let list = try await client.listAll(
-                kind.resource, namespace: namespace, options: ListOptions(limit: 500, dropsManagedFields: true))
-            found += GuardedObject.decodable(among: list.objects, kind: kind.resource)
+    /// - Parameters:
+    ///   - namespaces: the empty name stands for all.
+    ///   - isWanted: an object for which it is false is not decoded.
+    package func briefs(
+        _ kind: NamedKind, in namespaces: [String], as form: ListForm,
+        where isWanted: (ListedObject) -> Bool = { _ in true }
+    ) async throws -> [ObjectBrief] {
+        try await reduce(kind.resource, in: namespaces, into: []) { briefs, item in
+            let listed = ListedObject(item, kind: kind.resource)
+            if isWanted(listed), let object = listed.decoded() { briefs.append(ObjectBrief(object, as: form)) }
         }
-        return found
     }
 
     /// The task that set the admitted spec of `object`; nil if there was none, or it was deleted.

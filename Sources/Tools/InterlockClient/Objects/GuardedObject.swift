@@ -104,11 +104,6 @@ package struct GuardedObject: Sendable {
         }
     }
 
-    /// Objects that cannot be decoded are left out: the controller reports them.
-    package static func decodable(among objects: [JSONValue], kind: ResourceKind) -> [GuardedObject] {
-        objects.compactMap { try? GuardedObject(json: $0, kind: kind) }
-    }
-
     package init(_ task: AgentTask) {
         kind = AgentTask.kind
         metadata = task.metadata

@@ -12,13 +12,14 @@ package struct Overview {
     package var isLimited: Bool = false
     package var health: [DoctorFinding] = []
     package var policies: Result<[GuardPolicy], ClientError>
-    package var objects: [NamedKind: Result<[GuardedObject], ClientError>] = [:]
+    /// Without the tasks that have ended and need nobody.
+    package var objects: [NamedKind: Result<[ObjectBrief], ClientError>] = [:]
     /// This month by namespace, and by policy.
     package var costs: Result<(whole: CostStatement, budgets: CostStatement), ClientError>
 
     /// The objects of these kinds that could be read.
-    package func readable(_ kinds: [NamedKind] = NamedKind.guarded) -> [GuardedObject] {
-        kinds.flatMap { kind -> [GuardedObject] in
+    package func readable(_ kinds: [NamedKind] = NamedKind.guarded) -> [ObjectBrief] {
+        kinds.flatMap { kind -> [ObjectBrief] in
             guard case .success(let found)? = objects[kind] else { return [] }
             return found
         }
@@ -33,21 +34,22 @@ package struct Overview {
     }
 
     /// What needs a person: approvals, the most dangerous first, and then the rest.
-    package var queue: [GuardedObject] {
+    package var queue: [ObjectBrief] {
         let all = readable()
-        return PendingOrder.danger.sorted(all.compactMap { PendingItem($0, policies: nil) }).map(\.object)
-            + all.filter { $0.attention != nil && !$0.isWaiting }
+        let waiting = all.compactMap { brief in brief.rank.map { (rank: $0, brief: brief) } }
+        return waiting.sorted { PendingOrder.danger.puts($0.rank, before: $1.rank) }.map(\.brief)
+            + all.filter { $0.attention != nil && $0.rank == nil }
     }
 
-    package var running: [GuardedObject] {
+    package var running: [ObjectBrief] {
         readable([.task]).filter { TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled }
     }
 
     /// Tasks that wait for a freeze, a halt or another task.
-    package var held: [GuardedObject] { readable([.task]).filter { $0.state == TaskPhase.planning.rawValue } }
+    package var held: [ObjectBrief] { readable([.task]).filter { $0.state == TaskPhase.planning.rawValue } }
 
-    package var rollouts: [GuardedObject] {
-        readable([.agent]).filter { [.evaluating, .progressing, .paused].contains($0.rollout?.phase) }
+    package var rollouts: [ObjectBrief] {
+        readable([.agent]).filter { [.evaluating, .progressing, .paused].contains($0.rolloutPhase) }
     }
 
     /// What the pools cost an hour, by currency. Pools without a price are not in it.
@@ -63,7 +65,7 @@ package struct Overview {
 
 extension ClusterSession {
     /// Of the session's namespace; with the empty name, of all that the user may read.
-    package func overview(now: Timestamp) async throws -> Overview {
+    package func overview(now: Timestamp, as form: ListForm = .document) async throws -> Overview {
         let policies = try await part { try await all(GuardPolicy.self) }
         let costs = try await part { try await statements(under: try policies.get(), now: now) }
         var overview = Overview(
@@ -73,7 +75,11 @@ extension ClusterSession {
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
         overview.isLimited = namespace.isEmpty && scope != .success([""])
         for kind in NamedKind.guarded {
-            overview.objects[kind] = try await part { try await guarded(kind, in: try scope.get()) }
+            overview.objects[kind] = try await part {
+                try await briefs(kind, in: try scope.get(), as: form) {
+                    PendingList.concerns($0) || $0.phase?.isInProgress == true
+                }
+            }
         }
         return overview
     }

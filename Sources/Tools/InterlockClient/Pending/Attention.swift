@@ -23,7 +23,10 @@ extension GuardedObject {
     }
 
     /// What a person is asked to do; empty if nothing.
-    package var attentionText: String {
+    package var attentionText: String { attentionText(with: summary) }
+
+    /// - Parameter summary: its own, which takes long to make.
+    func attentionText(with summary: PlanSummary?) -> String {
         switch attention {
         case .approval?: summary?.headline ?? ""
         case .promotion?: "Promote or roll back the new revision of agent \(metadata.name)"
@@ -34,14 +37,16 @@ extension GuardedObject {
     }
 
     /// As an entry of a list.
-    package var briefJSON: JSONValue {
+    func briefJSON(with summary: PlanSummary?) -> JSONValue {
         var document: JSONObject = [
             "kind": .string(kind.kind), "namespace": .string(metadata.namespace), "name": .string(metadata.name),
             "state": .string(state),
         ]
         document["message"] = message?.json
         document["since"] = since?.json
-        document["attention"] = attention.map { ["reason": .string($0.rawValue), "text": .string(attentionText)] }
+        document["attention"] = attention.map {
+            ["reason": .string($0.rawValue), "text": .string(attentionText(with: summary))]
+        }
         document["summary"] = summary?.json
         document["nodes"] = capacity?.nodes?.json
         document["hourlyCost"] = capacity?.hourlyCost?.json

@@ -1,4 +1,3 @@
-import InterlockAPI
 import KubeCore
 
 /// The changes of a watched list, for outputs that cannot redraw it.
@@ -18,8 +17,8 @@ package struct PendingChanges {
         var changes: [Change] = []
         var now: [String: String] = [:]
         for item in items {
-            let name = "\(item.object.kind.kind) \(item.object.metadata.key)"
-            let content = "\(item.plan.digest) \(item.needs) \(item.isForCaller)"
+            let name = "\(item.rank.kind) \(item.rank.key)"
+            let content = "\(item.digest) \(item.needs) \(item.isForCaller)"
             now[name] = content
             if shown[name] != content { changes.append(Change(item: item, name: name)) }
         }

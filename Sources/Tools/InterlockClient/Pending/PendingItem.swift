@@ -3,57 +3,61 @@ import JSON
 import KubeCore
 import Summaries
 
-/// An object that waits for approval.
-package struct PendingItem: Sendable {
-    package let object: GuardedObject
-    package let plan: PlanStatus
+/// What a list prints of an object that waits for approval. It does not keep the object: 10,000 of them may wait.
+package final class PendingItem: Sendable {
+    package let rank: PendingRank
+    /// As short as a user can type it.
+    package let name: String
+    package let digest: String
+    package let currency: String?
+    package let needs: String
+    package let asker: String
+    package let requester: String?
+    /// The change in words.
+    package let change: String
+    /// Why no approval can count; nil if one can.
+    package let obstacle: String?
     /// Whether the caller's approval would count; nil if nobody asked.
     package let eligibility: ApproverEligibility?
-    /// The earlier of its deadline and the end of its first approval.
     package let expires: Timestamp?
+    /// Null in a list of the form `text`.
+    package let document: PackedJSON
 
     /// Nil if the object does not wait for approval.
-    init?(_ object: GuardedObject, policies: [String: GuardPolicySpec]?, eligibility: ApproverEligibility? = nil) {
-        guard object.isWaiting, let plan = object.plan else { return nil }
-        self.object = object
-        self.plan = plan
+    init?(
+        _ object: GuardedObject, policies: [String: GuardPolicySpec]?, eligibility: ApproverEligibility? = nil,
+        as form: ListForm = .document
+    ) {
+        guard let rank = PendingRank(of: object), let plan = object.plan, let summary = object.summary else {
+            return nil
+        }
+        self.rank = rank
         self.eligibility = eligibility
-        expires = ([object.deadline] + Self.expiries(object, policies)).compactMap(\.self).min()
+        name = object.shortName
+        digest = plan.digest
+        currency = plan.cost?.currency
+        needs = object.approvals?.shortNeeds ?? ""
+        asker = object.asker
+        requester = object.requester
+        change = summary.briefText
+        obstacle = summary.approvals.obstacle
+        expires = object.expiry(under: policies)
+        document = PackedJSON(
+            form == .document ? Self.json(of: object, plan, summary, eligibility, expires: expires) : .null)
     }
 
-    private static func expiries(_ object: GuardedObject, _ policies: [String: GuardPolicySpec]?) -> [Timestamp?] {
-        let rules = (object.approvals?.needed ?? []).map { policies?.approvalRule(named: $0.rule) }
-        let given = (object.approvals?.given ?? []).filter { $0.counts && $0.answer == .approve }
-        return given.flatMap { approval in
-            if let expires = approval.expires { return [expires] }
-            return rules.compactMap(\.self).compactMap { rule in approval.at.map { $0 + rule.validFor.duration } }
-        }
-    }
+    package var cost: String { rank.hourlyDelta?.signedText ?? "?" }
 
-    package var name: String { object.shortName }
+    package var isForCaller: Bool { eligibility?.mayCount ?? false }
 
-    package var needs: String { object.approvals?.shortNeeds ?? "" }
-
-    package var asker: String { object.agent ?? object.requester ?? (object.hasUnknownEditor ? "unknown" : "") }
-
-    package var cost: String { plan.cost?.hourlyDelta.signedText ?? "?" }
-
-    /// The change in words.
-    package var effect: String {
-        plan.changes.map { $0.effect ?? "\($0.operation.rawValue.lowercased()) \($0.target)" }.joined(separator: ", ")
+    private static func json(
+        of object: GuardedObject, _ plan: PlanStatus, _ summary: PlanSummary, _ eligibility: ApproverEligibility?,
+        expires: Timestamp?
+    ) -> JSONValue {
+        let effect =
+            plan.changes.map { $0.effect ?? "\($0.operation.rawValue.lowercased()) \($0.target)" }.joined(
+                separator: ", ")
             + (object.lease.map { " for \($0)" } ?? "")
-    }
-
-    package var isForCaller: Bool {
-        switch eligibility {
-        case .counts, .signatureNeeded, .unknown: true
-        case .no, nil: false
-        }
-    }
-}
-
-extension PendingItem {
-    package var json: JSONValue {
         var document: JSONObject = [
             "kind": .string(object.kind.kind), "namespace": .string(object.metadata.namespace),
             "name": .string(object.metadata.name), "impact": plan.impact.json, "digest": .string(plan.digest),
@@ -68,35 +72,32 @@ extension PendingItem {
         document["since"] = object.since?.json
         document["expires"] = expires?.json
         document["you"] = eligibility?.json
-        document["summary"] = object.summary?.json
+        document["summary"] = summary.json
         return .object(document)
     }
 }
 
-package enum PendingOrder: String, Sendable, CaseIterable {
-    /// The longest wait first.
-    case age
-    /// The highest hourly cost first. An unknown price counts as the highest.
-    case cost
-    /// The highest impact first, and then as by cost.
-    case danger
-
-    package func sorted(_ items: [PendingItem]) -> [PendingItem] {
-        items.sorted { left, right in
-            if self == .danger, left.plan.impact != right.plan.impact { return left.plan.impact > right.plan.impact }
-            if self != .age {
-                let (one, other) = (left.plan.cost?.hourlyDelta, right.plan.cost?.hourlyDelta)
-                if one != other {
-                    guard let one else { return true }
-                    guard let other else { return false }
-                    return one > other
-                }
-            }
-            let (one, other) = (left.object.since?.microseconds ?? .min, right.object.since?.microseconds ?? .min)
-            if one != other { return one < other }
-            return (left.object.metadata.key, left.object.kind.kind) < (
-                right.object.metadata.key, right.object.kind.kind
-            )
+extension ApproverEligibility {
+    /// False only if it is known not to count.
+    package var mayCount: Bool {
+        switch self {
+        case .counts, .signatureNeeded, .unknown: true
+        case .no: false
         }
+    }
+}
+
+extension GuardedObject {
+    package var asker: String { agent ?? requester ?? (hasUnknownEditor ? "unknown" : "") }
+
+    /// The earlier of its deadline and the end of its first approval.
+    package func expiry(under policies: [String: GuardPolicySpec]?) -> Timestamp? {
+        let given = (approvals?.given ?? []).filter { $0.counts && $0.answer == .approve }
+        let ends = given.flatMap { approval -> [Timestamp] in
+            if let expires = approval.expires { return [expires] }
+            let rules = (approvals?.needed ?? []).compactMap { policies?.approvalRule(named: $0.rule) }
+            return rules.compactMap { rule in approval.at.map { $0 + rule.validFor.duration } }
+        }
+        return (ends + [deadline].compactMap(\.self)).min()
     }
 }

@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 extension PendingScope {
-    package typealias News = (kind: ResourceKind, namespace: String, update: PendingList.Update)
+    package typealias News = (kind: ResourceKind, namespace: String, update: WatchedPendingList.Update)
 
     /// Watches all kinds in all of these namespaces until `body` returns.
     package func follow(

@@ -39,15 +39,15 @@ extension ClusterSession {
 
     /// Every object of a kind, in all namespaces.
     package func all<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {
-        let list = try await client.listAll(
-            Resource.kind, options: ListOptions(limit: 500, dropsManagedFields: true))
-        return try list.objects.map { json in
-            do throws(DecodingFailure) {
-                return try Resource(json: json)
-            } catch {
-                let name = json[path: "metadata", "name"]?.stringValue ?? ""
-                throw ClientError(.failed, printable("\(Resource.kind.kind) \(name) cannot be read: \(error)"))
-            }
+        try await reduce(Resource.kind, in: [""], into: []) { all, item in all.append(try Self.decode(item)) }
+    }
+
+    private static func decode<Resource: CustomResource>(_ item: PackedJSON) throws -> Resource {
+        do throws(DecodingFailure) {
+            return try Resource(json: item.value)
+        } catch {
+            let name = item.string(at: "metadata", "name") ?? ""
+            throw ClientError(.failed, printable("\(Resource.kind.kind) \(name) cannot be read: \(error)"))
         }
     }
 }

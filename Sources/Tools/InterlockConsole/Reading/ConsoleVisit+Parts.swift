@@ -2,14 +2,29 @@ import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
+import JSON
+import KubeCore
 
 extension ConsoleVisit {
     /// The tasks of an object's own namespace, whichever the visitor has chosen.
-    func tasks(in namespace: String) async throws -> Result<[AgentTask], ClientError> {
+    func tasks(in namespace: String, where isWanted: (AgentTask) -> Bool) async throws -> Result<
+        [AgentTask], ClientError
+    > {
         let there = ConsoleVisit(
             session: session, caller: caller, address: address, namespaces: .only([namespace]), policies: policies,
             journal: journal, now: now)
-        return try await ifAllowed { try await there.all(AgentTask.self) }
+        return try await ifAllowed { try await there.all(AgentTask.self) { isWanted($0) ? $0 : nil } }
+    }
+
+    /// What pages count of the tasks; nil if the visitor may not read them.
+    func taskOutlines() async throws -> [TaskOutline]? {
+        try await unlessForbidden {
+            try await list(AgentTask.kind) { listed in
+                // The status is most of a task, and only its phase is needed.
+                let spec = listed.document["spec"].flatMap { try? AgentTaskSpec(json: $0.value) }
+                return spec.map { TaskOutline($0, in: listed.key.namespace, phase: listed.phase) }
+            }
+        }
     }
 
     /// For a figure that a page shows as unknown if the visitor may not read it.

@@ -2,7 +2,6 @@ import Evidence
 import InterlockAPI
 import InterlockClient
 import JSON
-import KubeClient
 import KubeCore
 
 /// One request for a page. It reads the cluster with the visitor's rights.
@@ -28,16 +27,27 @@ struct ConsoleVisit: Sendable {
 
     /// The objects of a kind in the namespaces that are shown. A refusal is an error, and never an empty list.
     func all<Resource: CustomResource>(_ type: Resource.Type) async throws -> [Resource] {
-        try await list(Resource.kind) { page in try page.map { json in try Resource(json: json) } }
+        try await all(type) { $0 }
     }
 
-    /// The same for tasks, pools or agents.
-    func objects(_ kind: ResourceKind) async throws -> [GuardedObject] {
-        try await list(kind) { GuardedObject.decodable(among: $0, kind: kind) }
+    /// The same, but only what `keep` makes of each object stays in memory.
+    func all<Resource: CustomResource, Item>(_ type: Resource.Type, keeping keep: (Resource) -> Item?) async throws
+        -> [Item]
+    {
+        try await reduce(Resource.kind, into: []) { items, listed in
+            if let item = keep(try Resource(json: listed.document.value)) { items.append(item) }
+        }
     }
 
-    /// Each page is decoded before the next is read: the documents of 10,000 tasks are more than the console's pod may hold.
-    func list<Item>(_ kind: ResourceKind, decode: ([JSONValue]) throws -> [Item]) async throws -> [Item] {
+    /// The same for tasks, pools or agents that are not decoded yet.
+    func list<Item>(_ kind: ResourceKind, keeping keep: (ListedObject) -> Item?) async throws -> [Item] {
+        try await reduce(kind, into: []) { items, listed in if let item = keep(listed) { items.append(item) } }
+    }
+
+    /// Reads page by page: 10,000 decoded tasks are more than the console's pod may hold.
+    func reduce<Result>(
+        _ kind: ResourceKind, into initial: Result, _ add: (inout Result, ListedObject) async throws -> Void
+    ) async throws -> Result {
         guard !kind.isNamespaced || !namespaces.names.isEmpty else {
             throw ClientError(
                 .forbidden,
@@ -46,16 +56,9 @@ struct ConsoleVisit: Sendable {
                 namespaces.
                 """)
         }
-        var items: [Item] = []
-        for namespace in kind.isNamespaced ? namespaces.names : [""] {
-            var options = ListOptions(limit: 500, dropsManagedFields: true)
-            repeat {
-                let page = try await session.client.list(kind, namespace: namespace, options: options)
-                items += try decode(page.objects)
-                options.continueToken = page.continueToken
-            } while options.continueToken?.isEmpty == false
+        return try await session.reduce(kind, in: kind.isNamespaced ? namespaces.names : [""], into: initial) {
+            try await add(&$0, ListedObject($1, kind: kind))
         }
-        return items
     }
 
     /// For a part of a page that the visitor's roles may not cover. The page shows the refusal in its place.

@@ -10,7 +10,7 @@ enum ConsoleRoutes {
         switch visit.address.path {
         case "/waiting":
             return ConsoleFrame.response(
-                200, document: try await Queue.read(visit).count.groupedText, type: "text/plain")
+                200, document: try await Queue.count(visit).groupedText, type: "text/plain")
         case MoneyPage.csvPath: return try await MoneyPage.csv(visit)
         default: return nil
         }

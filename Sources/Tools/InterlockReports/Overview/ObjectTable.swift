@@ -1,21 +1,21 @@
 import InterlockAPI
 import InterlockClient
 import KubeCore
-import Summaries
 
 /// The output of `list`.
 package enum ObjectTable {
-    package static func lines(_ objects: [GuardedObject], showsNamespaces: Bool, now: Timestamp, on terminal: Terminal)
+    package static func lines(_ objects: [ObjectBrief], showsNamespaces: Bool, now: Timestamp, on terminal: Terminal)
         -> [String]
     {
-        let texts = objects.map(text)
+        let texts = objects.map(\.text)
         func rows(withText: Bool) -> [String] {
             let titles = ["OBJECT", "STATE", "AGE"]
             var table = Table((showsNamespaces ? ["NAMESPACE"] : []) + titles + (withText ? ["WHAT"] : []))
             for (object, text) in zip(objects, texts) {
-                let created = Timestamp(parsing: object.metadata.creationTimestamp ?? "")
-                let cells = [object.shortName, object.state, created.map { Age.text(max(.zero, now - $0)) } ?? ""]
-                table.add((showsNamespaces ? [object.metadata.namespace] : []) + cells + (withText ? [text] : []))
+                let cells = [
+                    object.shortName, object.state, object.created.map { Age.text(max(.zero, now - $0)) } ?? "",
+                ]
+                table.add((showsNamespaces ? [object.key.namespace] : []) + cells + (withText ? [text] : []))
             }
             return table.lines()
         }
@@ -32,13 +32,5 @@ package enum ObjectTable {
             table.add(policy.policy, policy.enforcement.rawValue, policy.isHalted ? "yes" : "no", policy.scope)
         }
         return table.lines()
-    }
-
-    /// What a task does, or what a pool or an agent has now.
-    static func text(of object: GuardedObject) -> String {
-        if object.kind == AgentTask.kind { return object.summary?.briefText ?? object.objective ?? "" }
-        if let serving = object.rollout?.serving, !serving.isEmpty { return "serves \(serving)" }
-        guard let capacity = object.capacity, let size = capacity.size else { return "" }
-        return size + ", " + (capacity.hourlyCost.map { "\($0.text) \(capacity.currency ?? "") an hour" } ?? "no price")
     }
 }

@@ -5,17 +5,17 @@ import KubeCore
 
 /// `status -o json`. A part that cannot be read is missing, and `unreadable` has the reason under its name.
 package enum OverviewDocument {
-    package static func json(_ overview: Overview) -> JSONValue {
-        var document: JSONObject = [
-            "kind": "Overview", "server": .string(overview.server), "user": .string(overview.user),
-            "health": .array(overview.health.map(\.json)),
-        ]
-        if overview.isLimited || !overview.namespaces.isEmpty { document["namespaces"] = overview.namespaces.json }
+    package static func of(_ overview: Overview) -> ListDocument {
+        var document = ListDocument(kind: "Overview")
+        document.add("server", .string(overview.server))
+        document.add("user", .string(overview.user))
+        document.add("health", .array(overview.health.map(\.json)))
+        if overview.isLimited || !overview.namespaces.isEmpty { document.add("namespaces", overview.namespaces.json) }
         var unreadable = JSONObject()
         for (kind, error) in overview.unreadable { unreadable[kind.plural] = .string(error.message) }
-        func list(_ name: String, _ objects: [GuardedObject], of kinds: [NamedKind]) {
+        func list(_ name: String, _ objects: [ObjectBrief], of kinds: [NamedKind]) {
             guard kinds.contains(where: { unreadable[$0.plural] == nil }) else { return }
-            document[name] = .array(objects.map(\.briefJSON))
+            document.add(name, entries: objects.map(\.document))
         }
         list("waiting", overview.queue, of: NamedKind.guarded)
         list("held", overview.held, of: [.task])
@@ -24,18 +24,18 @@ package enum OverviewDocument {
         list("pools", overview.readable([.pool]), of: [.pool])
         switch overview.policies {
         case .success(let policies):
-            document["halts"] = .array(policies.map(HaltState.init).filter(\.isHalted).map(\.json))
-            document["budgets"] = .array(policies.compactMap(budget))
+            document.add("halts", .array(policies.map(HaltState.init).filter(\.isHalted).map(\.json)))
+            document.add("budgets", .array(policies.compactMap(budget)))
         case .failure(let error): unreadable["policies"] = .string(error.message)
         }
         switch overview.costs {
         case .success(let costs):
-            document["costs"] = CostDocument.json(costs.whole)
-            document["costsByPolicy"] = CostDocument.json(costs.budgets)
+            document.add("costs", CostDocument.json(costs.whole))
+            document.add("costsByPolicy", CostDocument.json(costs.budgets))
         case .failure(let error): unreadable["costs"] = .string(error.message)
         }
-        if !unreadable.isEmpty { document["unreadable"] = .object(unreadable) }
-        return .object(document)
+        if !unreadable.isEmpty { document.add("unreadable", .object(unreadable)) }
+        return document
     }
 
     private static func budget(of policy: GuardPolicy) -> JSONValue? {

@@ -70,14 +70,14 @@ package struct OverviewReport {
         guard isReadable(.task) else { return forbidden("running", "tasks", "viewer") }
         let tasks = overview.running
         return facts.lines("running", tasks.isEmpty ? "no task" : Self.count(tasks.count, "task"))
-            + listed(tasks, all: "list tasks") { "\($0.state), \(ObjectTable.text(of: $0))" }
+            + listed(tasks, all: "list tasks") { "\($0.state), \($0.text)" }
     }
 
     private var rollouts: [String] {
         guard isReadable(.agent) else { return forbidden("rollouts", "agents", "viewer") }
         let agents = overview.rollouts
         return facts.lines("rollouts", agents.isEmpty ? "none" : agents.count.groupedText)
-            + listed(agents, all: "list agents") { "\($0.rollout?.phase.rawValue ?? ""), \(ObjectTable.text(of: $0))" }
+            + listed(agents, all: "list agents") { "\($0.rolloutPhase?.rawValue ?? ""), \($0.text)" }
     }
 
     private var pools: [String] {
@@ -129,8 +129,7 @@ package struct OverviewReport {
         return "\(policy.metadata.name) (\(budget.currency)\(each)\(mode)): " + parts.joined(separator: "; ")
     }
 
-    private func listed(_ objects: [GuardedObject], all command: String, _ text: (GuardedObject) -> String) -> [String]
-    {
+    private func listed(_ objects: [ObjectBrief], all command: String, _ text: (ObjectBrief) -> String) -> [String] {
         let one = overview.namespaces.count == 1 ? overview.namespaces.first : nil
         let entries = objects.prefix(Self.mostListed).map { "\(one == nil ? $0.address : $0.shortName): \(text($0))" }
         let scope = one.map { " -n \($0)" } ?? " -A"

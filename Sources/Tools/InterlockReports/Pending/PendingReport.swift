@@ -14,7 +14,7 @@ package struct PendingReport {
 
     /// - Parameter scope: where the list is from, if the user asked for all namespaces and may read only some.
     package func lines(
-        _ items: [PendingItem], _ list: PendingList, _ context: PendingContext, namespace: String,
+        _ items: [PendingItem], _ list: PendingList, namespace: String,
         scope: String? = nil, now: Timestamp, on terminal: Terminal
     ) -> [String] {
         let place = scope ?? (namespace.isEmpty ? "in the cluster" : "in namespace \(printable(namespace))")
@@ -37,8 +37,8 @@ package struct PendingReport {
             lines += terminal.paragraph(
                 "\(tasks) for something else; kubectl get agenttasks \(place) -o wide shows the reason.")
         }
-        if !context.halted.isEmpty {
-            let names = printable(context.halted.joined(separator: ", "))
+        if !list.context.halted.isEmpty {
+            let names = printable(list.context.halted.joined(separator: ", "))
             lines += terminal.paragraph(
                 "Halted by \(names): Interlock admits no change that it matches; see \(Invocation.command("halt --status"))."
             )
@@ -46,7 +46,7 @@ package struct PendingReport {
         return lines
     }
 
-    private func others(_ objects: [GuardedObject], showsNamespaces: Bool, _ terminal: Terminal) -> [String] {
+    private func others(_ objects: [ObjectBrief], showsNamespaces: Bool, _ terminal: Terminal) -> [String] {
         guard !objects.isEmpty else { return [] }
         return ["", "These also need a person; \(Invocation.command("why")) shows the next step:"]
             + objects.flatMap { object in

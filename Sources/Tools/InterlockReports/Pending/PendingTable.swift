@@ -1,7 +1,6 @@
 import InterlockAPI
 import InterlockClient
 import KubeCore
-import Summaries
 import Text
 
 /// The changes that wait: for each a row, and under it what it does. Nothing is cut.
@@ -45,7 +44,7 @@ package struct PendingTable {
                 let asides = moved.filter { !$0.cell(item).isEmpty }.map { ($0.aside ?? "") + $0.cell(item) }
                 let text = ([Self.change(of: item)] + asides).joined(separator: "; ")
                 return [row]
-                    + terminal.paragraph(text, indent: 2, style: item.plan.impact == .destructive ? .red : .dim)
+                    + terminal.paragraph(text, indent: 2, style: item.rank.impact == .destructive ? .red : .dim)
             }
     }
 
@@ -57,24 +56,24 @@ package struct PendingTable {
 
     private func columns(expires: Bool) -> [Column] {
         var columns: [Column] = []
-        if showsNamespaces { columns.append(Column(title: "NAMESPACE") { $0.object.metadata.namespace }) }
+        if showsNamespaces { columns.append(Column(title: "NAMESPACE") { $0.rank.key.namespace }) }
         columns += [
             Column(title: "OBJECT") { $0.name },
             Column(title: "ASKED BY", aside: "asked by ") { $0.asker },
-            Column(title: "IMPACT") { $0.plan.impact.rawValue },
+            Column(title: "IMPACT") { $0.rank.impact.rawValue },
             Column(title: "COST/H") { $0.cost },
             Column(title: "NEEDS", aside: "needs ") { item in
-                item.object.summary?.approvals.obstacle == nil ? item.needs : ""
+                item.obstacle == nil ? item.needs : ""
             },
-            Column(title: "AGE") { item in item.object.since.map { Age.text(now - $0) } ?? "" },
+            Column(title: "AGE") { item in item.rank.since.map { Age.text(now - $0) } ?? "" },
         ]
         if expires {
             columns.append(Column(title: "EXPIRES") { item in item.expires.map { Age.text($0 - now) } ?? "" })
         }
         if isWide {
             columns += [
-                Column(title: "REQUESTER") { $0.object.requester ?? "" },
-                Column(title: "PLAN") { DigestText.short($0.plan.digest) },
+                Column(title: "REQUESTER") { $0.requester ?? "" },
+                Column(title: "PLAN") { DigestText.short($0.digest) },
                 Column(title: "CHANGE", cell: Self.change),
             ]
         }
@@ -83,8 +82,7 @@ package struct PendingTable {
     }
 
     private static func change(of item: PendingItem) -> String {
-        guard let summary = item.object.summary else { return "" }
-        return summary.briefText + (summary.approvals.obstacle.map { "; no approval can count: \($0)" } ?? "")
+        item.change + (item.obstacle.map { "; no approval can count: \($0)" } ?? "")
     }
 
     private static func text(of eligibility: ApproverEligibility?) -> String {
@@ -99,10 +97,10 @@ package struct PendingTable {
 
     /// The number of changes, and the most that they add. Savings are not subtracted: they may be denied.
     package static func summary(_ items: [PendingItem]) -> String {
-        let increases = items.compactMap(\.plan.cost).filter { $0.hourlyDelta > .zero }
-        let sums = Dictionary(increases.map { ($0.currency, $0.hourlyDelta) }, uniquingKeysWith: +)
+        let increases = items.compactMap { item in item.rank.hourlyDelta.map { (item.currency ?? "", $0) } }
+        let sums = Dictionary(increases.filter { $0.1 > .zero }, uniquingKeysWith: +)
         let amounts = sums.sorted { $0.key < $1.key }.map { "\($0.value.text) \(printable($0.key, limit: 16))" }
-        let unpriced = items.count { $0.plan.cost == nil }
+        let unpriced = items.count { $0.rank.hourlyDelta == nil }
         var parts = ["\(items.count.groupedText) \(items.count == 1 ? "change waits" : "changes wait") for approval"]
         if unpriced > 0 { parts.append("\(unpriced.groupedText) without a price") }
         if !amounts.isEmpty {
@@ -110,13 +108,5 @@ package struct PendingTable {
             parts.append("\(who) up to \(amounts.joined(separator: " and ")) an hour")
         }
         return parts.joined(separator: "; ")
-    }
-}
-
-extension PlanSummary {
-    /// For lists: the headline, and the length of a lease.
-    var briefText: String {
-        guard case .lease = term, !headline.hasSuffix(term.text) else { return headline }
-        return "\(headline), \(term.text)"
     }
 }

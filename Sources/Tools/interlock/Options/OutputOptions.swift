@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockClient
 import InterlockReports
 import JSON
 
@@ -28,6 +29,10 @@ struct OutputOptions: ParsableArguments {
     func write(_ document: JSONValue) {
         print(text(of: document))
     }
+
+    func write(_ document: ListDocument) { document.write(asYAML: output == .yaml, to: terminal) }
+
+    var listForm: ListForm { output == .text ? .text : .document }
 
     /// Shows what the user waits for, on a terminal only.
     func whileShowing<Value>(_ activity: String, _ body: () async throws -> Value) async rethrows -> Value {

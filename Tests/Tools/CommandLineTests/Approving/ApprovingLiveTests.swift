@@ -231,7 +231,7 @@ struct ApprovingLiveTests {
             for label in ["halts", "waiting", "running", "budgets"] {
                 #expect(lines().contains { $0.hasPrefix("  \(label)") && $0.contains("unknown") }, "\(label)")
             }
-            let document = OverviewDocument.json(overview)
+            let document = OverviewDocument.of(overview).json
             #expect(document["running"] == nil && document["halts"] == nil && document["unreadable"]?["tasks"] == "no")
         }
     }

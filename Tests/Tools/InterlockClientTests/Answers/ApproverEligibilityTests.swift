@@ -156,10 +156,9 @@ struct ApproverEligibilityTests {
             $0.spec.users = ["agent-bot"]
         }
         agent.status.admitted = agent.spec
-        var list = PendingList()
-        list.apply(.listed([GuardedObject(ApprovingFixture.task())]), of: AgentTask.kind)
-        list.apply(.listed([GuardedObject(agent)]), of: AgentConfig.kind)
-        guard let task = list.waiting.first, case .no(let reason) = Self.outlook(task) else {
+        var context = PendingContext(policies: ApprovingFixture.policies(), caller: ApprovingFixture.alice)
+        context.note(GuardedObject(agent))
+        guard case .no(let reason)? = context.eligibility(for: GuardedObject(ApprovingFixture.task())) else {
             Issue.record("alice is on call for the agent")
             return
         }

@@ -118,7 +118,8 @@ struct AgentPagesTests {
     func list() throws {
         func words(_ tasks: [AgentTask]?) throws -> String {
             AgentsPage(
-                agents: [try Self.agent()], figures: AgentFigures(tasks: tasks, ledgers: nil, now: PageText.now),
+                agents: [try Self.agent()],
+                figures: AgentFigures(tasks: tasks?.map(TaskOutline.init), ledgers: nil, now: PageText.now),
                 address: PageAddress("/agents"), scope: "in shop"
             ).page.words
         }

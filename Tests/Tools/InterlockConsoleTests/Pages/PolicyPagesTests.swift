@@ -48,7 +48,7 @@ struct PolicyPagesTests {
         var running = WaitingPlan.task("two", pool: "h100")
         running.status.phase = .applying
         return HaltPage(
-            policies: policies, tasks: [WaitingPlan.task("one", pool: "h100"), running].map { GuardedObject($0) },
+            policies: policies, tasks: [WaitingPlan.task("one", pool: "h100"), running].map(TaskOutline.init),
             allowed: allowed, scope: "in shop", now: PageText.now
         ).page
     }

@@ -37,7 +37,10 @@ struct PoolPagesTests {
     }
 
     private func list(_ pools: [GPUNodePool], tasks: [AgentTask]?) -> String {
-        PoolsPage(pools: pools, tasks: tasks, address: PageAddress("/pools"), scope: "in shop", now: PageText.now).page
+        PoolsPage(
+            pools: pools, tasks: tasks?.map(TaskOutline.init), address: PageAddress("/pools"), scope: "in shop",
+            now: PageText.now
+        ).page
             .words
     }
 

@@ -22,7 +22,9 @@ struct ActivityPage {
         if let journal = visit.journal, !visit.namespaces.names.isEmpty {
             try log.add(journal, shows: visit.shows)
         } else {
-            for task in try await visit.objects(AgentTask.kind) { log.add(task) }
+            log = try await visit.reduce(AgentTask.kind, into: log) { log, listed in
+                if let task = listed.decoded() { log.add(task) }
+            }
             for pool in try await visit.all(GPUNodePool.self) { log.add(GuardedObject(pool), with: pool.ownActs) }
             for agent in try await visit.all(AgentConfig.self) {
                 log.add(GuardedObject(agent), with: agent.ownActs(until: visit.now))

@@ -19,12 +19,12 @@ struct AgentFigures {
     /// - Parameters:
     ///   - tasks: nil if the visitor may not read them.
     ///   - ledgers: of any month; nil if the visitor may not read them.
-    init(tasks: [AgentTask]?, ledgers: [SpendLedger]?, now: Timestamp) {
+    init(tasks: [TaskOutline]?, ledgers: [SpendLedger]?, now: Timestamp) {
         counts = tasks?.reduce(into: [:]) { counts, task in
-            let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
+            let key = ObjectKey(namespace: task.namespace, name: task.agent)
             counts[key, default: Tasks()].all += 1
-            counts[key]?.waiting += task.status.phase == .awaitingApproval ? 1 : 0
-            counts[key]?.denied += task.status.phase == .denied ? 1 : 0
+            counts[key]?.waiting += task.phase == .awaitingApproval ? 1 : 0
+            counts[key]?.denied += task.phase == .denied ? 1 : 0
         }
         let whole = (ledgers ?? []).filter { $0.spec.policy == nil && CostMonth(of: $0.spec) == CostMonth(at: now) }
         guard !whole.isEmpty else { return }

@@ -21,7 +21,7 @@ struct AgentPage {
         let (object, metadata) = (GuardedObject(agent), agent.metadata)
         return AgentPage(
             agent: agent, plan: try await PlanView.read(object, visit),
-            tasks: try await visit.tasks(in: metadata.namespace).map { $0.filter { $0.spec.agent == metadata.name } },
+            tasks: try await visit.tasks(in: metadata.namespace) { $0.spec.agent == metadata.name },
             ledgers: try await visit.unlessForbidden { try await visit.all(SpendLedger.self) },
             // The admission policies let somebody who may only patch change nothing but their own approval.
             mayCommand: try await visit.session.mayTry("update", AgentConfig.kind, metadata.key),
@@ -57,7 +57,7 @@ struct AgentPage {
 
     private var tiles: [Tile] {
         let known: [AgentTask]? = if case .success(let tasks) = tasks { tasks } else { nil }
-        let figures = AgentFigures(tasks: known, ledgers: ledgers, now: plan.now)
+        let figures = AgentFigures(tasks: known?.map(TaskOutline.init), ledgers: ledgers, now: plan.now)
         let (counts, spend) = (figures.tasks(of: agent.key), figures.spend(of: agent.key))
         let open = agent.status.breakers.filter(\.isOpen)
         return [

@@ -15,7 +15,7 @@ struct AgentsPage {
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let agents = try await visit.all(AgentConfig.self)
         let figures = AgentFigures(
-            tasks: try await visit.unlessForbidden { try await visit.all(AgentTask.self) },
+            tasks: try await visit.taskOutlines(),
             ledgers: try await visit.unlessForbidden { try await visit.all(SpendLedger.self) }, now: visit.now)
         return AgentsPage(agents: agents, figures: figures, address: visit.address, scope: visit.scope).page
     }

@@ -26,7 +26,7 @@ struct ApprovalsPage {
         let mine = queue.entries.count(where: \.isForVisitor)
         // An empty first view must not look as if nothing waits.
         let view = address["view"].flatMap(View.init) ?? (mine > 0 ? .mine : .all)
-        let decided = queue.objects.compactMap(DecidedPlan.init)
+        let decided = queue.decided
         let views: [(View, String, Int)] = [
             (.mine, "For me", mine), (.all, "All", queue.count), (.decided, "Decided", decided.count),
         ]
@@ -48,7 +48,7 @@ struct ApprovalsPage {
     /// It has no sum of the costs: plans for one object exclude each other, and a saving pays for no increase.
     private func headline(mine: Int) -> String {
         guard queue.count > 0 else { return "Nothing waits \(scope)." }
-        let deletions = queue.entries.count { $0.item?.plan.impact == .destructive }
+        let deletions = queue.entries.count { $0.impact == .destructive }
         return "\(queue.count.groupedText) \(queue.count == 1 ? "thing waits" : "things wait") \(scope)"
             + (mine < queue.count ? ", \(mine.groupedText) for you." : ".")
             + (deletions > 0 ? " \(deletions.groupedText) \(deletions == 1 ? "is" : "are") destructive." : "")
@@ -70,18 +70,19 @@ struct ApprovalsPage {
     }
 
     private func row(_ entry: Queue.Entry) -> HTML {
-        let object = entry.object
-        guard let item = entry.item, let summary = object.summary else { return row(ofOther: object) }
-        var about = [object.metadata.namespace, item.asker.isEmpty ? "" : "by \(item.asker)"]
-        if entry.rivals > 0 { about.append("\(NumberText.count(entry.rivals, "other plan")) for the same object") }
-        if case .no(let reason)? = item.eligibility {
+        guard let object = entry.listed.decoded() else { return "" }
+        guard object.isWaiting, let summary = object.summary else { return row(ofOther: object) }
+        var about = [object.metadata.namespace, object.asker.isEmpty ? "" : "by \(object.asker)"]
+        let rivals = queue.rivals(of: entry)
+        if rivals > 0 { about.append("\(NumberText.count(rivals, "other plan")) for the same object") }
+        if case .no(let reason)? = entry.eligibility {
             about.append(reason)
         } else {
             about.append(object.objective ?? "")
         }
         let address = PageAddress(
             object.path, query: ["plan": String(DigestText.digits(of: summary.digest).prefix(12))])
-        let time = item.expires.map { HTML(["expires ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
+        let time = entry.expires.map { HTML(["expires ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
         return HTML(
             "li", ["class": summary.impact == .destructive ? "destructive" : nil],
             HTML("div", ["class": "impact"], ConsoleParts.impact(summary.impact)),

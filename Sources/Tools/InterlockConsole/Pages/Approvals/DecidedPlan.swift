@@ -7,16 +7,19 @@ import Summaries
 import Text
 
 /// A plan that people approved or denied.
-struct DecidedPlan {
-    private let object: GuardedObject
-    private let answers: [GivenApproval]
+struct DecidedPlan: Sendable {
+    private let listed: ListedObject
+    private let path: String
     private let at: Timestamp?
 
     /// Nil if it still waits, or no person answered.
-    init?(_ object: GuardedObject) {
-        answers = object.decidingAnswers
+    ///
+    /// - Parameter object: the decoded form of `listed`, which is not kept.
+    init?(_ object: GuardedObject, from listed: ListedObject) {
+        let answers = object.decidingAnswers
         guard !object.isWaiting, !answers.isEmpty else { return nil }
-        self.object = object
+        self.listed = listed
+        path = object.path
         at = answers.compactMap(\.at).max()
     }
 
@@ -29,18 +32,18 @@ struct DecidedPlan {
             ]
         }
         let sorted = plans.sorted {
-            ($1.at?.microseconds ?? 0, $0.object.path) < ($0.at?.microseconds ?? 0, $1.object.path)
+            ($1.at?.microseconds ?? 0, $0.path) < ($0.at?.microseconds ?? 0, $1.path)
         }
         let paging = Paging(total: plans.count, at: address)
         let table = ConsoleTable(
             caption: "Decided plans",
             columns: [.title("Change"), .prose("Decision"), .number("Cost"), .short("State"), .short("When")],
-            rows: sorted[paging.range].map { $0.row(now: now) })
+            rows: sorted[paging.range].compactMap { plan in plan.listed.decoded().map { plan.row(of: $0, now: now) } })
         return [table.html, paging.html]
     }
 
-    private func row(now: Timestamp) -> [HTML] {
-        let summary = object.summary
+    private func row(of object: GuardedObject, now: Timestamp) -> [HTML] {
+        let (summary, answers) = (object.summary, object.decidingAnswers)
         let denials = answers.filter { $0.answer == .deny }
         let deciding = denials.isEmpty ? answers : denials
         let verb =

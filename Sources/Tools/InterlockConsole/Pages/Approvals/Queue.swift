@@ -4,49 +4,85 @@ import KubeCore
 
 /// What needs a person, the most dangerous first.
 struct Queue: Sendable {
-    struct Entry: Sendable {
-        let object: GuardedObject
+    /// What is needed to count and to sort it. Only the entries of the page that is shown are decoded again.
+    final class Entry: Sendable {
+        let listed: ListedObject
+        let path: String
+        let attention: Attention
+        let since: Timestamp?
         /// Nil for anything but an approval.
-        var item: PendingItem?
-        /// The number of other waiting plans for the same object. Once one is admitted, they are planned again.
-        var rivals: Int = 0
+        let impact: Impact?
+        let hourlyDelta: Money?
+        let eligibility: ApproverEligibility?
+        let expires: Timestamp?
+        fileprivate let target: String?
+
+        fileprivate init?(
+            _ object: GuardedObject, from listed: ListedObject, eligibility: ApproverEligibility?, expires: Timestamp?
+        ) {
+            guard let attention = object.attention else { return nil }
+            let plan = object.isWaiting ? object.plan : nil
+            self.listed = listed
+            self.attention = attention
+            self.eligibility = eligibility
+            self.expires = expires
+            path = object.path
+            since = object.since
+            impact = plan?.impact
+            hourlyDelta = plan?.cost?.hourlyDelta
+            target = plan?.changes.first.map { "\(object.metadata.namespace)/\($0.kind.rawValue)/\($0.target)" }
+        }
 
         /// Anybody who sees a rollout, a stalled task or an emergency may be the one to act.
-        var isForVisitor: Bool { item?.isForCaller ?? true }
-
-        fileprivate var target: String? {
-            item?.plan.changes.first.map { "\(object.metadata.namespace)/\($0.kind.rawValue)/\($0.target)" }
-        }
+        var isForVisitor: Bool { attention != .approval || eligibility?.mayCount == true }
     }
 
-    let entries: [Entry]
-    /// All that was read, also what needs nobody.
-    let objects: [GuardedObject]
+    private(set) var entries: [Entry] = []
+    private(set) var decided: [DecidedPlan] = []
+    /// The number of waiting plans for each object.
+    private var plans: [String: Int] = [:]
 
     var count: Int { entries.count }
 
     static func read(_ visit: ConsoleVisit) async throws -> Queue {
-        var objects: [GuardedObject] = []
-        var list = PendingList()
-        for kind in PendingList.kinds {
-            let found = try await visit.objects(kind)
-            list.apply(.listed(found), of: kind)
-            objects += found
-        }
         var context = PendingContext(policies: visit.policies, caller: visit.caller)
-        let waiting = list.waiting
-        try await visit.session.readPermissions(for: waiting, &context)
-        return Queue(items: waiting.compactMap(context.item), others: list.others, objects: objects)
+        // Agents say who cannot approve their tasks. A visitor who may read nothing is told about the tasks.
+        let agents = try await visit.ifAllowed { try await visit.list(AgentConfig.kind) { $0 } }
+        if case .success(let all) = agents { for agent in all { agent.decoded().map { context.note($0) } } }
+        func add(to queue: inout Queue, _ listed: ListedObject) async throws {
+            guard listed.mayNeedPerson || listed.hasApprovals, let object = listed.decoded() else { return }
+            let eligibility = object.isWaiting ? try await visit.session.eligibility(for: object, &context) : nil
+            queue.add(object, from: listed, eligibility: eligibility, policies: visit.policies)
+        }
+        var queue = Queue()
+        for kind in [AgentTask.kind, GPUNodePool.kind] { queue = try await visit.reduce(kind, into: queue, add) }
+        for agent in try agents.get() { try await add(to: &queue, agent) }
+        return queue
     }
 
-    init(items: [PendingItem], others: [GuardedObject], objects: [GuardedObject]) {
-        var entries = items.map { Entry(object: $0.object, item: $0) } + others.map { Entry(object: $0) }
-        let targets = entries.map(\.target)
-        let counts = Dictionary(targets.compactMap { $0.map { ($0, 1) } }, uniquingKeysWith: +)
-        for (index, target) in targets.enumerated() { entries[index].rivals = (target.flatMap { counts[$0] } ?? 1) - 1 }
-        self.entries = entries
-        self.objects = objects
+    /// The `count` of the queue. Every open page asks for it, so no waiting task is decoded.
+    static func count(_ visit: ConsoleVisit) async throws -> Int {
+        var count = 0
+        for kind in PendingList.kinds {
+            count = try await visit.reduce(kind, into: count) { count, listed in if listed.needsPerson { count += 1 } }
+        }
+        return count
     }
+
+    /// - Parameter object: the decoded form of `listed`, which is not kept.
+    mutating func add(
+        _ object: GuardedObject, from listed: ListedObject, eligibility: ApproverEligibility?,
+        policies: [String: GuardPolicySpec]?
+    ) {
+        if let plan = DecidedPlan(object, from: listed) { decided.append(plan) }
+        guard let entry = Entry(object, from: listed, eligibility: eligibility, expires: object.expiry(under: policies))
+        else { return }
+        entries.append(entry)
+        if let target = entry.target { plans[target, default: 0] += 1 }
+    }
+
+    /// The number of other waiting plans for the same object. Once one is admitted, they are planned again.
+    func rivals(of entry: Entry) -> Int { (entry.target.flatMap { plans[$0] } ?? 1) - 1 }
 
     /// In the order of danger, plans for one object follow the first of them.
     func sorted(by order: PendingOrder) -> [Entry] {
@@ -73,15 +109,14 @@ struct Queue: Sendable {
         let path: String
 
         init(_ entry: Entry, _ order: PendingOrder) {
-            let impact = entry.item?.plan.impact
             // An emergency and a stalled task have already changed something, so they stand with the high impacts.
-            let harm = impact ?? (entry.object.attention == .promotion ? .medium : .high)
+            let harm = entry.impact ?? (entry.attention == .promotion ? .medium : .high)
             self.harm = order == .danger ? Impact.allCases.firstIndex(of: harm) ?? 0 : 0
-            let delta = entry.item?.plan.cost?.hourlyDelta.millionths
+            let delta = entry.hourlyDelta?.millionths
             // Asked for the highest cost, an unknown price could be it.
-            cost = order == .age ? 0 : delta ?? (order == .cost && entry.item != nil ? .max : 0)
-            since = entry.object.since?.microseconds ?? .min
-            path = entry.object.path
+            cost = order == .age ? 0 : delta ?? (order == .cost && entry.attention == .approval ? .max : 0)
+            since = entry.since?.microseconds ?? .min
+            path = entry.path
         }
 
         static func < (left: Key, right: Key) -> Bool {

@@ -9,7 +9,7 @@ import Text
 struct HaltPage {
     let policies: [GuardPolicy]
     /// Nil if the visitor may not read them.
-    let tasks: [GuardedObject]?
+    let tasks: [TaskOutline]?
     /// Of each namespace; nil if the visitor may not read them.
     var labels: [String: [String: String]]?
     /// The policies that the visitor's roles let them halt and resume.
@@ -37,7 +37,7 @@ struct HaltPage {
             allowed.insert(HaltState.defaultPolicy)
         }
         return HaltPage(
-            policies: policies, tasks: try await visit.unlessForbidden { try await visit.objects(AgentTask.kind) },
+            policies: policies, tasks: try await visit.taskOutlines(),
             labels: try await session.namespaceLabels(), allowed: allowed,
             isEnforcedByServer: try await session.isHaltEnforcedByServer(),
             history: try visit.journal.map { try HaltHistory($0) }, scope: visit.scope, now: visit.now
@@ -149,13 +149,13 @@ struct HaltPage {
         guard var tasks else { return nil }
         if let compiled = policy.map({ PolicySet.compile($0) }) {
             tasks = tasks.filter {
-                compiled.covers(namespace: $0.metadata.namespace, labels: labels?[$0.metadata.namespace])
+                compiled.covers(namespace: $0.namespace, labels: labels?[$0.namespace])
             }
         }
         if let kinds = policy?.spec.match.kinds, !kinds.isEmpty {
-            tasks = tasks.filter { $0.task?.changes.contains { kinds.contains($0.target.kind) } ?? true }
+            tasks = tasks.filter { $0.targets.contains { kinds.contains($0.kind) } }
         }
-        let phases = tasks.compactMap { TaskPhase(rawValue: $0.state) }
+        let phases = tasks.compactMap(\.phase)
         let waiting = phases.count { $0 == .awaitingApproval || $0 == .planning }
         return (policy == nil ? "" : "up to ") + "\(waiting.groupedText) waiting and "
             + NumberText.count(phases.count(where: \.isInProgress), "running task")

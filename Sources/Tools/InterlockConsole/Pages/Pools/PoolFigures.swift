@@ -105,11 +105,3 @@ extension ActiveLease {
     /// Without its namespace, which is that of the pool.
     var taskName: String { String(task.split(separator: "/").last ?? "") }
 }
-
-extension AgentTask {
-    /// The pools or agents that it changes.
-    func targets(of kind: TargetKind) -> Set<ObjectKey> {
-        let targets = spec.changes.map(\.target).filter { $0.kind == kind }
-        return Set(targets.map { ObjectKey(namespace: metadata.namespace, name: $0.name) })
-    }
-}

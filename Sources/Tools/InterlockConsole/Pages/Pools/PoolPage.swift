@@ -29,9 +29,8 @@ struct PoolPage {
         }
         return PoolPage(
             pool: pool, plan: try await PlanView.read(object, visit),
-            tasks: try await visit.tasks(in: metadata.namespace).map { tasks in
-                tasks.filter { $0.targets(of: .gpuNodePool).contains(pool.key) }
-            }, policies: policies, admissions: try visit.journal.map { try admissions(of: pool, in: $0) },
+            tasks: try await visit.tasks(in: metadata.namespace) { TaskOutline($0).pools.contains(pool.key) },
+            policies: policies, admissions: try visit.journal.map { try admissions(of: pool, in: $0) },
             timeline: try ObjectTimeline.card(of: object, with: pool.ownActs, visit), address: visit.address
         ).page
     }

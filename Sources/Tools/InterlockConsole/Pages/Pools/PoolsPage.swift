@@ -8,7 +8,7 @@ import Text
 struct PoolsPage {
     let pools: [GPUNodePool]
     /// Nil if the visitor may not read them.
-    let tasks: [AgentTask]?
+    let tasks: [TaskOutline]?
     let address: PageAddress
     let scope: String
     let now: Timestamp
@@ -16,7 +16,7 @@ struct PoolsPage {
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         PoolsPage(
             pools: try await visit.all(GPUNodePool.self),
-            tasks: try await visit.unlessForbidden { try await visit.all(AgentTask.self) }, address: visit.address,
+            tasks: try await visit.taskOutlines(), address: visit.address,
             scope: visit.scope, now: visit.now
         ).page
     }
@@ -45,13 +45,13 @@ struct PoolsPage {
             content: [Tile.row(tiles), HTML("div", ["class": "pools"], table.html), PoolFigures.legend, paging.html])
     }
 
-    private var waitingTasks: [AgentTask]? {
-        tasks?.filter { $0.status.phase == .awaitingApproval && !$0.targets(of: .gpuNodePool).isEmpty }
+    private var waitingTasks: [TaskOutline]? {
+        tasks?.filter { $0.phase == .awaitingApproval && !$0.pools.isEmpty }
     }
 
     private var waiting: [ObjectKey: Int]? {
         waitingTasks.map { tasks in
-            Dictionary(tasks.flatMap { $0.targets(of: .gpuNodePool) }.map { ($0, 1) }, uniquingKeysWith: +)
+            Dictionary(tasks.flatMap(\.pools).map { ($0, 1) }, uniquingKeysWith: +)
         }
     }
 

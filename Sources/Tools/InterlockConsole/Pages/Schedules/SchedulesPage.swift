@@ -1,6 +1,7 @@
 import HTML
 import InterlockAPI
 import InterlockClient
+import JSON
 import KubeCore
 
 /// The schedules that create tasks, the next one first.
@@ -15,7 +16,11 @@ struct SchedulesPage {
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         SchedulesPage(
             schedules: try await visit.all(ScheduledTask.self),
-            tasks: try await visit.unlessForbidden { try await visit.objects(AgentTask.kind) }, address: visit.address,
+            tasks: try await visit.unlessForbidden {
+                try await visit.list(AgentTask.kind) {
+                    $0.document["metadata"]?["ownerReferences"] == nil ? nil : $0.decoded()
+                }
+            }, address: visit.address,
             scope: visit.scope, now: visit.now
         ).page
     }

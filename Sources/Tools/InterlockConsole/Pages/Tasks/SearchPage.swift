@@ -38,18 +38,21 @@ enum SearchPage {
         let words = SearchWords(query)
         var content: [HTML] = []
         for (kind, title) in [(GPUNodePool.kind, "Pools"), (AgentConfig.kind, "Agents")] {
-            let found = try await visit.objects(kind).filter(words.match)
-            content.append(links(title, found.map { ("\($0.metadata.key)", $0.path) }))
+            let found = try await visit.list(kind) { listed in
+                listed.decoded().flatMap { words.match($0) ? (text: "\($0.metadata.key)", address: $0.path) : nil }
+            }
+            content.append(links(title, found))
         }
         let policies = (visit.policies ?? [:]).keys.sorted().filter { words.match([$0]) }
         content.append(links("Policies", policies.map { ($0, "\(ConsoleSection.policies.path)#policy-\($0)") }))
-        let tasks = TasksPage.newestFirst(try await visit.objects(AgentTask.kind).filter(words.match))
+        let tasks = TaskEntry.newestFirst(
+            try await visit.list(AgentTask.kind) { TaskEntry($0, searchedFor: words) }.filter(\.hasWords))
         if !tasks.isEmpty {
             let all = PageAddress(ConsoleSection.tasks.path, query: ["q": query])
             content.append(
                 ConsoleParts.card(
                     "Tasks", aside: ConsoleParts.link("All \(tasks.count.groupedText), with filters", to: all.text),
-                    [TasksPage.table(Array(tasks.prefix(most)), now: visit.now)]))
+                    [TasksPage.table(tasks.prefix(most).compactMap { $0.listed.decoded() }, now: visit.now)]))
         }
         if content.allSatisfy(\.markup.isEmpty) {
             content = [ConsoleParts.empty("Nothing was found", "Try fewer words.")]

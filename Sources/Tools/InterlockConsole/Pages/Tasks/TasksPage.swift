@@ -6,15 +6,15 @@ import Summaries
 
 /// All tasks, the newest first.
 struct TasksPage {
-    let tasks: [GuardedObject]
+    let tasks: [TaskEntry]
     let address: PageAddress
     let scope: String
     let now: Timestamp
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
-        TasksPage(
-            tasks: try await visit.objects(AgentTask.kind), address: visit.address, scope: visit.scope, now: visit.now
-        ).page
+        let words = visit.address["q"].map(SearchWords.init)
+        let tasks = try await visit.list(AgentTask.kind) { TaskEntry($0, searchedFor: words) }
+        return TasksPage(tasks: tasks, address: visit.address, scope: visit.scope, now: visit.now).page
     }
 
     var page: ConsolePage {
@@ -48,17 +48,17 @@ struct TasksPage {
                 + list(matching.filter { phase == nil || $0.state == phase }))
     }
 
-    private func matches(_ task: GuardedObject) -> Bool {
+    private func matches(_ task: TaskEntry) -> Bool {
         if let agent = address["agent"], task.agent != agent { return false }
         if let days = address["days"].flatMap({ UInt16($0) }), let since = task.since,
             now - since > .seconds(Int(days) * 86_400)
         {
             return false
         }
-        return address["q"].map { SearchWords($0).match(task) } ?? true
+        return task.hasWords
     }
 
-    private func list(_ tasks: [GuardedObject]) -> [HTML] {
+    private func list(_ tasks: [TaskEntry]) -> [HTML] {
         guard !tasks.isEmpty else {
             return [
                 self.tasks.isEmpty
@@ -68,7 +68,8 @@ struct TasksPage {
             ]
         }
         let paging = Paging(total: tasks.count, at: address)
-        return [Self.table(Array(Self.newestFirst(tasks)[paging.range]), now: now), paging.html]
+        let shown = TaskEntry.newestFirst(tasks)[paging.range].compactMap { $0.listed.decoded() }
+        return [Self.table(shown, now: now), paging.html]
     }
 
     static func newestFirst(_ tasks: [GuardedObject]) -> [GuardedObject] {

@@ -8,47 +8,46 @@ extension PendingCommand {
     /// Prints the list and its changes until it is interrupted.
     func follow(_ session: ClusterSession, _ terminal: Terminal) async throws {
         let scope = try await Self.scope(of: session)
-        var context = PendingContext(policies: try await session.policies())
-        if mine || output != .text { context.caller = try await session.caller() }
+        let context = try await context(session)
         try await scope.follow(with: session) { updates in
             try await show(updates, of: scope, context, session, terminal)
         }
     }
 
     private func show(
-        _ updates: AsyncThrowingStream<PendingScope.News, any Error>, of scope: PendingScope, _ first: PendingContext,
+        _ updates: AsyncThrowingStream<PendingScope.News, any Error>, of scope: PendingScope, _ context: PendingContext,
         _ session: ClusterSession, _ terminal: Terminal
     ) async throws {
-        var (list, changes, context) = (PendingList(), PendingChanges(), first)
+        var (watched, changes) = (WatchedPendingList(context, as: output.listForm), PendingChanges())
         var isFirst = true
         var unlisted = Set(PendingList.kinds.flatMap { kind in scope.namespaces.map { [kind.plural, $0] } })
         for try await (kind, namespace, update) in updates {
-            list.apply(update, of: kind, in: namespace)
+            try await watched.apply(update, of: kind, in: namespace, asking: session)
             if case .tick = update {} else { unlisted.remove([kind.plural, namespace]) }
             guard unlisted.isEmpty else { continue }
+            let list = watched.list
             if isFirst { try reportUnreadable(list) }
-            try await session.readPermissions(for: list.waiting, &context)
-            let items = items(list, context)
+            let items = items(list)
             let now = Timestamp.systemNow()
             if terminal.isInteractive, !output.isDocument {
                 terminal.redraw(
                     report.lines(
-                        items, list, context, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
+                        items, list, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
             } else {
-                show(changes.update(items), isFirst: isFirst, context, session, terminal, now: now)
+                show(changes.update(items), isFirst: isFirst, session, terminal, now: now)
             }
             isFirst = false
         }
     }
 
     private func show(
-        _ changes: [PendingChanges.Change], isFirst: Bool, _ context: PendingContext, _ session: ClusterSession,
+        _ changes: [PendingChanges.Change], isFirst: Bool, _ session: ClusterSession,
         _ terminal: Terminal, now: Timestamp
     ) {
         if output.isDocument {
             for change in changes {
                 let document: JSONValue =
-                    change.item.map { ["type": "Waiting", "item": $0.json] }
+                    change.item.map { ["type": "Waiting", "item": $0.document.value] }
                     ?? ["type": "Gone", "object": .string(change.name)]
                 terminal.line(
                     output == .yaml

@@ -58,37 +58,37 @@ struct PendingCommand: AsyncParsableCommand {
 
     /// Prints the list. Returns how many objects wait.
     func show(_ session: ClusterSession, _ terminal: Terminal, now: Timestamp = .systemNow()) async throws -> Int {
-        var list = PendingList()
         let scope = try await Self.scope(of: session)
-        for kind in PendingList.kinds { list.apply(try await session.list(kind, in: scope.namespaces), of: kind) }
+        let list = try await session.pending(in: scope.namespaces, context(session), as: output.listForm)
         try reportUnreadable(list)
-        var context = PendingContext(policies: try await session.policies())
-        if mine || output != .text { context.caller = try await session.caller() }
-        try await session.readPermissions(for: list.waiting, &context)
-        let items = items(list, context)
+        let items = items(list)
         switch output {
-        case .json: terminal.line(DocumentText.of(document(items, list, scope)))
-        case .yaml: terminal.line(DocumentText.yaml(of: document(items, list, scope)))
+        case .json, .yaml: document(items, list, scope).write(asYAML: output == .yaml, to: terminal)
         case .text, .wide:
             terminal.lines(
-                report.lines(
-                    items, list, context, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
+                report.lines(items, list, namespace: session.namespace, scope: scope.limit, now: now, on: terminal))
         }
         return items.count
     }
 
-    /// `items` has only approvals, because programs expect a digest in each.
-    private func document(_ items: [PendingItem], _ list: PendingList, _ scope: PendingScope) -> JSONValue {
-        var document: JSONObject = ["kind": "PendingList", "items": .array(items.map(\.json))]
-        if !mine { document["others"] = .array(list.others.map(\.briefJSON)) }
-        if scope.limit != nil { document["namespaces"] = scope.namespaces.json }
-        if !list.unreadable.isEmpty { document["unreadable"] = list.unreadable.keys.map(\.kind).sorted().json }
-        return .object(document)
+    func context(_ session: ClusterSession) async throws -> PendingContext {
+        var context = PendingContext(policies: try await session.policies())
+        if mine || output != .text { context.caller = try await session.caller() }
+        return context
     }
 
-    func items(_ list: PendingList, _ context: PendingContext) -> [PendingItem] {
-        (sort ?? (output.isDocument ? .age : .danger)).sorted(
-            list.waiting.compactMap(context.item).filter { !mine || $0.isForCaller })
+    /// `items` has only approvals, because programs expect a digest in each.
+    private func document(_ items: [PendingItem], _ list: PendingList, _ scope: PendingScope) -> ListDocument {
+        var document = ListDocument(kind: "PendingList")
+        document.add("items", entries: items.map(\.document))
+        if !mine { document.add("others", entries: list.others.map(\.document)) }
+        if scope.limit != nil { document.add("namespaces", scope.namespaces.json) }
+        if !list.unreadable.isEmpty { document.add("unreadable", list.unreadable.keys.map(\.kind).sorted().json) }
+        return document
+    }
+
+    func items(_ list: PendingList) -> [PendingItem] {
+        (sort ?? (output.isDocument ? .age : .danger)).sorted(list.waiting.filter { !mine || $0.isForCaller })
     }
 
     /// Tells the user if it is less than they asked for.
@@ -115,6 +115,8 @@ enum ListFormat: String, ExpressibleByArgument, CaseIterable {
     case yaml
 
     var isDocument: Bool { self == .json || self == .yaml }
+
+    var listForm: ListForm { isDocument ? .document : .text }
 }
 
 extension PendingOrder: ExpressibleByArgument {}

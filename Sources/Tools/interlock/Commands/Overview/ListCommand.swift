@@ -38,33 +38,36 @@ struct ListCommand: AsyncParsableCommand {
                 return try await listObjects(allNamespaces ? session.inNamespace("") : session)
             }
             let policies = try await session.haltStates()
-            show(policies.map(\.json), ObjectTable.lines(policies), empty: "There are no policies.")
+            show(policies.map { PackedJSON($0.json) }, ObjectTable.lines(policies), empty: "There are no policies.")
         }
     }
 
     private func listObjects(_ session: ClusterSession) async throws {
         let scope = try await PendingScope(of: session)
         if let place = scope.limit { Terminal.writeError("interlock: note: you may list only what is \(place)") }
-        var objects: [GuardedObject] = []
+        var objects: [ObjectBrief] = []
         for kind in kind.map({ [$0] }) ?? NamedKind.guarded {
             objects += try await output.whileShowing("Reading \(kind.plural)…") {
-                try await session.guarded(kind, in: scope.namespaces)
+                try await session.briefs(kind, in: scope.namespaces, as: output.listForm)
             }
         }
         let isAll = session.namespace.isEmpty
         let elsewhere = "in namespace \(printable(session.namespace)); -A lists all namespaces"
         show(
-            objects.map(\.briefJSON),
+            objects.map(\.document),
             ObjectTable.lines(objects, showsNamespaces: isAll, now: .systemNow(), on: output.terminal),
             empty:
                 "There are no \(kind?.plural ?? "tasks, pools or agents") \(scope.limit ?? (isAll ? "in the cluster" : elsewhere))."
         )
     }
 
-    private func show(_ items: [JSONValue], _ lines: [String], empty: String) {
+    private func show(_ items: [PackedJSON], _ lines: @autoclosure () -> [String], empty: String) {
         switch output.output {
-        case .json, .yaml: output.write(["kind": "List", "items": .array(items)])
-        case .text: output.terminal.lines(items.isEmpty ? [empty] : lines)
+        case .json, .yaml:
+            var document = ListDocument(kind: "List")
+            document.add("items", entries: items)
+            output.write(document)
+        case .text: output.terminal.lines(items.isEmpty ? [empty] : lines())
         }
     }
 }

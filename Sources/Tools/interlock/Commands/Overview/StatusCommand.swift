@@ -25,10 +25,10 @@ struct StatusCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             let session = allNamespaces || connection.namespace == nil ? session.inNamespace("") : session
             let overview = try await output.whileShowing("Reading the cluster…") {
-                try await session.overview(now: .systemNow())
+                try await session.overview(now: .systemNow(), as: output.listForm)
             }
             switch output.output {
-            case .json, .yaml: output.write(OverviewDocument.json(overview))
+            case .json, .yaml: output.write(OverviewDocument.of(overview))
             case .text: output.terminal.lines(OverviewReport(overview, on: output.terminal).lines)
             }
         }

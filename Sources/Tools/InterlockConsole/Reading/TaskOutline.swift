@@ -1,0 +1,24 @@
+import InterlockAPI
+import KubeCore
+
+/// What pages need of a task that they only count.
+struct TaskOutline: Sendable {
+    let namespace: String
+    let agent: String
+    let phase: TaskPhase?
+    let targets: [(kind: TargetKind, name: String)]
+
+    init(_ spec: AgentTaskSpec, in namespace: String, phase: TaskPhase?) {
+        self.namespace = namespace
+        self.phase = phase
+        agent = spec.agent
+        targets = spec.changes.map { ($0.target.kind, $0.target.name) }
+    }
+
+    init(_ task: AgentTask) { self.init(task.spec, in: task.metadata.namespace, phase: task.status.phase) }
+
+    /// Each once.
+    var pools: Set<ObjectKey> {
+        Set(targets.filter { $0.kind == .gpuNodePool }.map { ObjectKey(namespace: namespace, name: $0.name) })
+    }
+}
