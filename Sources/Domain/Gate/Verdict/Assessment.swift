@@ -4,7 +4,7 @@ import KubeCore
 /// The plan of a request, and its verdict.
 public struct Assessment: Sendable, Hashable {
     public var plan: PlanStatus
-    /// By the enforced policies, the built-in rules, and the task's own bounds.
+    /// By the enforced policies, the built-in rules, and the task's own limits.
     public var verdict: VerdictStatus
     /// In the order of the rules that need them.
     public var requirements: [ApprovalRequirement]

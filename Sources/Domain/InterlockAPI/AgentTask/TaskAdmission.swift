@@ -120,7 +120,7 @@ public struct AdmittedTarget: SchemaObject {
         .optional("earlier", \.earlier, "Earlier values of the target, for a rollback."),
         .collection(
             "tolerated", \.tolerated,
-            "Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.",
+            "Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.",
             .atomicItems),
         .optional(
             "resumed", \.isResumed, "True if an interrupted run of the task has made this change already."),

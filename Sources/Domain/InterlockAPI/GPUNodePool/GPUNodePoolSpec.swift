@@ -57,7 +57,7 @@ public struct GPUNodePoolSpec: SchemaObject {
             .minimumLength(1), .maximumLength(63)),
         .collection(
             "instanceTypes", \.instanceTypes,
-            "All instance types with GPUs that an existing NodePool or node group can start. The dearest mix is the pool's cost.",
+            "All instance types with GPUs that an existing NodePool or node group can start. The most expensive mix is the pool's cost.",
             .maximumItems(256), .setItems, .eachItem([.minimumLength(1), .maximumLength(63)])),
         .defaulted(
             "gpusPerNode", \.gpusPerNode, to: 1,

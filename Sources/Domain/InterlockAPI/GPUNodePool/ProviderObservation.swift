@@ -25,7 +25,7 @@ public struct ProviderObservation: SchemaObject {
         .optional("waitingSince", \.waitingSince, "Since when nodes are missing. Empty if no node is missing."),
         .optional("joined", \.joined, "Most nodes that joined since then."),
         .optional(
-            "autoscaled", \.isAutoscaled, "Whether Interlock sets the bounds of an autoscaler instead of a size."),
+            "autoscaled", \.isAutoscaled, "Whether Interlock sets the limits of an autoscaler instead of a size."),
         .optional(
             "referenced", \.isReference, "Whether the object was there before the pool, and keeps its nodes after it."),
         .optional("message", \.message, "Message of the provider."),

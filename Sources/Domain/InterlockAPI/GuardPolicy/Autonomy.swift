@@ -35,7 +35,8 @@ public struct Autonomy: SchemaObject {
         ),
         .optional(
             "circuitBreaker", \.circuitBreaker, "When an agent with failing tasks has to pause."),
-        .optional("escalateTo", \.escalateTo, "Destination for messages, if the policy's own escalateTo is not set."),
+        .optional(
+            "escalateTo", \.escalateTo, "Destination for notifications, if the policy's own escalateTo is not set."),
     ]
 }
 

@@ -39,11 +39,11 @@ public struct PolicyBounds: SchemaObject {
         .optional("gpuClasses", \.gpuClasses, "GPU classes of pools.", .names(.gpuClass)),
         .optional(
             "instanceTypes", \.instanceTypes,
-            "Instance types of pools, in upper or lower case. With this bound, a pool must set its instanceType.",
+            "Instance types of pools, in upper or lower case. With this limit, a pool must set its instanceType.",
             .names(.instanceType)),
         .optional("regions", \.regions, "Regions of pools, in upper or lower case.", .names(.region)),
         .optional(
-            "zones", \.zones, "Zones of pools, in upper or lower case. With this bound, a pool must set its zones.",
+            "zones", \.zones, "Zones of pools, in upper or lower case. With this limit, a pool must set its zones.",
             .names(.zone)),
         .optional("capacityTypes", \.capacityTypes, "Capacity types of pools."),
         .optional(
@@ -83,7 +83,7 @@ public struct PolicyBounds: SchemaObject {
             .names(.region)),
         .optional(
             "maxModelPrice", \.maxModelPrice,
-            "Maximum price of a million tokens. With this bound, each endpoint of an agent must set its price.",
+            "Maximum price of a million tokens. With this limit, each endpoint of an agent must set its price.",
             .pattern(Money.nonNegativePattern)),
         .optional("maxChangesPerTask", \.maxChangesPerTask, "Maximum number of changes in one task.", .minimum(1)),
         .optional("maxLease", \.maxLease, "Longest lease of a task or a pool."),
@@ -99,7 +99,7 @@ public struct PolicyBounds: SchemaObject {
         .optional("maxJobGPUs", \.maxJobGPUs, "Maximum number of GPUs that one Job uses at a time.", .minimum(0)),
         .optional("maxJobDuration", \.maxJobDuration, "Longest time that a Job may run."),
         .optional(
-            "maxJobCost", \.maxJobCost, "Maximum cost of a Job's GPUs. With this bound, a Job must name its pool.",
+            "maxJobCost", \.maxJobCost, "Maximum cost of a Job's GPUs. With this limit, a Job must name its pool.",
             .pattern(Money.nonNegativePattern)),
         .optional(
             "warmPools", \.warmPools,

@@ -19,7 +19,7 @@ public struct ApprovalProof: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "policies", \.policies,
-            "Digest of the admission policies that protect approvals on this object, and of their start."),
+            "Digest of the API server's rules that protect approvals on this object, and of their start."),
         .required(
             "generation", \.generation, "Generation of the object when Interlock first saw these policies in force."),
         .collection(

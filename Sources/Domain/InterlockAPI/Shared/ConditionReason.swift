@@ -1,66 +1,125 @@
 /// The reasons of the conditions of Interlock's resources. Health checks and events contain them, so they never change.
 ///
-/// The condition `Ready` of a task has its phase as its reason.
+/// The condition `Ready` of a task has its phase as its reason, and `ProvisioningError` has more for pools. The marks
+/// and comments are the manual's reference.
 package enum ConditionReason {
-    // Ready, of every resource.
+    // MARK: Ready, of every resource
+
+    /// The object has an error, which the message names.
     package static let invalid = "Invalid"
+    /// The policy or PriceBook has no error, and is in use.
     package static let valid = "Valid"
+    /// The PriceBook contradicts another one.
     package static let conflict = "Conflict"
 
-    // Ready, of a pool or an agent on its way through the gate.
+    // MARK: Ready, of a pool or agent whose change is not in effect yet
+
+    /// Interlock waits for something that the message names, such as a cache or a provider's object.
     package static let waiting = "Waiting"
+    /// A halt stops the change. It is also the reason of the condition `FlagsOff`.
     package static let halted = "Halted"
+    /// The edit needs approvals. The spec that was admitted earlier stays in effect.
     package static let awaitingApproval = "AwaitingApproval"
+    /// A policy or an approver denied the edit. The spec that was admitted earlier stays in effect. On a schedule: a
+    /// policy will deny its tasks.
     package static let denied = "Denied"
+    /// The edit is admitted, and takes effect next.
     package static let admitted = "Admitted"
+    /// The API server refused to apply the admitted spec. Interlock tries again.
     package static let failed = "Failed"
 
-    // Ready, of a pool. `ProvisioningError` has more.
+    // MARK: Ready, of a pool
+
+    /// The provider has what was admitted.
     package static let ready = "Ready"
+    /// The provider has not made all admitted nodes yet.
     package static let provisioning = "Provisioning"
+    /// Nodes differ from the admitted spec, and are being replaced.
     package static let replacing = "Replacing"
+    /// More nodes exist than are admitted, and the surplus is being removed.
     package static let draining = "Draining"
     /// The pool gives an existing object back to its author, and removes no node.
     package static let lettingGo = "LettingGo"
+    /// The cloud has no such machines now.
     package static let insufficientCapacity = "InsufficientCapacity"
+    /// No instance type of the cloud meets the pool's requirements.
     package static let noCompatibleInstanceTypes = "NoCompatibleInstanceTypes"
+    /// Karpenter could not start a machine.
     package static let launchFailed = "LaunchFailed"
+    /// Karpenter cannot use the pool's node class.
     package static let nodeClassNotReady = "NodeClassNotReady"
+    /// Karpenter finds an error in the pool's NodePool.
     package static let validationFailed = "ValidationFailed"
+    /// The API server or the provider refuses what Interlock writes to the provider's object.
     package static let providerRefused = "ProviderRefused"
+    /// The admitted spec names no provider, several, or one without settings.
     package static let providerUnavailable = "ProviderUnavailable"
 
-    // Ready, of an agent.
+    // MARK: Ready, of an agent
+
+    /// The admitted revision is delivered to sessions.
     package static let delivered = "Delivered"
+    /// The new revision waits for its evaluations. No session gets it yet.
     package static let evaluating = "Evaluating"
+    /// A share of new sessions gets the new revision.
     package static let rollingOut = "RollingOut"
+    /// The rollout is paused at its current share.
     package static let rolloutPaused = "RolloutPaused"
+    /// The new revision was rolled back, and all sessions have the earlier one.
     package static let rolledBack = "RolledBack"
+    /// Something else has the name of the agent's ConfigMap.
     package static let nameTaken = "NameTaken"
 
-    // Ready, of a policy.
+    // MARK: Ready, of a policy
+
+    /// The budget's currency is not that of the PriceBook.
     package static let currencyConflict = "CurrencyConflict"
+    /// The policy is in force, but some of its entries have no effect. The message names them.
     package static let entriesIgnored = "EntriesIgnored"
+    /// The policy is in force, but its query for idle GPUs fails. The pools get a warning with this reason, too.
     package static let idlenessUnknown = "IdlenessUnknown"
 
-    // Ready, of a schedule.
+    // MARK: Ready, of a schedule
+
+    /// The schedule creates its tasks on time.
     package static let scheduled = "Scheduled"
+    /// The API server refused to create or replace a task.
     package static let refused = "Refused"
+    /// Interlock cannot prove who last changed the schedule, so it creates no task.
     package static let unknownRequester = "UnknownRequester"
 
-    // Ready, of a ledger.
+    // MARK: Ready, of a ledger
+
+    /// Spend is counted every minute.
     package static let counting = "Counting"
+    /// The period is over, and all its spend is counted.
     package static let closed = "Closed"
+    /// Some spend is not counted yet. The message says what is missing.
     package static let unknown = "Unknown"
 
-    // Other conditions.
+    // MARK: Other conditions
+
+    /// `BreakGlass`: the review is still open. A deleted pool that waits for this review has it as the reason of
+    /// `Ready`, too.
     package static let reviewPending = "ReviewPending"
+    /// `BreakGlass`: the time for the review has passed.
     package static let reviewOverdue = "ReviewOverdue"
+    /// `Conflict`: another field manager owns a field of the provider's object.
     package static let fieldManagerConflict = "FieldManagerConflict"
+    /// `Conflict`: the provider's object belongs to another pool or user.
     package static let notOurs = "NotOurs"
+    /// `OutOfBounds` of a pool or agent: the policies of today would deny the admitted spec.
     package static let policyChanged = "PolicyChanged"
+    /// `OutOfBounds` of a policy: its pools together exceed one of its limits.
     package static let totalExceeded = "TotalExceeded"
+    /// `LeaseEnding`: a lease ends soon.
     package static let leaseEnding = "LeaseEnding"
+    /// `CircuitBreakerOpen`: the agent's tasks keep failing.
     package static let tasksFail = "TasksFail"
+    /// `Idle`: the pool's GPUs are not in use.
     package static let unused = "Unused"
+    /// `EndpointsFailing`: no endpoint of the agent's model works.
+    package static let noEndpoint: String = "NoEndpoint"
+    /// `EndpointsFailing`: Interlock could not write the route to the endpoints.
+    package static let routeNotWritten: String = "RouteNotWritten"
 }

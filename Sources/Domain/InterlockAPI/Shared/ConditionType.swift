@@ -1,11 +1,15 @@
 /// The condition types of Interlock's resources. The first three follow kstatus.
 public enum ConditionType {
+    /// On every resource: `True` if the object has reached what its spec asks for. The reason and message say where it
+    /// stands.
     public static let ready = "Ready"
+    /// On every resource: the object is not ready, and goes on by itself or with an approval.
     public static let reconciling = "Reconciling"
+    /// On every resource: the object is not ready until somebody changes something.
     public static let stalled = "Stalled"
-    /// The current policies would not admit the admitted spec.
+    /// On a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
     public static let outOfBounds = "OutOfBounds"
-    /// A change that used break-glass has not been reviewed yet.
+    /// On a task, pool or agent: a change that used break-glass has not been reviewed yet.
     public static let breakGlass = "BreakGlass"
     /// On a policy: the budget is used up to one of the percentages in `alertAt`.
     public static let budgetAlert = "BudgetAlert"
@@ -26,4 +30,11 @@ public enum ConditionType {
     public static let flagsOff = "FlagsOff"
     /// On an agent: no endpoint of its model works.
     public static let endpointsFailing = "EndpointsFailing"
+    /// On a ledger: the budget is spent. The reason is the window, `Day` or `Month`.
+    package static let exhausted: String = "Exhausted"
+    /// On a ledger: a budget with `charge: Running` closes pools soon, or would have closed them if its policy were
+    /// enforced.
+    package static let closing: String = "Closing"
+    /// On a ledger: a budget with `charge: Running` has closed pools.
+    package static let poolsClosed: String = "PoolsClosed"
 }

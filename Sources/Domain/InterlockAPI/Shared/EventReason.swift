@@ -1,55 +1,58 @@
-/// The reasons of events about tasks, pools and agents. A new phase of a task and a new reason of the condition `Ready`
-/// also become event reasons.
+/// The reasons of events. A new phase of a task and a new reason of the condition `Ready` also become event reasons.
+///
+/// The comments are the manual's reference, in the form "Warning on a pool: what happened".
 public enum EventReason {
-    /// A plan is new, or changed.
+    /// Normal on a task, pool or agent: Interlock made a plan, or the plan changed.
     public static let planned = "Planned"
-    /// An approval of the plan counts.
+    /// Normal on a task, pool or agent: an approval of the plan counts.
     public static let approved = "Approved"
-    /// A denial of the plan counts.
+    /// Warning on a task, pool or agent: an approver's denial of the plan counts.
     public static let denied = "Vetoed"
-    /// An approval or denial does not count.
+    /// Warning on a task, pool or agent: an approval or denial does not count. The message says why.
     public static let approvalIgnored = "ApprovalIgnored"
-    /// An approval names an older digest of the plan.
+    /// Warning on a task, pool or agent: an approval or denial is for an older plan. The message says what changed.
     public static let approvalOutdated = "ApprovalOutdated"
-    /// Interlock admitted the plan.
+    /// Normal on a task, pool or agent: Interlock lets the change go ahead.
     public static let admitted = "Admitted"
-    /// One change of a task is done.
+    /// Normal on a task: one of its changes is done.
     public static let changeApplied = "ChangeApplied"
-    /// An admitted change cannot start now, because of a halt or a policy.
+    /// Warning on a task: a halt or a policy stops the task for a time. The task goes on by itself afterwards.
     public static let held = "Held"
-    /// A task was refused, because its agent or requester has too many open tasks or asks too often. At most one in an
-    /// hour for each requester and namespace.
+    /// Warning on a task: Interlock refused it, because its agent or requester has too many open tasks or asks too
+    /// often. There is at most one such event an hour for each requester and namespace.
     public static let tooManyTasks: String = "TooManyTasks"
-    /// A task ended, and its agent reported no call although a policy expects that.
+    /// Warning on a task: the task ended, and its agent reported no model call although a policy expects that.
     public static let noTelemetry = "NoTelemetry"
-    /// A break-glass approval admitted a change.
+    /// Warning on a task, pool or agent: a break-glass approval admitted the change, and another person must review it.
     public static let breakGlass = "BreakGlass"
-    /// Another person approved a change that had used break-glass.
+    /// Normal on a task, pool or agent: another person reviewed a change that had used break-glass.
     public static let breakGlassReviewed = "BreakGlassReviewed"
-    /// The review of a break-glass is overdue.
+    /// Warning on a task, pool or agent: the review of a break-glass approval is overdue.
     public static let breakGlassOverdue = "BreakGlassOverdue"
-    /// Another field manager owns a field of the provider's object.
+    /// Warning on a pool: another field manager or pool owns the provider's object, or a field of it.
     public static let conflict = "Conflict"
-    /// Something changed at the provider that Interlock did not admit.
+    /// Warning on a pool or a provider's object: the provider has values or nodes that Interlock did not admit, or GPU
+    /// machines belong to no pool.
     public static let drift = "ShadowChange"
-    /// Interlock wrote the admitted values to the provider again.
+    /// Warning on a pool: Interlock wrote the admitted values to the provider again.
     public static let driftCorrected = "PutBack"
-    /// The provider did not make the nodes in time.
+    /// No event has this reason. Such a scale-down is the event `Restrained`, whose message begins with it.
     public static let noCapacity = "NoCapacity"
-    /// Interlock removed nodes of a pool by itself.
+    /// Warning on a pool: Interlock scaled the pool down by itself. The message begins with the cause, such as `Idle`,
+    /// `LeaseEnded`, `NoCapacity` or `BudgetExhausted`.
     public static let scaledDown = "Restrained"
-    /// A pool that a budget had closed has its admitted size again.
+    /// Normal on a pool: a budget had closed the pool, and the pool has its admitted size again.
     public static let reopened: String = "Reopened"
-    /// On a pool, and on the pods of a node: the node will be drained.
+    /// Normal on a pool: a node will be drained. Each pod of the node gets this event as a warning.
     public static let nodeLeaving = "NodeLeaving"
-    /// A node that should go stays.
+    /// Warning on a pool: a node that should go stays. The message names what keeps it.
     public static let nodesHeld = "NodesHeld"
-    /// The last node that had to go is gone.
+    /// Normal on a pool: the last node that had to go is gone.
     public static let nodesRemoved = "NodesRemoved"
-    /// A pool adopted a lease.
+    /// Normal on a pool: a task's lease adds nodes for a limited time.
     public static let leased = "Leased"
-    /// A lease ends soon.
+    /// Warning on a pool or task: a lease ends soon.
     public static let leaseEnding = "LeaseEnding"
-    /// A lease ended, and the pool returned to its own spec.
+    /// Normal on a pool or task: a lease ended, and its nodes are no longer admitted.
     public static let leaseEnded = "LeaseEnded"
 }

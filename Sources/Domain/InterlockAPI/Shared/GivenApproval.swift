@@ -34,16 +34,17 @@ public struct GivenApproval: SchemaObject {
         .required("answer", \.answer, "Approve, Deny or BreakGlass."),
         .optional(
             "at", \.at,
-            "When Interlock first saw the answer, or when the approver signed it. Its validity starts here."),
+            "When Interlock first saw the approval or denial, or when the approver signed it. Its validity starts here."
+        ),
         .optional("expires", \.expires, "When the approval expires for the first of its rules."),
         .required("method", \.method, "Proof of the approver's identity. Unverified means that there is none."),
         .optional("key", \.key, "Fingerprint of the key that signed."),
         .collection("groups", \.groups, "Groups of the approver that the rules name.", .atomicItems),
         .required("digest", \.digest, "Digest that the approver wrote."),
         .optional("justification", \.justificationText, "Justification of the approver."),
-        .required("source", \.source, "Digest of the answer."),
-        .required("counts", \.counts, "Whether the answer counts for the current plan."),
-        .optional("reason", \.reasonText, "Why the answer does not count, or not for every rule."),
+        .required("source", \.source, "Digest of the approval or denial."),
+        .required("counts", \.counts, "Whether the approval or denial counts for the current plan."),
+        .optional("reason", \.reasonText, "Why the approval or denial does not count, or not for every rule."),
         .optional("outdated", \.outdated, "Why the plan changed after this approval."),
     ]
 

@@ -37,7 +37,7 @@ public struct RuleVerdict: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "policy", \.policy,
-            "GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds."),
+            "GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits."),
         .required("rule", \.rule, "Rule of the policy."),
         .required("decision", \.decision, "Decision of the rule."),
         .observed("kind", \.kind, "What the rule is, for programs. Expression is a rule that a user wrote.")

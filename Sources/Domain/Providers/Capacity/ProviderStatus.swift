@@ -16,7 +16,7 @@ public struct ProviderStatus: Sendable, Hashable {
     public var message: String
     /// The provider's own error message; nil if there is none.
     public var providerMessage: String?
-    /// Whether Interlock sets the bounds of an autoscaler instead of a size.
+    /// Whether Interlock sets the limits of an autoscaler instead of a size.
     public var isAutoscaled: Bool = false
     /// What the target's author allows beyond the admitted spec, in fields that Interlock does not own.
     public var drift: String?

@@ -1,19 +1,19 @@
 /// Why Interlock cannot write a target.
 public struct ProvisioningError: Sendable, Hashable, Error {
     public enum Reason: String, Sendable, Hashable, CaseIterable {
-        /// The cluster does not have the kind.
+        /// The cluster does not have the provider's kind.
         case providerMissing = "ProviderMissing"
-        /// A user must create the target, and it does not exist.
+        /// A user must create the provider's object, and it does not exist.
         case targetMissing = "ProviderObjectMissing"
-        /// The target belongs to another pool or user.
+        /// The provider's object belongs to another pool or user.
         case conflict = "Conflict"
-        /// A user paused the target.
+        /// A user paused the provider's object.
         case paused = "Paused"
-        /// The provider does not allow changes of a field.
+        /// The provider does not allow a change of a field.
         case immutableField = "ProviderFieldFixed"
-        /// The target's author does not confirm the type of its machines.
+        /// The provider's object does not prove that it makes the machines that the pool names.
         case unconfirmedType = "NotProven"
-        /// The target is being deleted.
+        /// The provider's object is being deleted.
         case beingDeleted = "ProviderObjectLeaving"
     }
 

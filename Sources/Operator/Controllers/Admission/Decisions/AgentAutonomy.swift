@@ -54,7 +54,8 @@ struct AgentAutonomy: Sendable {
             guard try await context.write(next, of: agent) != .outdated else { continue }
             if let opened = next.breakers.first(where: { $0.isOpen && $0.openedAt == now }) {
                 context.record(
-                    agent, reason: "CircuitBreakerOpen", action: "Count", note: Self.message(on: [opened]) ?? "",
+                    agent, reason: EventReason.circuitBreakerOpen, action: "Count",
+                    note: Self.message(on: [opened]) ?? "",
                     isWarning: true)
             }
             return

@@ -2,9 +2,13 @@ import InterlockAPI
 
 extension InterlockMetrics {
     static let admissionHelp = [
-        "interlock_admissions_total": "Decisions on a task or a direct edit. A repeated decision counts once.",
+        // counter: decision
+        "interlock_admissions_total":
+            "Decisions on a task or a direct edit: admitted, denied or waiting. A repeated decision counts once.",
+        // counter: policy
         "interlock_break_glass_total":
             "Changes that a break-glass admitted without a policy's approvals or in a freeze.",
+        // counter: reason
         "interlock_restraints_total": "Scale-downs by Interlock, by reason.",
     ]
 

@@ -1,3 +1,4 @@
+import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Synchronization
@@ -14,14 +15,14 @@ final class ReportedEnforcement: Sendable {
             // While the policies cannot be read, there is nothing to report.
             guard let kind = mismatch.kind, exchange(.some(mismatch)) != .some(.some(mismatch)) else { return nil }
             return ObservedEvent(
-                .warning, reason: "AdmissionPoliciesNotInForce", action: "Compare",
+                .warning, reason: EventReason.admissionPoliciesNotInForce, action: "Compare",
                 note: "approvals do not count: \(mismatch.message)",
                 regarding: ObjectReference(
                     apiVersion: kind.apiVersion, kind: kind.kind, name: mismatch.name, uid: mismatch.uid))
         case .inForce(let versions):
             guard case .some(.some) = exchange(.some(nil)), let first = versions.all.first else { return nil }
             return ObservedEvent(
-                .normal, reason: "AdmissionPoliciesInForce", action: "Compare",
+                .normal, reason: EventReason.admissionPoliciesInForce, action: "Compare",
                 note: "all admission policies are in force again; approvals that are written from now on count",
                 regarding: ObjectReference(
                     apiVersion: first.kind.apiVersion, kind: first.kind.kind, name: first.name, uid: first.uid))

@@ -74,7 +74,7 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
             before.conditions[ConditionType.outOfBounds] == nil
         {
             context.record(
-                resource, reason: ConditionType.outOfBounds, action: "Reconcile", note: bounds.message, isWarning: true)
+                resource, reason: EventReason.outOfBounds, action: "Reconcile", note: bounds.message, isWarning: true)
         }
         let planned = PlanName.event(before.plan, status.plan, needs: status.approvals?.shortNeeds)
         context.record(

@@ -1,4 +1,5 @@
 import HTTPServer
+import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
@@ -120,7 +121,8 @@ public final class StampWebhook: Service {
         logger.warning("\(message)")
         events?.record(
             ObservedEvent(
-                .warning, reason: "WebhookCertificateExpiring", action: "Listen", note: message, regarding: secret))
+                .warning, reason: EventReason.webhookCertificateExpiring, action: "Listen", note: message,
+                regarding: secret))
     }
 
     @Sendable

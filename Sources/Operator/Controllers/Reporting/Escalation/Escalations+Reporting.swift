@@ -1,3 +1,4 @@
+import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Logging
@@ -19,19 +20,19 @@ extension Escalations {
         }
         switch conclusion {
         case .delivered:
-            record(.normal, "Escalated", "sent to \(receiver): \(title)")
+            record(.normal, EventReason.notified, "sent to \(receiver): \(title)")
         case .again where dispatch.attempt == 1:
             record(
-                .warning, "EscalationDelayed",
+                .warning, EventReason.notificationDelayed,
                 "cannot send to \(receiver): \(answer.message); the controller tries again for \(hours) h"
             )
         case .rejected:
             record(
-                .warning, "EscalationFailed",
+                .warning, EventReason.notificationFailed,
                 "cannot send to \(receiver): \(answer.message), which is final; check its URL and format")
         case .gaveUp:
             record(
-                .warning, "EscalationFailed",
+                .warning, EventReason.notificationFailed,
                 "gave up sending to \(receiver): \(answer.message)")
         case .again, .dropped: break
         }

@@ -1,7 +1,8 @@
 extension InterlockMetrics {
     static let escalationHelp = [
+        // counter: result
         "interlock_escalations_total":
-            "Messages to people outside the cluster: delivered, retried, refused, given_up, passed."
+            "Notifications by result: delivered, retried, refused, given_up, passed."
     ]
 
     func count(_ conclusion: EscalationMachine.Conclusion) {

@@ -5,7 +5,9 @@ extension InterlockMetrics {
     private static let uncopied = "interlock_journal_uncopied_lines"
 
     static let journalHelp = [
-        waiting: "Acts that are not on record yet, because the journal cannot be written.",
+        // gauge
+        waiting: "Audit events that are not on record yet, because the journal cannot be written.",
+        // gauge
         uncopied: "Signed lines of this process that were not in the bucket after the last attempt to copy them.",
     ]
 

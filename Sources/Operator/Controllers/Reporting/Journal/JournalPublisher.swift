@@ -1,4 +1,5 @@
 import Evidence
+import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Logging
@@ -63,10 +64,10 @@ actor JournalPublisher {
         if let failure {
             context.logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(failure)"])
             record(
-                .warning, reason: "JournalNotCopied",
+                .warning, reason: EventReason.journalNotCopied,
                 note: "lines of the journal cannot be copied, and are only in its volume: \(failure)")
         } else if isFailing {
-            record(.normal, reason: "JournalCopied", note: "the journal is copied to its bucket again")
+            record(.normal, reason: EventReason.journalCopied, note: "the journal is copied to its bucket again")
         }
     }
 

@@ -113,7 +113,7 @@ struct AgentActuator: Actuator {
     func recordEvents(of agent: AgentConfig, _ after: AgentConfigStatus) {
         for change in after.flags where !agent.status.flags.contains(change) {
             context.record(
-                agent, reason: "FlagChanged", action: "Admit",
+                agent, reason: EventReason.flagChanged, action: "Admit",
                 note: "\(change.changedBy ?? "an unknown user") set flag \(change.name): \(change.setting)")
         }
     }
@@ -130,7 +130,7 @@ struct AgentActuator: Actuator {
 
     private func recordDrift(_ agent: AgentConfig, _ wanted: ProvidedObject) {
         context.record(
-            agent, reason: "DriftCorrected", action: "Deliver",
+            agent, reason: EventReason.configurationRestored, action: "Deliver",
             note: "another user changed or deleted ConfigMap \(wanted.reference.key.name); Interlock restored it",
             isWarning: true)
     }

@@ -4,10 +4,15 @@ import Metrics
 
 extension InterlockMetrics {
     static let taskHelp = [
+        // counter: phase
         "interlock_tasks_total": "AgentTasks that entered a phase.",
+        // counter: limit
         refused: "AgentTasks that a limit on asking denied without a plan.",
+        // counter: phase
         deleted: "Ended AgentTasks that Interlock deleted, because of a policy's retention.",
+        // histogram
         approvalWait: "Time from a plan that needs approval until its admission.",
+        // histogram
         recovery: "Time from the start of a rollback until everything was as before.",
     ]
 

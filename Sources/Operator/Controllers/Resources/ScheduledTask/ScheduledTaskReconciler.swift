@@ -94,7 +94,8 @@ struct ScheduledTaskReconciler: Reconciler {
             }
             status.lastScheduleTime = time
             if !status.active.contains(name) { status.active.append(name) }
-            context.record(object, reason: "Created", action: "Schedule", note: "created AgentTask \(name)")
+            context.record(
+                object, reason: EventReason.taskCreated, action: "Schedule", note: "created AgentTask \(name)")
         }
         let outdated = Set(ScheduleMachine.outdated(runs, object.spec))
         for run in runs where outdated.contains(run.name) { _ = try await delete(run, of: object, at: now) }

@@ -4,8 +4,8 @@ import KubeCore
 
 /// The closings of a budget that charges what runs, in its ledger.
 extension LedgerUpdate {
-    static let closing: String = "Closing"
-    static let closed: String = "PoolsClosed"
+    static let closing: String = ConditionType.closing
+    static let closed: String = ConditionType.poolsClosed
 
     /// Decides which scopes are closed. A period that is over has no closings.
     mutating func decideClosings(of policy: CompiledPolicy, in context: GateContext) {

@@ -106,7 +106,7 @@ struct LedgerUpdate: Sendable {
         uses.isEmpty ? nil : uses.prefix(8).map { $0.title(in: currency) }.joined(separator: "; ") + " are spent"
     }
 
-    static let exhausted = "Exhausted"
+    static let exhausted: String = ConditionType.exhausted
 
     /// Whether more than `through` changed, or `through` was written too long ago.
     func isWorthWriting(over written: SpendLedgerStatus) -> Bool {

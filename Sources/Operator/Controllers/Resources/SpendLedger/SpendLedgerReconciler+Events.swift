@@ -22,21 +22,22 @@ extension SpendLedgerReconciler {
             ($0.key.window.start, $0.key.scope) < ($1.key.window.start, $1.key.scope)
         }) {
             context.record(
-                policy, reason: ConditionType.budgetAlert, action: "Count",
+                policy, reason: EventReason.budgetAlert, action: "Count",
                 note: "\(alert.percent) % are reached: \(use.title(in: owner.currency)) are spent", isWarning: true)
         }
         if let message = LedgerUpdate.message(on: update.newlyExhausted, in: owner.currency) {
-            context.record(policy, reason: LedgerUpdate.exhausted, action: "Count", note: message, isWarning: true)
+            context.record(policy, reason: EventReason.exhausted, action: "Count", note: message, isWarning: true)
         }
         for closing in update.newClosings.prefix(8) {
             let isDone = closing.isClosed && update.status.conditions[LedgerUpdate.closed] != nil
             context.record(
-                policy, reason: isDone ? LedgerUpdate.closed : LedgerUpdate.closing, action: "Count",
+                policy, reason: isDone ? EventReason.poolsClosed : EventReason.closing, action: "Count",
                 note: closing.message, isWarning: true)
         }
         let before = update.ledger.status.conditions
         if let stalled = update.status.conditions[ConditionType.stalled], before[ConditionType.stalled] == nil {
-            context.record(policy, reason: "SpendUnknown", action: "Count", note: stalled.message, isWarning: true)
+            context.record(
+                policy, reason: EventReason.spendUnknown, action: "Count", note: stalled.message, isWarning: true)
         }
     }
 }

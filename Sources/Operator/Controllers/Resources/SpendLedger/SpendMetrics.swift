@@ -17,12 +17,18 @@ struct SpendPlace: Sendable, Hashable {
 /// instead.
 final class SpendMetrics: Sendable {
     static let help = [
+        // counter: policy, namespace, agent, pool
         "interlock_spend_total":
-            "Money spent since this process started; policy is empty for the whole cluster.",
+            "Spend since this process started; policy is empty for the whole cluster.",
+        // gauge: policy, currency, window
         "interlock_budget_limit": "The limit of a budget in a window: hour, day or month.",
+        // gauge: policy, currency, window
         "interlock_budget_spent": "The part of a budget that is spent in a window.",
+        // gauge: policy, currency, window
         "interlock_budget_forecast": "The expected cost of the month, if nothing changes.",
+        // gauge: policy, currency
         "interlock_budget_reserved": "The cost per hour of admitted changes that do not run yet.",
+        // counter: policy, window, percent
         "interlock_budget_alerts_total": "Budget alerts, by percentage.",
     ]
 

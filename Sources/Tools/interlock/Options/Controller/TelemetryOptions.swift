@@ -52,8 +52,10 @@ struct TelemetryOptions: ParsableArguments {
         guard qps > 0 || burst == 0 else { throw ValidationError("--burst needs --qps") }
     }
 
-    static let help = ["interlock_build_info": "1, with the version of this process."]
-        .merging(InterlockMetrics.help) { first, _ in first }.merging(MetricHelp.texts) { first, _ in first }
+    static let help = [
+        // gauge: version
+        "interlock_build_info": "1, with the version of this process."
+    ].merging(InterlockMetrics.help) { first, _ in first }.merging(MetricHelp.texts) { first, _ in first }
 
     /// Sets up logs and metrics. Call it once, before any logger exists.
     func start(version: String) -> Telemetry {

@@ -46,10 +46,11 @@ struct AgentEndpoints: Sendable {
         status.endpointsMeasuredAt = now
         let problem = await write(result.endpoints, spec: spec, agent: agent)
         if let text = result.problem, agent.status.conditions[ConditionType.endpointsFailing] == nil {
-            context.record(agent, reason: ConditionType.endpointsFailing, action: "Route", note: text, isWarning: true)
+            context.record(agent, reason: EventReason.endpointsFailing, action: "Route", note: text, isWarning: true)
         }
         status.conditions.mark(
-            ConditionType.endpointsFailing, reason: result.problem == nil ? "RouteNotWritten" : "NoEndpoint",
+            ConditionType.endpointsFailing,
+            reason: result.problem == nil ? ConditionReason.routeNotWritten : ConditionReason.noEndpoint,
             message: result.problem ?? problem, generation: agent.metadata.generation, at: now)
         return Self.interval
     }

@@ -1,5 +1,6 @@
 extension InterlockMetrics {
     static let driftHelp = [
+        // counter: reason
         "interlock_shadow_changes_total":
             """
         Drift at providers: Changed fields, fields that were PutBack, Nodes that were not admitted, Widened \

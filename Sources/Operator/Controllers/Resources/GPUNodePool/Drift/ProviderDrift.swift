@@ -28,12 +28,12 @@ enum ProviderDrift: Sendable, Hashable {
 
 /// The reasons of the condition for drift on a pool.
 enum DriftReason {
-    /// The target differs from the admitted spec.
+    /// `ShadowChange`: the provider's object differs from the admitted spec.
     static let changed = "Changed"
-    /// Interlock corrected the target.
+    /// `ShadowChange`: Interlock restored the admitted values within the last hour.
     static let corrected = "PutBack"
-    /// Nodes exist that Interlock did not admit.
+    /// `ShadowChange`: nodes exist that Interlock did not admit.
     static let nodes = "Nodes"
-    /// The author of the target allows nodes that Interlock did not admit.
+    /// `ShadowChange`: the author of the provider's object allows nodes that Interlock did not admit.
     static let widened: String = "Widened"
 }

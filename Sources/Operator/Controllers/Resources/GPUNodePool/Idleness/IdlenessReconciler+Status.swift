@@ -8,9 +8,9 @@ extension ConditionType {
 }
 
 extension EventReason {
-    /// The GPUs of a pool became idle.
+    /// Normal on a pool: its GPUs became idle.
     static let idle = "Idle"
-    /// The GPUs of a pool are no longer idle.
+    /// Normal on a pool: its GPUs are no longer idle.
     static let busy = "Busy"
 }
 

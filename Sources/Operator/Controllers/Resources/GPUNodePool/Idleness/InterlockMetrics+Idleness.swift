@@ -1,5 +1,6 @@
 extension InterlockMetrics {
     static let idlenessHelp = [
+        // counter: result
         "interlock_idleness_answers_total":
             "Queries of a pool's GPU use: a number, or unknown. Pools with unknown use are not idle."
     ]

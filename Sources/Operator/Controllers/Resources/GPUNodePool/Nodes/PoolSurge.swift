@@ -2,7 +2,7 @@ import InterlockAPI
 import Providers
 
 extension EventReason {
-    /// More nodes run than were admitted, because some nodes still drain.
+    /// Normal on a pool: more nodes run than were admitted, because some nodes still drain.
     static let surge = "Surge"
 }
 

@@ -1,0 +1,42 @@
+/// The reasons of events about agents, policies, schedules and the controller itself.
+extension EventReason {
+    /// Warning on an agent: so many of its tasks failed that a policy's circuit breaker opened.
+    package static let circuitBreakerOpen: String = "CircuitBreakerOpen"
+    /// Normal on an agent: a user changed one of its feature flags.
+    package static let flagChanged: String = "FlagChanged"
+    /// Warning on an agent: somebody changed or deleted the agent's ConfigMap, and Interlock restored it.
+    package static let configurationRestored: String = "DriftCorrected"
+    /// Warning on an agent: no endpoint of its model works.
+    package static let endpointsFailing: String = "EndpointsFailing"
+    /// Normal on a schedule: it created a task.
+    package static let taskCreated: String = "Created"
+    /// Warning on a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
+    package static let outOfBounds: String = "OutOfBounds"
+    /// Warning on a policy: the use of its budget reached a percentage of `alertAt`.
+    package static let budgetAlert: String = "BudgetAlert"
+    /// Warning on a policy: its budget for a day or a month is spent.
+    package static let exhausted: String = "Exhausted"
+    /// Warning on a policy: its budget with `charge: Running` closes pools soon, or would have closed them if the
+    /// policy were enforced.
+    package static let closing: String = "Closing"
+    /// Warning on a policy: its budget with `charge: Running` closed pools.
+    package static let poolsClosed: String = "PoolsClosed"
+    /// Warning on a policy: Interlock cannot count the spend of its budget. The message says what is missing.
+    package static let spendUnknown: String = "SpendUnknown"
+    /// Normal on the object that a notification is about: the receiver accepted the notification.
+    package static let notified: String = "Escalated"
+    /// Warning on the object that a notification is about: the first attempt failed, and the controller tries again.
+    package static let notificationDelayed: String = "EscalationDelayed"
+    /// Warning on the object that a notification is about: the receiver refused it for good, or the controller gave up.
+    package static let notificationFailed: String = "EscalationFailed"
+    /// Warning on the journal's ConfigMap: lines of the journal cannot be copied, and are only in its volume.
+    package static let journalNotCopied: String = "JournalNotCopied"
+    /// Normal on the journal's ConfigMap: the journal is copied to its bucket again.
+    package static let journalCopied: String = "JournalCopied"
+    /// Warning on one of the API server's rules: the rule is missing, altered or not enforced, so no approval counts.
+    package static let admissionPoliciesNotInForce: String = "AdmissionPoliciesNotInForce"
+    /// Normal on one of the API server's rules: all are in force again. Approvals that are written from now on count.
+    package static let admissionPoliciesInForce: String = "AdmissionPoliciesInForce"
+    /// Warning on the webhook's Secret: the certificate expires within 28 days. The event repeats each hour.
+    package static let webhookCertificateExpiring: String = "WebhookCertificateExpiring"
+}
