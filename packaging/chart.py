@@ -1,7 +1,6 @@
 """Writes the Helm chart: packaging/chart, and templates that are made from manifests/ and examples/kueue/.
 
 chart.py FOLDER VERSION     writes the chart
-chart.py --readme           writes the table of values into packaging/chart/README.md
 """
 
 import pathlib
@@ -213,30 +212,6 @@ def templates():
     }
 
 
-def values():
-    """The rows of values.yaml: key, default value, description."""
-    rows, path, comment = [], [], ""
-    for line in (CHART / "values.yaml").read_text().splitlines():
-        if line.strip().startswith("# -- "):
-            comment = line.strip()[5:]
-            continue
-        indent, (key, value) = (len(line) - len(line.lstrip())) // 2, line.strip().split(":", 1)
-        path = path[:indent] + [key]
-        if value:
-            if not comment:
-                raise Changed(f"values.yaml: {'.'.join(path)} has no description")
-            rows.append((".".join(path), value.strip(), comment))
-            comment = ""
-    return rows
-
-
-def readme():
-    table = "| value | default | meaning |\n|---|---|---|\n" + "".join(
-        f"| `{key}` | `{default}` | {meaning} |\n" for key, default, meaning in values())
-    text = (CHART / "README.md").read_text()
-    return re.sub(r"\| value \|.*?\n(?=\n|$)", lambda _: table, text, count=1, flags=re.S)
-
-
 def write(folder, version):
     shutil.copytree(CHART, folder)
     for name, text in templates().items():
@@ -249,14 +224,11 @@ def write(folder, version):
     chart = (folder / "Chart.yaml").read_text()
     chart = re.sub(r"^# .*\n", "", chart, flags=re.M).replace("0.0.0-0", f"1.{oldest.group(1)}.0-0")
     (folder / "Chart.yaml").write_text(re.sub(r"0\.0\.0$", version, chart, flags=re.M))
-    (folder / "README.md").write_text(readme())
 
 
 if __name__ == "__main__":
     try:
-        if sys.argv[1:] == ["--readme"]:
-            (CHART / "README.md").write_text(readme())
-        elif len(sys.argv) == 3:
+        if len(sys.argv) == 3:
             write(pathlib.Path(sys.argv[1]), sys.argv[2])
         else:
             sys.exit(__doc__)

@@ -5,7 +5,6 @@ check_chart() {
     check "the chart is written from the manifests" make_chart
     check "helm lint finds nothing" helm lint --strict "$work/chart"
     check "with default values, the chart is what kubectl apply -k manifests installs" chart_equals_manifests
-    check "the README lists the values as they are" readme_is_current
     check "every value changes what it says" chart_values
     check "a group that would break the admission policies is refused" chart_refuses_group
     check "the schema refuses misspelled keys and wrong types" chart_refuses_mistakes
@@ -62,11 +61,6 @@ chart_equals_manifests() {
         awk '/^  annotations:$/ { held = $0; next } held != "" { if (/^    /) print held; held = "" } { print }
             END { print "---" }' >"$work/actual"
     diff -u "$work/expected" "$work/actual"
-}
-
-readme_is_current() {
-    cp packaging/chart/README.md "$work/README.md"
-    diff -u "$work/README.md" <(python3 -B -c 'import sys; sys.path.insert(0, "packaging"); import chart; print(chart.readme(), end="")')
 }
 
 chart_values() {

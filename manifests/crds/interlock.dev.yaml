@@ -1069,7 +1069,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -1120,7 +1120,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -1222,7 +1222,7 @@ spec:
                           - Deny
                           - BreakGlass
                         at:
-                          description: When Interlock first saw the answer, or when the approver signed it. Its validity starts here.
+                          description: When Interlock first saw the approval or denial, or when the approver signed it. Its validity starts here.
                           type: string
                           format: date-time
                         expires:
@@ -1253,13 +1253,13 @@ spec:
                           description: Justification of the approver.
                           type: string
                         source:
-                          description: Digest of the answer.
+                          description: Digest of the approval or denial.
                           type: string
                         counts:
-                          description: Whether the answer counts for the current plan.
+                          description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the answer does not count, or not for every rule.
+                          description: Why the approval or denial does not count, or not for every rule.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -1283,7 +1283,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the admission policies that protect approvals on this object, and of their start.
+                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -1453,7 +1453,7 @@ spec:
                           - spec
                           - digest
                         tolerated:
-                          description: Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.
+                          description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
                           type: array
                           items:
                             type: string
@@ -1585,7 +1585,7 @@ spec:
                       - spec
                       - digest
                     tolerated:
-                      description: Digests of the bounds that the earlier values violated at the admission. Other bounds stop a rollback.
+                      description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
                       type: array
                       items:
                         type: string
@@ -2286,7 +2286,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   instanceTypes:
-                    description: Instance types of pools, in upper or lower case. With this bound, a pool must set its instanceType.
+                    description: Instance types of pools, in upper or lower case. With this limit, a pool must set its instanceType.
                     type: object
                     properties:
                       allow:
@@ -2352,7 +2352,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   zones:
-                    description: Zones of pools, in upper or lower case. With this bound, a pool must set its zones.
+                    description: Zones of pools, in upper or lower case. With this limit, a pool must set its zones.
                     type: object
                     properties:
                       allow:
@@ -2596,7 +2596,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   maxModelPrice:
-                    description: Maximum price of a million tokens. With this bound, each endpoint of an agent must set its price.
+                    description: Maximum price of a million tokens. With this limit, each endpoint of an agent must set its price.
                     type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
@@ -2702,7 +2702,7 @@ spec:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                   maxJobCost:
-                    description: Maximum cost of a Job's GPUs. With this bound, a Job must name its pool.
+                    description: Maximum cost of a Job's GPUs. With this limit, a Job must name its pool.
                     type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
@@ -3392,7 +3392,7 @@ spec:
                     required:
                     - failures
                   escalateTo:
-                    description: Destination for messages, if the policy's own escalateTo is not set.
+                    description: Destination for notifications, if the policy's own escalateTo is not set.
                     type: object
                     properties:
                       webhook:
@@ -4027,7 +4027,7 @@ spec:
                 minLength: 1
                 maxLength: 63
               instanceTypes:
-                description: "All instance types with GPUs that an existing NodePool or node group can start. The dearest mix is the pool's cost. Maximum: 256 entries."
+                description: "All instance types with GPUs that an existing NodePool or node group can start. The most expensive mix is the pool's cost. Maximum: 256 entries."
                 type: array
                 items:
                   type: string
@@ -4460,7 +4460,7 @@ spec:
                     minLength: 1
                     maxLength: 63
                   instanceTypes:
-                    description: "All instance types with GPUs that an existing NodePool or node group can start. The dearest mix is the pool's cost. Maximum: 256 entries."
+                    description: "All instance types with GPUs that an existing NodePool or node group can start. The most expensive mix is the pool's cost. Maximum: 256 entries."
                     type: array
                     items:
                       type: string
@@ -4885,7 +4885,7 @@ spec:
                     minLength: 1
                     maxLength: 63
                   instanceTypes:
-                    description: "All instance types with GPUs that an existing NodePool or node group can start. The dearest mix is the pool's cost. Maximum: 256 entries."
+                    description: "All instance types with GPUs that an existing NodePool or node group can start. The most expensive mix is the pool's cost. Maximum: 256 entries."
                     type: array
                     items:
                       type: string
@@ -5587,7 +5587,7 @@ spec:
                     type: integer
                     format: int64
                   autoscaled:
-                    description: Whether Interlock sets the bounds of an autoscaler instead of a size.
+                    description: Whether Interlock sets the limits of an autoscaler instead of a size.
                     type: boolean
                   referenced:
                     description: Whether the object was there before the pool, and keeps its nodes after it.
@@ -6038,7 +6038,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -6089,7 +6089,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -6191,7 +6191,7 @@ spec:
                           - Deny
                           - BreakGlass
                         at:
-                          description: When Interlock first saw the answer, or when the approver signed it. Its validity starts here.
+                          description: When Interlock first saw the approval or denial, or when the approver signed it. Its validity starts here.
                           type: string
                           format: date-time
                         expires:
@@ -6222,13 +6222,13 @@ spec:
                           description: Justification of the approver.
                           type: string
                         source:
-                          description: Digest of the answer.
+                          description: Digest of the approval or denial.
                           type: string
                         counts:
-                          description: Whether the answer counts for the current plan.
+                          description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the answer does not count, or not for every rule.
+                          description: Why the approval or denial does not count, or not for every rule.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -6252,7 +6252,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the admission policies that protect approvals on this object, and of their start.
+                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -8427,7 +8427,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -8478,7 +8478,7 @@ spec:
                       type: object
                       properties:
                         policy:
-                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own bounds.
+                          description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
                           type: string
                         rule:
                           description: Rule of the policy.
@@ -8580,7 +8580,7 @@ spec:
                           - Deny
                           - BreakGlass
                         at:
-                          description: When Interlock first saw the answer, or when the approver signed it. Its validity starts here.
+                          description: When Interlock first saw the approval or denial, or when the approver signed it. Its validity starts here.
                           type: string
                           format: date-time
                         expires:
@@ -8611,13 +8611,13 @@ spec:
                           description: Justification of the approver.
                           type: string
                         source:
-                          description: Digest of the answer.
+                          description: Digest of the approval or denial.
                           type: string
                         counts:
-                          description: Whether the answer counts for the current plan.
+                          description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the answer does not count, or not for every rule.
+                          description: Why the approval or denial does not count, or not for every rule.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -8641,7 +8641,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the admission policies that protect approvals on this object, and of their start.
+                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -10343,7 +10343,7 @@ spec:
                 type: object
                 properties:
                   policies:
-                    description: Digest of the admission policies that protect approvals on this object, and of their start.
+                    description: Digest of the API server's rules that protect approvals on this object, and of their start.
                     type: string
                   generation:
                     description: Generation of the object when Interlock first saw these policies in force.

@@ -9,6 +9,9 @@ metadata:
     app.kubernetes.io/name: interlock
     app.kubernetes.io/part-of: interlock
 ---
+# For: the controller
+# Bind: the installation binds it
+# Allows: to write statuses and providers' objects, but no Secret and no policy
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -146,6 +149,9 @@ subjects:
   namespace: interlock-system
 ---
 # More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/guides/objects.md has examples.
+# For: the controller
+# Bind: the installation binds it
+# Allows: the further kinds that an admin opens to tasks
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -174,8 +180,11 @@ subjects:
   name: interlock
   namespace: interlock-system
 ---
-# The holder of the leader-election lease works; with --shards, each shard has one. A user who can write these leases decides
+# The holder of the leader lock works; with --shards, each shard has one. A user who can write these Lease objects decides
 # which controller works.
+# For: the controller
+# Bind: the installation binds it
+# Allows: to hold the leader lock
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

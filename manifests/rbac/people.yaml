@@ -1,5 +1,8 @@
 # Roles for people. The built-in roles view, edit and admin include interlock-viewer; edit and admin include interlock-editor.
 # No role includes interlock-approver and interlock-breakglass: bind them to the approvers.
+# For: everybody who only looks
+# Bind: in a namespace
+# Allows: `pending`, `why`, `check`, and the console's pages
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -20,6 +23,9 @@ rules:
 ---
 # Reads what belongs to no namespace, which a RoleBinding cannot grant: policies, prices, budgets, and the labels by which policies
 # select namespaces. Bind it with a ClusterRoleBinding to everybody who has another of these roles in a namespace.
+# For: everybody who has another of these roles
+# Bind: for the cluster
+# Allows: to read policies, prices, budgets, labels of namespaces, and whether the controller runs; `status`, `cost`, `prices show`
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -49,6 +55,9 @@ rules:
   verbs: [get]
 ---
 # Writes tasks, pools and agents, which all need an admission. Only cluster admins write policies and prices.
+# For: people and GitOps tools
+# Bind: in a namespace, with `interlock-viewer`
+# Allows: to write pools, agents, tasks and schedules; `plan`, `rollback`, `agent promote`
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -69,6 +78,9 @@ rules:
 # Approvals are annotations, so approvers need the verb patch. Without the verb update, the admission policies let them change only
 # their own approval. The verb approve is Interlock's own: the admission policies check it when an approval is written, and the
 # controller checks it again before the approval counts.
+# For: approvers
+# Bind: in a namespace
+# Allows: `pending`, `why`, `approve`, `deny`, and the console
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -86,6 +98,9 @@ rules:
 ---
 # For emergencies: `interlock approve --break-glass` needs the verb breakglass instead of approve, and a policy whose breakGlass
 # names the user.
+# For: people on call
+# Bind: in a namespace
+# Allows: `pending`, `why`, `break-glass`
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,16 +1,16 @@
 import Foundation
 import InterlockAPI
 import JSON
+import RepositoryRoot
 import Testing
 import YAML
 
 /// The fields that documents name, and those in their YAML, are fields of the types.
 @Suite("Fields in documents")
 struct DocumentFieldsTests {
+    /// Without the pages that are generated from the types.
     private static func documents() throws -> [String] {
-        let folder = ProjectFile.root.appendingPathComponent("docs").path
-        let names = try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasSuffix(".md") }
-        return ["README.md"] + names.sorted().map { "docs/\($0)" }
+        try Manual.pages().map(\.path).filter { !$0.hasPrefix("docs/reference/fields/") }
     }
 
     /// Each way to a field of any of the types, without the brackets of lists.
@@ -24,21 +24,18 @@ struct DocumentFieldsTests {
         return paths
     }
 
-    /// Fields of other kinds that the documents speak of.
-    private static let others: Set<String> = [
-        "spec.paused", "status.nodeRefs", "spec.limits", "status.instanceGroupUrls", "status.desiredSize",
-        "status.count", "status.health.issues",
-    ]
-
     @Test("every field path in a document exists in a type")
     func named() throws {
-        let known = try Self.paths().union(Self.others)
+        let list = "Tests/System/Documents/foreign-fields.txt"
+        let known = try Self.paths().union(Manual.words(in: list))
         var count = 0
         for document in try Self.documents() {
             let text = try ProjectFile.text(document)
             for match in text.matches(of: /`((?:spec|status)\.[A-Za-z.\[\]]*[A-Za-z])`/) {
                 let path = String(match.output.1).replacing("[]", with: "")
-                #expect(known.contains(path), "\(document): \(path)")
+                if !known.contains(path) {
+                    Issue.record("\(document): there is no \(path); a field of another kind belongs in \(list)")
+                }
                 count += 1
             }
         }

@@ -53,11 +53,8 @@ struct OldestKubernetesTests {
 
     @Test("the manual names this version")
     func manual() throws {
-        let manual = try String(
-            contentsOf: repositoryRoot.appendingPathComponent("docs/guides/operating.md"), encoding: .utf8)
-        #expect(manual.contains("Kubernetes \(KubernetesVersion.oldestSupported) or later"))
-        let installing = try String(
-            contentsOf: repositoryRoot.appendingPathComponent("docs/guides/installing.md"), encoding: .utf8)
-        #expect(installing.contains("| \(KubernetesVersion.oldestSupported) to "))
+        let statement = "Kubernetes \(KubernetesVersion.oldestSupported) or later"
+        let isNamed = try Manual.lines().contains { $0.contains(statement) }
+        #expect(isNamed, "no page says \(statement)")
     }
 }

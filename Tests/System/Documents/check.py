@@ -9,8 +9,9 @@ import tempfile
 import time
 from pathlib import Path
 
+import metrics
 import sandbox
-from page import run_page, tell_story
+from page import has_steps, run_page, tell_story
 
 ROOT = Path(__file__).resolve().parents[3]
 # On this page every step must fail.
@@ -29,6 +30,12 @@ class Run:
         waiting, tried = list(pages), []
         try:
             self.prepare()
+            if MISTAKES in pages:
+                # The whole manual is checked.
+                faults = metrics.faults(ROOT, (self.folder / "story/cluster/metrics.txt").read_text(encoding="utf-8"))
+                print(f"the metrics of the controller: {'as' if not faults else 'not as'} the reference says")
+                print(*faults, sep="\n", end="\n" * bool(faults))
+                passed, failed = int(not faults), len(faults)
             while waiting or self.processes:
                 while waiting and len(self.processes) < SIDE_BY_SIDE:
                     tried.append(waiting[0])
@@ -111,6 +118,10 @@ def main(program, *pages):
     for ending in signal.SIGTERM, signal.SIGINT, signal.SIGHUP:
         signal.signal(ending, lambda number, _: sys.exit(128 + number))
     results = os.environ.get("RESULTS_FOLDER")
+    pages = [page for page in pages if has_steps((ROOT / page).read_text(encoding="utf-8"))]
+    if not pages:
+        print("these pages have nothing to run\n0 passed, 0 failed")
+        return
     namespaces = sandbox.unshare()
     if namespaces is None:
         print("docs-check: skipped, because this machine does not allow namespaces; see unshare(1)")

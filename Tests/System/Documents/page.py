@@ -39,7 +39,17 @@ def tell_story():
     cluster = Cluster(PROGRAM, "/tmp/cluster")
     cluster.start()
     subprocess.run(["bash", f"{HERE}/story"], env=environment(), check=True, stderr=sys.stdout)
+    metrics = subprocess.run(["curl", "-sSf", "127.0.0.1:8080/metrics"], check=True, stdout=subprocess.PIPE)
+    Path("/tmp/cluster/metrics.txt").write_bytes(metrics.stdout)
     cluster.stop()
+
+
+def has_steps(text):
+    """Whether a page needs a cluster. One that cannot be read gets its error from its run."""
+    try:
+        return any(block.form not in pages.ONLY_SHOWN for block in pages.blocks(text))
+    except ValueError:
+        return True
 
 
 def run_page(path):

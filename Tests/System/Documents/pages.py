@@ -4,7 +4,8 @@ import re
 import subprocess
 from dataclasses import dataclass, field
 
-FORMS = ("yaml", "sh", "console", "text", "mermaid", "python")
+ONLY_SHOWN = ("text", "mermaid", "python")
+FORMS = ("yaml", "sh", "console", *ONLY_SHOWN)
 FENCE = re.compile(r"^([ >]*)(`{3,})\s*([^`]*)$")
 
 
@@ -69,7 +70,7 @@ def blocks(text):
 
 def steps(block):
     """The commands of a block, or the block itself if it has no commands; nothing if it does not run."""
-    if block.form in ("text", "mermaid", "python"):
+    if block.form in ONLY_SHOWN:
         return []
     if block.form in ("sh", "console"):
         return _console(block) if block.form == "console" else _script(block)

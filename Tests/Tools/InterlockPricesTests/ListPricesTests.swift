@@ -102,10 +102,11 @@ struct ListPricesTests {
 
     @Test("the manual has the date and address of every source")
     func manual() throws {
-        let page = try String(contentsOf: repositoryRoot.appending(path: "docs/guides/prices.md"), encoding: .utf8)
+        let lines = try Manual.lines().filter { $0.contains("://") }
         let tables = [BuiltInPrices.aws, BuiltInPrices.azure, BuiltInPrices.google].joined(separator: "\n")
         for words in tables.split(separator: "\n").filter({ $0.first == "@" }).map({ $0.split(separator: " ") }) {
-            #expect(page.split(separator: "\n").contains { $0.contains(words[1]) && $0.contains(words[2]) }, "\(words)")
+            let isNamed = lines.contains { $0.contains(words[1]) && $0.contains(words[2]) }
+            #expect(isNamed, "\(words)")
         }
     }
 }

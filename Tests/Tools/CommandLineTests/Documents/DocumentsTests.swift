@@ -9,18 +9,6 @@ import Testing
 /// Flags, commands and metrics in the documents exist in the program.
 @Suite("The documents")
 struct DocumentsTests {
-    /// Every document for those who use Interlock, by its path.
-    private static func documents() throws -> [(path: String, text: String)] {
-        var paths = ["README.md"]
-        for folder in ["docs", "examples"] {
-            let all = FileManager.default.enumerator(atPath: repositoryRoot.appending(path: folder).path)
-            while let path = all?.nextObject() as? String {
-                if path.hasSuffix(".md"), !path.hasPrefix("decisions") { paths.append("\(folder)/\(path)") }
-            }
-        }
-        return try paths.map { ($0, try String(contentsOf: repositoryRoot.appending(path: $0), encoding: .utf8)) }
-    }
-
     /// Every command with its help, by the words that name it.
     private static let commands: [String: String] = {
         var found: [String: String] = [:]
@@ -47,7 +35,7 @@ struct DocumentsTests {
     @Test("every command in a document has the flags that the document uses")
     func flagsOfCommands() throws {
         var checked = 0
-        for (path, text) in try Self.documents() {
+        for (path, text) in try Manual.pages() where text.contains("--") {
             for call in calls(text) {
                 let used = flags(" " + call)
                 guard !used.isEmpty else { continue }
@@ -64,31 +52,19 @@ struct DocumentsTests {
         #expect(checked > 20)
     }
 
-    /// Flags of other programs, and of the program that measures.
-    private static let others: Set<String> = [
-        "--field-selector", "--for", "--raw", "--region", "--server-side", "--from-file", "--subresource", "--as",
-        "--cluster-name", "--enforce-node-group-min-size",
-        "--cel-rules", "--cel-peer",
-        "--items",
-        "--objects", "--once", "--only", "--quick", "--runs", "--tasks", "--write", "--patch-file", "--type",
-        "--from-literal", "--check", "--ignore-missing", "--pass-access-token",
-        "--archive", "--create-namespace", "--force-conflicts", "--manifest", "--set", "--strip-components",
-        "--take-ownership", "--reset-then-reuse-values", "--values",
-        "--env", "--rm", "--user", "--volume", "--record", "--service-code", "--all",
-    ]
-
     @Test("every flag that a document names is one of some command")
     func allFlags() throws {
-        let known = Self.commands.values.reduce(into: Self.others) { $0.formUnion(flags($1)) }
-        for (path, text) in try Self.documents() where path != "docs/benchmarks.md" {
-            #expect(flags(text).subtracting(known) == [], "\(path): a flag of kubectl or the like belongs to others")
+        let list = "Tests/System/Documents/foreign-flags.txt"
+        let known = Self.commands.values.reduce(into: try Manual.words(in: list)) { $0.formUnion(flags($1)) }
+        for (path, text) in try Manual.pages() where path != "docs/benchmarks.md" {
+            #expect(flags(text).subtracting(known) == [], "\(path): another program's flag belongs in \(list)")
         }
     }
 
     @Test("quoted lines of a file are in that file")
     func quotedLines() throws {
         var count = 0
-        for (path, text) in try Self.documents() {
+        for (path, text) in try Manual.pages() {
             for quote in text.matches(of: /\n(examples\/[^\s:]+):(\d+):(\d+): .*\n +(\d+) \| (.*)\n/) {
                 let file = try String(
                     contentsOf: repositoryRoot.appending(path: String(quote.output.1)), encoding: .utf8)
@@ -108,7 +84,7 @@ struct DocumentsTests {
     func metrics() throws {
         let known = Set(TelemetryOptions.help.keys)
         var named: Set<String> = []
-        for (path, text) in try Self.documents() {
+        for (path, text) in try Manual.pages() {
             let metrics = Set(text.matches(of: /\binterlock_[a-z_]*[a-z]\b/).map { String($0.output) })
             #expect(metrics.subtracting(known) == [], "\(path)")
             named.formUnion(metrics)

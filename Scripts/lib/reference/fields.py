@@ -1,0 +1,163 @@
+"""The fields of each kind, from its CustomResourceDefinition."""
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from lib.reference import sources
+from lib.reference.pages import FOLDER, NOTICE, Pages, SourceError, code, filled, link, prose, table
+
+Schema = dict[str, Any]
+
+# The forms of strings that fields.md explains, by their pattern or rule.
+FORMS = {
+    r"^-?[0-9]{1,12}(\.[0-9]{1,6})?$": "decimal",
+    r"^[0-9]{1,12}(\.[0-9]{1,6})?$": "decimal, not negative",
+    r"^[0-9]{1,4}(\.[0-9]{1,2})?%$": "percentage",
+    r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$": "name",
+    r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$": "name without dots",
+    r"^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$": "label key",
+    r"^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$": "label value",
+    r"^sha256:[0-9a-f]{64}$": "digest",
+    "self.matches('^([0-9]{1,9}(h|ms|m|s))+$')": "duration",
+}
+# How a description says what these keys of the schema say.
+SAID = {"minimum": r"(Minimum:|From|At least) -?\d", "maximum": r"Maximum:|From \S+ to ", "default": "Default"}
+
+
+def pages() -> Pages:
+    definitions = sources.documents(Path("manifests/crds/interlock.dev.yaml").read_text(encoding="utf-8"))
+    described: dict[str, tuple[str, str]] = {}
+    kinds = [Kind(definition["spec"], described) for definition in definitions]
+    # All specs first, so that a status refers to the spec that it repeats.
+    specs = [kind.part("spec") for kind in kinds]
+    result: Pages = dict.fromkeys((FOLDER / "fields").glob("*.md"))
+    for kind, spec in zip(kinds, specs, strict=True):
+        result[FOLDER / "fields" / kind.page] = "\n".join([*kind.head(), *spec, *kind.part("status"), *kind.columns()])
+    rows = [
+        [f"[{kind.name}](fields/{kind.page})", kind.scope, kind.short_names, prose(kind.schema["description"])]
+        for kind in kinds
+    ]
+    return result | filled(FOLDER / "fields.md", {"kinds": table(["kind", "scope", "short name", "what it is"], rows)})
+
+
+class Kind:
+    def __init__(self, definition: Schema, described: dict[str, tuple[str, str]]) -> None:
+        """`described` has the kind and path of each object that has a section, by its fields. All kinds share it."""
+        self.described = described
+        self.name: str = definition["names"]["kind"]
+        self.page = page_of(self.name)
+        self.scope = "a namespace" if definition["scope"] == "Namespaced" else "the cluster"
+        self.short_names = code(*definition["names"].get("shortNames", []))
+        self.version = next(version for version in definition["versions"] if version["storage"])
+        self.api_version = f"{definition['group']}/{self.version['name']}"
+        self.schema: Schema = self.version["schema"]["openAPIV3Schema"]
+
+    def head(self) -> Iterator[str]:
+        yield f"<!-- generated from manifests/crds; {NOTICE} -->\n\n# {self.name} fields\n"
+        yield (
+            f"This page lists every field of the kind `{self.name}` in `{self.api_version}`. "
+            "[Fields](../fields.md) explains the types, and lists the other kinds.\n"
+        )
+        yield prose(self.schema["description"]) + "\n"
+        columns = link("columns of `kubectl get`", "Columns of kubectl get")
+        yield f"On this page: {link('`spec`', 'spec')}, {link('`status`', 'status')}, and the {columns}.\n"
+        yield from rules([("", self.schema)])
+
+    def part(self, name: str) -> list[str]:
+        return list(self.sections(name, self.schema["properties"][name], is_top=True))
+
+    def sections(self, path: str, schema: Schema, *, is_top: bool = False) -> Iterator[str]:
+        """The table of an object, and then those of the objects inside it that have no section yet."""
+        self.described.setdefault(identity(schema), (self.name, path))
+        rows, inner = [], []
+        for name, field in schema["properties"].items():
+            if "description" not in field:
+                raise SourceError(f"{self.name}: {path}.{name} needs a description in Sources/Domain/InterlockAPI")
+            prefix, suffix, element = unwrapped(field)
+            form = scalar(element)
+            if "properties" in element:
+                own = self.name, f"{path}.{name}{suffix}"
+                kind, place = self.described.setdefault(identity(element), own)
+                if (kind, place) == own:
+                    inner.append((place, element))
+                form = link("object", place, "" if kind == self.name else page_of(kind))
+            is_required = name in schema.get("required", []) and not path.startswith("status")
+            rows.append([code(name) + (" **required**" if is_required else ""), prefix + form, description(field)])
+        yield f"{'##' if is_top else '###'} `{path}`\n"
+        yield table(["field", "type", "description"], rows)
+        plain = [(name, field) for name, field in schema["properties"].items() if "properties" not in field]
+        yield from rules([("", schema), *plain])
+        for place, element in inner:
+            yield from self.sections(place, element)
+
+    def columns(self) -> Iterator[str]:
+        yield "## Columns of `kubectl get`\n"
+        yield table(
+            ["column", "field", "description"],
+            (
+                [
+                    column["name"] + (" (with `-o wide`)" if column.get("priority") else ""),
+                    code(column["jsonPath"]),
+                    prose(column.get("description", "")),
+                ]
+                for column in self.version.get("additionalPrinterColumns", [])
+            ),
+        )
+
+
+def page_of(kind: str) -> str:
+    return f"{kind.lower()}.md"
+
+
+def identity(schema: Schema) -> str:
+    """Equal for objects whose sections would be equal."""
+    return json.dumps([schema.get(key) for key in ("properties", "required", "x-kubernetes-validations")])
+
+
+def unwrapped(field: Schema) -> tuple[str, str, Schema]:
+    """The lists and maps around a value, in words and as the end of a path, and the schema of the value."""
+    for key, words, sign in ("items", "list of ", "[]"), ("additionalProperties", "map of ", ".*"):
+        if isinstance(field.get(key), dict):
+            prefix, suffix, element = unwrapped(field[key])
+            return words + prefix, sign + suffix, element
+    return "", "", field
+
+
+def scalar(schema: Schema) -> str:
+    if "enum" in schema:
+        return code(*schema["enum"])
+    if schema.get("format") == "date-time":
+        return "time"
+    if schema.get("x-kubernetes-preserve-unknown-fields"):
+        return "any object" if schema.get("type") == "object" else "any value"
+    tests = [schema.get("pattern"), *(rule["rule"] for rule in schema.get("x-kubernetes-validations", []))]
+    return next((FORMS[test] for test in tests if test in FORMS), str(schema["type"]))
+
+
+def description(field: Schema) -> str:
+    """With what the schema demands, unless the description says it already."""
+    text, element = prose(field["description"]), unwrapped(field)[2]
+    for key, said in SAID.items():
+        if field.get(key, {}) not in ({}, []) and not re.search(said, text):
+            text += f" {key.capitalize()}: {prose(json.dumps(field[key]).strip(chr(34)))}."
+    if field.get("minItems"):
+        text += f" If set, at least {field['minItems']} {'entry' if field['minItems'] == 1 else 'entries'}."
+    if keys := field.get("x-kubernetes-list-map-keys"):
+        text += f" Entries differ in {code(*keys)}."
+    if "pattern" in element and element["pattern"] not in FORMS:
+        text += f" Pattern: {code(element['pattern'])}."
+    return text
+
+
+def rules(schemas: list[tuple[str, Schema]]) -> Iterator[str]:
+    lines = [
+        f"- {code(name) + ': ' if name else ''}{prose(rule.get('message') or code(rule['rule']))}\n"
+        for name, schema in schemas
+        for rule in schema.get("x-kubernetes-validations", [])
+        if rule["rule"] not in FORMS
+    ]
+    if lines:
+        yield "The API server checks further rules, and refuses with these messages:\n\n" + "".join(lines)

@@ -1,0 +1,268 @@
+# The rows of docs/reference/limits.md, by section.
+#   source: a file of Sources by its name, or any file by its path; then the texts that lead to the number in it
+#   unit:   bytes or any other word; none for a count
+
+Files:
+- what: manifest, policy test or price list
+  source: [InputFiles.swift, 'maximumBytes = ']
+  unit: bytes
+  past: error
+- what: files in the folders of one option
+  source: [InputFiles.swift, 'maximumFiles = ']
+  past: error
+- what: levels of folders
+  source: [InputFiles.swift, 'maximumDepth = ']
+  past: error
+- what: levels of YAML or JSON
+  source: [YAMLParser.swift, 'maximumDepth: Int = ']
+  past: error
+- what: what YAML aliases and merges add to a file
+  source: [YAMLParser.swift, 'maximumExpansion: Int = ']
+  unit: bytes
+  past: error
+- what: rows of a price list
+  source: [CSVDocument.swift, 'maximumRows = ']
+  past: error
+- what: cells in a row of a price list
+  source: [CSVDocument.swift, 'maximumCells = ']
+  past: error
+- what: row or item of a cloud's own price list, whose size has no limit
+  source: [ListInput.swift, 'maximumPiece = ']
+  unit: bytes
+  past: error
+- what: prices of accelerators in a cloud's own price list
+  source: [CloudListFormat.swift, 'maximumCount = ']
+  past: error
+- what: kubeconfig
+  source: [Configuration/Kubeconfig.swift, 'maximumBytes = ']
+  unit: bytes
+  past: error
+- what: certificate or key of a kubeconfig
+  source: [TLSFiles.swift, 'limit: ']
+  unit: bytes
+  past: error
+- what: token file of a kubeconfig
+  source: [Credentials.swift, 'read(path, limit: ']
+  unit: bytes
+  past: error
+- what: output of a login plugin
+  source: [ExecPlugin+Run.swift, 'outputLimit = ']
+  unit: bytes
+  past: error
+- what: file with a key or token of the journal
+  source: [UserFile.swift, 'limit: ']
+  unit: bytes
+  past: error
+- what: line of the journal
+  source: [JournalReader.swift, 'maximumLine = ']
+  unit: bytes
+  past: it is not read, and readers say so
+- what: list of allowed signers
+  source: [AllowedSigners.swift, 'maximumText = ']
+  unit: bytes
+  past: none of it is used
+
+Terraform:
+- what: plan
+  source: [TerraformPlan.swift, 'maximumBytes: Int = ']
+  unit: bytes
+  past: error
+- what: JSON values in a plan
+  source: [TerraformPlan.swift, 'maximumValues: Int = ']
+  past: error
+- what: levels of a plan
+  source: [PlanText.swift, 'maximumDepth = ']
+  past: error
+- what: resources in a plan
+  source: [PlanReader.swift, 'maximumResources = ']
+  past: error
+- what: resources that change
+  source: [TerraformPlan.swift, 'maximumChanges: Int = ']
+  past: error
+- what: GPU machines and groups of them, changed or not; a group counts once for each type
+  source: [TerraformPlan.swift, 'maximumChanges: Int = ']
+  past: error
+- what: file of `--source`
+  source: [TerraformSource.swift, 'maximumBytes = ']
+  unit: bytes
+  past: error
+- what: files of `--source`
+  source: [TerraformSource.swift, 'maximumFiles = ']
+  past: error
+
+Objects:
+- what: changes in a task
+  source: [AgentTaskSpec.swift, '"changes"', '.maximumItems(']
+  past: refused
+- what: checks of a task
+  source: [AgentTaskSpec.swift, '"verify"', '.maximumItems(']
+  past: refused
+- what: task's objective
+  source: [AgentTaskSpec.swift, '"objective"', '.maximumLength(']
+  unit: characters
+  past: refused
+- what: task's justification
+  source: [AgentTaskSpec.swift, '"justification"', '.maximumLength(']
+  unit: characters
+  past: refused
+- what: check's query
+  source: [Verification.swift, '"query"', '.maximumLength(']
+  unit: characters
+  past: refused
+- what: time that a check's query looks back, and its `for`
+  source: [CheckRules.swift, 'longestPeriod = DurationString.hours(']
+  unit: hours
+  past: the task is denied
+- what: check's `timeout`
+  source: [CheckRules.swift, 'longestTimeout = DurationString.hours(']
+  unit: hours
+  past: the task is denied
+- what: agent's prompt
+  source: [AgentConfigSpec.swift, '"text"', '.maximumLength(']
+  unit: characters
+  past: refused
+- what: prices in a PriceBook
+  source: [PriceBook.swift, '"prices"', '.maximumItems(']
+  past: refused
+- what: instance types in a PriceBook
+  source: [PriceBook.swift, '"instanceTypes"', '.maximumItems(']
+  past: refused
+- what: devices in a PriceBook
+  source: [PriceBook.swift, '"devices"', '.maximumItems(']
+  past: refused
+- what: workloads with GPUs that count at a time
+  source: [CountedWorkload.swift, 'maximumKept = ']
+  past: a task that adds one is denied
+- what: annotations of an object
+  source: [Stamps.swift, 'maximumAnnotations = ']
+  past: refused
+- what: approval
+  source: [manifests/admission/validating/approvals.yaml, 'size(variables.after[k]) <= ']
+  unit: characters
+  past: refused
+- what: signed approval
+  source: [manifests/admission/validating/approvals.yaml, "orValue('').size() <= "]
+  unit: characters
+  past: refused
+- what: fields in the status of a plan
+  source: [FieldSummary.swift, 'maximumFields = ']
+  past: "readers take the rest [from the task](../concepts/plans.md#where-the-lines-come-from)"
+- what: value in the status of a plan
+  source: [FieldSummary.swift, 'maximumBytes = ']
+  unit: bytes
+  past: readers take the value from the task
+- what: what a plan writes that is neither in its status nor in the task
+  source: [ChangeRemainder+Making.swift, 'maximumBytes = ']
+  unit: bytes
+  past: the change is shown as not verified
+- what: leases of a pool
+  source: [LeaseAdoption.swift, 'maximumLeases = ']
+  past: the next one does not begin
+- what: policy's expression
+  source: [GuardPolicy/PolicyRules.swift, '"expression"', '.maximumLength(']
+  unit: characters
+  past: refused
+- what: levels of an expression
+  source: [Environment.swift, 'maximumDepth = ']
+  past: the policy blocks what it matches
+- what: cost of an expression
+  source: [RuleLimits.swift, 'perExpression: UInt64 = ']
+  past: the expression fails
+- what: cost of a policy's expressions for one task, edit or plan
+  source: [RuleLimits.swift, 'perPolicy: UInt64 = ']
+  past: the remaining ones fail
+
+Commands and the controller:
+- what: namespaces that `-A` and the console try, for a user who may not list the whole cluster
+  source: [ClusterSession+Namespaces.swift, 'maximumAsked = ']
+  past: name your namespace with `-n`
+- what: label sets of one metric
+  source: [PrometheusRegistry.swift, 'maximumSeries: Int = ']
+  past: further ones share the label value `overflow`
+
+Requests to Interlock:
+- what: MCP message, over HTTP or standard input
+  source: [MCPServer.swift, 'maximumMessageBytes = ']
+  unit: bytes
+  past: 413, or a JSON-RPC error; the server goes on
+- what: form of the console
+  source: [RunningConsole.swift, 'maximumBodyBytes: ']
+  unit: bytes
+  past: 413
+- what: request to the webhook
+  source: [StampWebhook.swift, 'maximumBodyBytes: ']
+  unit: bytes
+  past: 413
+- what: HTTP headers
+  source: [HTTPServer+Configuration.swift, 'maximumHeaderBytes: Int = ']
+  unit: bytes
+  past: 431
+- what: OTLP request, packed and unpacked
+  source: [SpanAnswer.swift, 'maximumBodyBytes = ']
+  unit: bytes
+  past: 413
+- what: values in an OTLP request
+  source: [SpanAllowance.swift, 'maximumValues = ']
+  past: 413
+- what: spans in an OTLP request
+  source: [SpanAllowance.swift, 'maximumSpans = ']
+  past: 413
+- what: OTLP requests at the same time, together
+  source: [SpanAnswer.swift, 'maximumTotalBodyBytes = ']
+  unit: bytes
+  past: 503 with `Retry-After`
+- what: reported calls that wait for their task
+  source: [AgentCallMatcher.swift, 'maximumWaiting = ']
+  past: the oldest are dropped
+- what: size of the reported calls that wait
+  source: [AgentCallMatcher.swift, 'maximumWaitingBytes = ']
+  unit: bytes
+  past: the oldest are dropped
+- what: calls of one task in the journal
+  source: [AgentCallReceiver.swift, 'maximumRecorded = ']
+  past: later ones are only counted
+- what: audit events that wait for the journal's disk
+  source: [JournalQueue.swift, 'let maximum = ']
+  past: later ones are dropped, and found again in the objects
+- what: prompt or response of a call in the journal
+  source: [AgentCall.swift, 'maximumBytes = ']
+  unit: bytes
+  past: the rest is cut
+
+Pools:
+- what: surplus nodes that are chosen at once
+  source: [Departures.swift, 'maximumChosen = ']
+  past: the next ones follow when these drain
+- what: other leaving nodes whose pods are read at once
+  source: [Departures.swift, 'maximumWatched = ']
+  past: the next ones follow when these are gone
+
+Responses to Interlock:
+- what: response of the API server
+  source: [HTTPClient+Configuration.swift, 'maximumBodyBytes: Int = ']
+  unit: bytes
+  past: the request fails
+- what: event of a watch
+  source: [APIClient+Configuration.swift, 'maximumEventBytes: Int = ']
+  unit: bytes
+  past: the watch fails
+- what: response of Prometheus
+  source: [PrometheusClient.swift, 'maximumAnswerBytes: Int = ']
+  unit: bytes
+  past: the query has no result
+- what: response of a model
+  source: [ModelClient.swift, 'maximumAnswerBytes = ']
+  unit: bytes
+  past: error
+- what: response of OpenCost
+  source: [OpenCostClient.swift, 'maximumBytes = ']
+  unit: bytes
+  past: error
+- what: response of a bucket
+  source: [Bucket.swift, 'maximumBodyBytes: ']
+  unit: bytes
+  past: the request fails
+- what: response of an OIDC provider
+  source: [OIDCRefresh.swift, 'maximumBodyBytes: ']
+  unit: bytes
+  past: the login fails
