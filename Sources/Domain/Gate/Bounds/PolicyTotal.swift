@@ -40,7 +40,7 @@ struct PolicyTotal {
                 }
                 if !entry.cost.problems.isEmpty { unpriced -= 1 }
             }
-            let isCounted = policy.match.covers(
+            let isCounted = policy.content.match.covers(
                 .gpuNodePool, labels: pool.change.change.labels, unknown: pool.change.change.unprovenLabels,
                 namespace: pool.key.namespace, namespaceLabels: input.request.namespaceLabels)
             if isCounted { add(pool) }
@@ -51,7 +51,7 @@ struct PolicyTotal {
         if measure == .closable || measure == .closing { return }
         if !input.workloads.isEmpty { add(WorkloadTotal(of: policy, measure, for: scope, input: input)) }
         guard measure == .cost else { return }
-        if let budget = policy.spec?.budget, budget.chargesRunning, budget.per == scope.per {
+        if let budget = policy.content.budget, budget.chargesRunning, budget.per == scope.per {
             let closable = PolicyTotal(of: policy, .closable, for: scope, input: input)
             let closing = PolicyTotal(of: policy, .closing, for: scope, input: input)
             running = (

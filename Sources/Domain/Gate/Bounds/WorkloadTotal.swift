@@ -31,10 +31,10 @@ struct WorkloadTotal {
         }
         for workload in input.workloads.changed {
             let change = workload.change
-            let isCounted = policy.spec?.match.covers(
+            let isCounted = policy.content.match.covers(
                 change.kind, labels: change.labels, unknown: change.unprovenLabels, namespace: request.namespace,
                 namespaceLabels: request.namespaceLabels)
-            guard isCounted ?? true else { continue }
+            guard isCounted else { continue }
             let old = amount(gpus: workload.before.gpusOutside, hourly: workload.before.hourly)
             var new = amount(gpus: workload.after.gpusOutside, hourly: workload.after.hourly)
             // A missing price is no saving.
@@ -62,7 +62,7 @@ struct WorkloadTotal {
 extension CompiledPolicy {
     /// Whether the policy may limit the GPUs or the cost of workloads of a kind.
     public func limitsWorkloads(of kind: TargetKind, in namespace: String) -> Bool {
-        !totalChecks.isEmpty && (match.kinds.isEmpty || match.kinds.contains(kind))
+        !totalChecks.isEmpty && (content.match.kinds.isEmpty || content.match.kinds.contains(kind))
             && covers(namespace: namespace, labels: nil)
     }
 

@@ -6,19 +6,19 @@ extension CompiledPolicy {
     ///
     /// - Parameter labels: nil where they are not known.
     public func covers(namespace: String, labels: [String: String]?) -> Bool {
-        match.namespaceAnswer(namespace, labels: labels) != .no
+        content.match.namespaceAnswer(namespace, labels: labels) != .no
     }
 
     /// Whether the policy matches an object, for any requester.
     public func covers(
         _ kind: TargetKind, labels: [String: String], namespace: String, namespaceLabels: [String: String]?
     ) -> Bool {
-        match.covers(kind, labels: labels, namespace: namespace, namespaceLabels: namespaceLabels)
+        content.match.covers(kind, labels: labels, namespace: namespace, namespaceLabels: namespaceLabels)
     }
 
     /// Whether the policy matches what an agent does in a namespace, whatever the target. Unknown labels match.
     public func covers(_ agent: RequestingAgent?, in namespace: String, labels: [String: String]?) -> Bool {
-        min(match.namespaceAnswer(namespace, labels: labels), match.agentAnswer(agent)) != .no
+        min(content.match.namespaceAnswer(namespace, labels: labels), content.match.agentAnswer(agent)) != .no
     }
 
     /// Whether the policy's `match` may match a request; its match conditions are not evaluated.
@@ -28,7 +28,7 @@ extension CompiledPolicy {
 
     /// Whether the policy may match the requester, agent and namespace of a request, whatever it changes.
     public func mayBeAbout(requesterOf request: ChangeRequest) -> Bool {
-        match.answer(for: request) != .no
+        content.match.answer(for: request) != .no
     }
 
     /// The sums of the pools that the policy matches; nil where the commitments are not prepared for the policy.

@@ -37,7 +37,7 @@ struct PolicyLedger: Sendable {
 
     /// Whether the policy matches the pool. A policy that cannot be read matches all.
     func counts(_ entry: Commitments.Entry) -> Bool {
-        policy.match.covers(
+        policy.content.match.covers(
             .gpuNodePool, labels: entry.pool.labels, namespace: entry.pool.key.namespace,
             namespaceLabels: entry.pool.namespaceLabels)
     }

@@ -25,8 +25,10 @@ public final class CompiledPolicy: Sendable {
     let isEnforced: Bool
     /// As messages name it: `policy gpu-guard`.
     let title: String
-    /// A policy that cannot be read matches everything.
-    let match: PolicyMatch
+    let isReadable: Bool
+    /// The spec; for a policy that cannot be read, an empty one, which matches everything. Reading a field of the
+    /// optional `spec` can copy all others.
+    let content: GuardPolicySpec
     /// The longest time that a person may take to approve.
     let longestWindow: DurationString
     /// The checks of `bounds` that limit a sum over pools.
@@ -48,7 +50,8 @@ public final class CompiledPolicy: Sendable {
         enforcement = spec?.enforcement ?? .enforce
         isEnforced = enforcement == .enforce
         title = Self.title(of: name)
-        match = spec?.match ?? PolicyMatch()
+        isReadable = spec != nil
+        content = spec ?? GuardPolicySpec()
         longestWindow = (spec?.approvals.map(\.validFor).max()) ?? .hours(4)
         totalChecks = bounds.flatMap(\.limit.checks).compactMap {
             if case .total(let check) = $0 { check } else { nil }

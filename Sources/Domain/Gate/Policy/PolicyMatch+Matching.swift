@@ -18,8 +18,8 @@ enum MatchAnswer: Int, Sendable, Comparable {
 extension CompiledPolicy {
     /// Whether the policy's `match` includes a change. A policy that cannot be read may match every change.
     func answer(for change: TargetChange, of request: ChangeRequest) -> MatchAnswer {
-        guard case .some = spec else { return .possibly }
-        return min(match.answer(for: request), match.answer(for: change))
+        guard isReadable else { return .possibly }
+        return min(content.match.answer(for: request), content.match.answer(for: change))
     }
 }
 

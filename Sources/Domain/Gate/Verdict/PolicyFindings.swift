@@ -29,11 +29,11 @@ struct PolicyFindings {
         }
         enforced.append(review.scope)
         if !review.answered.isEmpty { answered.formUnion(review.answered) }
-        if let limits = policy.spec?.autonomy { autonomy.append(AutonomyTerms(policy: policy.name, limits: limits)) }
-        if let checks = policy.spec?.verification {
+        if let limits = policy.content.autonomy { autonomy.append(AutonomyTerms(policy: policy.name, limits: limits)) }
+        if let checks = policy.content.verification {
             verification.append(PolicyChecks(policy: policy.name, verification: checks))
         }
-        if case .required? = policy.spec?.evidence { evidence.append(policy.name) }
+        if case .required = policy.content.evidence { evidence.append(policy.name) }
         // Most policies have nothing to say about most requests.
         if review.rules.isEmpty, review.requirements.isEmpty { return }
         rules += review.rules

@@ -27,8 +27,8 @@ struct PolicyReview {
     init(_ scope: PolicyScope, of input: GateInput) {
         (self.scope, self.input) = (scope, input)
         reviewProblems()
-        guard let isHalted = policy.spec?.halt else { return }
-        if isHalted {
+        guard policy.isReadable else { return }
+        if policy.content.halt {
             deny(.halt, "\(title) halts every change that it matches; to allow them, set its spec.halt to false")
         }
         reviewFreezes()
@@ -112,7 +112,7 @@ struct PolicyReview {
         for problem in policy.problems {
             deny(.valid, "\(title) blocks what it matches until it is corrected: \(problem)")
         }
-        guard let currency = policy.spec?.budget?.currency, let known = input.context.prices.currency,
+        guard let currency = policy.content.budget?.currency, let known = input.context.prices.currency,
             currency != known
         else { return }
         deny(

@@ -93,7 +93,7 @@ final class RuleEvaluator {
         case .bool(let isTrue): return isTrue ? .holds : .fails
         case .unknown(let unknown): return .unproven(facts.reason(for: unknown, of: view(of: subject)))
         case .error(let error):
-            if policy.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
+            if policy.content.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
             let reason = describe(error, in: program)
             return facts.isGone(error.attribute, inChange: index) ? .gone(reason) : .broken(reason)
         case let other: return .broken("its value is neither true nor false but of type \(other.typeName)")
