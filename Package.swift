@@ -233,8 +233,9 @@ let package = Package(
         .executableTarget(
             name: "interlock-bench",
             dependencies: [
-                "CEL", "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTPServer", "InterlockAPI",
-                "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "SSHSignature",
+                "CEL", "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer",
+                "InterlockAPI", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs",
+                "Providers", "SSHSignature",
                 arguments, log,
             ], path: "Benchmarks", exclude: ["Twin", "record.py"], swiftSettings: quickly),
         .executableTarget(

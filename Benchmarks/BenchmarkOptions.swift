@@ -1,8 +1,9 @@
 import ArgumentParser
+import Foundation
 
 /// The options for the size of the measurements.
 struct BenchmarkOptions: ParsableArguments {
-    @Flag(help: "Smaller sizes: under 30 seconds.")
+    @Flag(help: "Smaller sizes.")
     var quick = false
 
     @Option(help: ArgumentHelp("The number of AgentTasks in a cache (20000; quick: 2000).", valueName: "count"))
@@ -21,8 +22,28 @@ struct BenchmarkOptions: ParsableArguments {
     var acts: Int?
 
     @Option(
-        help: ArgumentHelp("The number of nodes in a scan, each with 10 pods (5000; quick: 500).", valueName: "count"))
+        help: ArgumentHelp("The number of nodes in `scan` and `size` (5000; quick: 500).", valueName: "count"))
     var nodes: Int?
+
+    @Option(help: ArgumentHelp("The number of pools in `size` (2000; quick: 200).", valueName: "count"))
+    var pools: Int?
+
+    @Option(help: ArgumentHelp("The number of policies in `size` (100; quick: 10).", valueName: "count"))
+    var policies: Int?
+
+    @Option(help: ArgumentHelp("The number of tasks in a flood (10000; quick: 1000).", valueName: "count"))
+    var flood: Int?
+
+    @Option(help: ArgumentHelp("How long to wait for a verdict; longer steps get a multiple.", valueName: "seconds"))
+    var patience = 30
+
+    @Option(
+        help: ArgumentHelp(
+            "The interlock that runs on Kubernetes (default: the one beside this program).", valueName: "path"))
+    var program: String?
+
+    @Option(help: ArgumentHelp("The script that runs Kubernetes for a section.", valueName: "path"))
+    var server = "Scripts/bench-server"
 
     @Option(help: ArgumentHelp("A folder that keeps the journal.", valueName: "folder"))
     var journal: String?
@@ -48,6 +69,7 @@ struct BenchmarkOptions: ParsableArguments {
         }
         for (name, value) in [
             ("objects", objects), ("items", items), ("tasks", tasks), ("runs", runs), ("acts", acts), ("nodes", nodes),
+            ("pools", pools), ("policies", policies), ("flood", flood), ("patience", patience),
         ] {
             if let value, !(1...1_000_000).contains(value) {
                 throw ValidationError("--\(name) must be between 1 and 1000000")
@@ -61,7 +83,15 @@ struct BenchmarkOptions: ParsableArguments {
             tasks: tasks ?? (quick ? 40 : 200), runs: runs ?? (quick ? 3 : 7),
             scales: scales.isEmpty ? (quick ? [500, 2_000] : [2_000, 10_000, 50_000]) : scales, celPeer: celPeer,
             celRules: celRules, acts: acts ?? (quick ? 50_000 : 1_000_000), nodes: nodes ?? (quick ? 500 : 5_000),
-            journal: journal)
+            journal: journal, pools: pools ?? (quick ? 200 : 2_000), policies: policies ?? (quick ? 10 : 100),
+            flood: flood ?? (quick ? 1_000 : 10_000), patience: Double(patience),
+            program: program.map { URL(fileURLWithPath: $0).path } ?? Self.neighbour,
+            server: URL(fileURLWithPath: server).path)
+    }
+
+    private static var neighbour: String {
+        URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
+            .appendingPathComponent("interlock").path
     }
 }
 
@@ -79,12 +109,27 @@ struct Sizes: Sendable {
     var nodes: Int
     /// Nil for a temporary folder.
     var journal: String?
+    var pools: Int
+    var policies: Int
+    var flood: Int
+    /// Seconds after which the measurement of a verdict gives up.
+    var patience: Double
+    /// The absolute paths of the `interlock` that is measured, and of the script that runs Kubernetes.
+    var program: String
+    var server: String
 
     /// The arguments that give a child process the same sizes.
     var arguments: [String] {
         ["--objects", "\(objects)", "--items", "\(items)", "--tasks", "\(tasks)", "--runs", "\(runs)", "--scales"]
             + scales.map(String.init) + (celPeer.map { ["--cel-peer", $0] } ?? [])
             + (celRules.map { ["--cel-rules", $0] } ?? []) + ["--acts", "\(acts)", "--nodes", "\(nodes)"]
-            + (journal.map { ["--journal", $0] } ?? [])
+            + (journal.map { ["--journal", $0] } ?? []) + onKubernetes
+    }
+
+    private var onKubernetes: [String] {
+        [
+            "--pools", "\(pools)", "--policies", "\(policies)", "--flood", "\(flood)", "--patience", "\(Int(patience))",
+            "--program", program, "--server", server,
+        ]
     }
 }

@@ -5,7 +5,7 @@ import ArgumentParser
 struct InterlockBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "interlock-bench",
-        abstract: "Measure JSON, the gate, caches and complete tasks.",
+        abstract: "Measure JSON, the gate, caches, complete tasks, and the controller under load.",
         discussion: """
             Each section runs in its own process, and so does the API server. On a shared machine, absolute values are unreliable: \
             compare them with each other and with earlier runs.

@@ -25,7 +25,10 @@ struct RunCommand: AsyncParsableCommand {
     func run() async throws {
         let sizes = options.sizes
         var figures: [Figure] = []
-        for section in Section.allCases where only.isEmpty || only.contains(section) {
+        var sections = Section.allCases.filter { only.isEmpty || only.contains($0) }
+        // A flood measures `pending` on its way.
+        if sections.contains(.flood) { sections.removeAll { $0 == .pending } }
+        for section in sections {
             Progress.say("\(section.rawValue): \(section.title(sizes))")
             let child = try await ChildProcess(arguments: ["measure", section.rawValue] + sizes.arguments)
             let line = try child.readLine()
@@ -54,7 +57,12 @@ struct MeasureCommand: AsyncParsableCommand {
     @OptionGroup var options: BenchmarkOptions
 
     func run() async throws {
-        let figures = try await section.measure(options.sizes)
+        var figures: [Figure] = []
+        do {
+            figures = try await section.measure(options.sizes)
+        } catch let missing as NoRealCluster {
+            Progress.say("skipped: \(section.rawValue), because \(missing.reason)")
+        }
         print(JSONValue.array(figures.map(\.json)).text())
     }
 }

@@ -10,6 +10,12 @@ enum Section: String, CaseIterable, ExpressibleByArgument {
     case scale
     case journal
     case scan
+    case requests
+    case burst
+    case shards
+    case flood
+    case pending
+    case size
 
     func title(_ sizes: Sizes) -> String {
         switch self {
@@ -20,6 +26,12 @@ enum Section: String, CaseIterable, ExpressibleByArgument {
         case .tasks: "\(sizes.tasks) tasks run from creation to Succeeded"
         case .journal: "\(sizes.acts) acts are written to a journal, verified and searched"
         case .scan: "interlock scan reads \(sizes.nodes) nodes and \(sizes.nodes * SampleCluster.podsPerNode) pods"
+        case .requests: "the requests of a task that adds a node are counted, on Kubernetes"
+        case .burst: "\(sizes.tasks) tasks at once run to Succeeded, on Kubernetes"
+        case .shards: "\(sizes.tasks) tasks at once run with one leader and with several, on Kubernetes"
+        case .flood: "one agent creates \(sizes.flood) tasks while others ask, on Kubernetes"
+        case .pending: "interlock pending lists \(sizes.flood) tasks, on Kubernetes"
+        case .size: "\(sizes.nodes) nodes, \(sizes.pools) pools and \(sizes.policies) policies, on Kubernetes"
         case .scale:
             "\(sizes.tasks) tasks run beside \(sizes.scales.map(String.init).joined(separator: ", ")) ended ones"
         }
@@ -35,6 +47,12 @@ enum Section: String, CaseIterable, ExpressibleByArgument {
         case .scale: try await ScaleSection.measure(sizes)
         case .journal: try JournalSection.measure(sizes)
         case .scan: try await ScanSection.measure(sizes)
+        case .requests: try await RequestsSection.measure(sizes)
+        case .burst: try await BurstSection.measure(sizes)
+        case .shards: try await BurstSection.measureShards(sizes)
+        case .flood: try await FloodSection.measure(sizes)
+        case .pending: try await FloodSection.measurePending(sizes)
+        case .size: try await SizeSection.measure(sizes)
         }
     }
 }

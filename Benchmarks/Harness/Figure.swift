@@ -7,6 +7,8 @@ struct Figure: Sendable {
     var what: String
     var value: Double
     var unit: String
+    /// The measurement gave up at `value`.
+    var isCutOff: Bool = false
     /// The median of all runs. `value` is then the best one.
     var median: Double?
     /// Elapsed seconds, processor seconds of this process, and those of the API server.
@@ -30,6 +32,21 @@ struct Figure: Sendable {
 }
 
 extension Figure {
+    /// - Parameters:
+    ///   - processor: the seconds of the controller meanwhile.
+    ///   - server: those of the API server.
+    init(_ section: Section, _ what: String, _ timing: Timing, processor: Double? = nil, server: Double? = nil) {
+        self.init(section, what, timing.seconds * 1e3, "ms", server: server)
+        self.processor = processor
+        isCutOff = timing.isCutOff
+    }
+
+    /// The ratio of two times.
+    init(_ section: Section, _ what: String, _ timing: Timing, to base: Timing) {
+        self.init(section, what, timing.seconds / base.seconds, "times")
+        isCutOff = timing.isCutOff
+    }
+
     init(json: JSONValue) throws(DecodingFailure) {
         guard case .object(let object) = json else {
             throw DecodingFailure(field: "", message: "expected an object, found \(json.typeName)")
@@ -38,6 +55,7 @@ extension Figure {
         what = try object.decode("what")
         value = try Self.number(object, "value") ?? 0
         unit = try object.decode("unit")
+        isCutOff = object["moreThan"] == true
         median = try Self.number(object, "median")
         wall = try Self.number(object, "wallSeconds")
         processor = try Self.number(object, "cpuSeconds")
@@ -48,6 +66,7 @@ extension Figure {
         var object: JSONObject = [
             "section": .string(section), "what": .string(what), "value": .double(value), "unit": .string(unit),
         ]
+        object["moreThan"] = isCutOff ? true : nil
         object["median"] = median.map { .double($0) }
         object["wallSeconds"] = wall.map { .double($0) }
         object["cpuSeconds"] = processor.map { .double($0) }

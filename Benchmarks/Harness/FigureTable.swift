@@ -6,7 +6,8 @@ enum FigureTable {
         var rows = [["", "FIGURE", "MEDIAN", "UNIT", "WALL s", "CPU s", "SERVER CPU s"]]
         for figure in figures {
             rows.append([
-                "\(figure.section): \(figure.what)", number(figure.value), number(figure.median), figure.unit,
+                "\(figure.section): \(figure.what)", (figure.isCutOff ? "more than " : "") + number(figure.value),
+                number(figure.median), figure.unit,
                 seconds(figure.wall), seconds(figure.processor), seconds(figure.serverProcessor),
             ])
         }
