@@ -37,7 +37,7 @@ format: bootstrap ## Format every Swift file
 generate: bootstrap ## Write the generated files anew
 	Scripts/generate
 
-bench: bootstrap ## Measure: objects synced, JSON, tasks from end to end, memory
+bench: bootstrap ## Measure the parts, and the controller on Kubernetes: make bench ARGS='--only flood --program FILE'
 	swift build --disable-default-traits --configuration release --product interlock
 	swift run --disable-default-traits --configuration release interlock-bench $(ARGS)
 

@@ -29,11 +29,11 @@ struct PeerReport {
         }
         rows = [
             row("start to synced", "s", "≤ 0.50") { $0.syncs.map(\.seconds).percentile(0.5) },
-            row("peak memory at that point", "MB", "≤ 0.35") { $0.syncs.map(\.peak).percentile(0.5) },
+            row("peak memory at that point", "MB", "≤ 0.33") { $0.syncs.map(\.peak).percentile(0.5) },
             row("processor until then", "s", "≤ 0.60") { $0.syncs.map(\.processor).percentile(0.5) },
             row("reconciles with a status write", "1/s", "≥ 1.50") { $0.writes.map(\.perSecond).percentile(0.5) },
             row("processor for each", "ms", "≤ 0.60") { $0.writes.map(\.processor).percentile(0.5) },
-            row("processor, sync and writes", "s", "≤ 0.60") { $0.writes.map(\.whole).percentile(0.5) },
+            row("processor, sync and writes", "s", "≤ 0.45") { $0.writes.map(\.whole).percentile(0.5) },
             row("change to write, p50, at 50 changes/s", "ms", "≤ 1.00", milliseconds(0.5)),
             row("change to write, p99, at 50 changes/s", "ms", "≤ 1.00", milliseconds(0.99)),
             row("processor for these changes", "s", "≤ 0.60") { $0.pace?.processor },

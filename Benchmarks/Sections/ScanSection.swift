@@ -14,7 +14,7 @@ enum ScanSection {
         defer { try? FileManager.default.removeItem(at: kubeconfig) }
 
         var scan = BoundedProgram(
-            path: program, arguments: ["scan", "-o", "json", "--kubeconfig", kubeconfig.path], environment: [:],
+            path: sizes.program, arguments: ["scan", "-o", "json", "--kubeconfig", kubeconfig.path], environment: [:],
             timeLimit: .seconds(900), outputLimit: 256 << 20, errorLimit: 0)
         scan.sharesErrors = true
         let watch = UsageMeter()
@@ -22,7 +22,7 @@ enum ScanSection {
         do throws(BoundedProgram.Failure) {
             outcome = try await scan.run()
         } catch {
-            throw BenchmarkError(description: "\(program) did not run (\(error)); build it, or name it in INTERLOCK")
+            throw BenchmarkError(description: "\(sizes.program) did not run (\(error)); build it, or name it with --program")
         }
         let serving = watch.spent
         await server.shutdown()
@@ -40,12 +40,6 @@ enum ScanSection {
             time, Figure(.scan, "peak memory (aim: under 150 MB)", Double(usage.ru_maxrss) * 1_024 / 1e6, "MB"),
             Figure(.scan, "JSON of nodes and pods", Double(cluster.bytes) / 1e6, "MB"),
         ]
-    }
-
-    private static var program: String {
-        ProcessInfo.processInfo.environment["INTERLOCK"]
-            ?? URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
-            .appending(path: "interlock").path
     }
 
     private static func kubeconfig(port: Int) -> JSONValue {
