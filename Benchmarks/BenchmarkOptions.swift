@@ -39,7 +39,8 @@ struct BenchmarkOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The interlock that scans, and runs on Kubernetes (default: $INTERLOCK, or the one beside this program).", valueName: "path"))
+            "The interlock that scans, and runs on Kubernetes (default: $INTERLOCK, or the one beside this program).",
+            valueName: "path"))
     var program: String?
 
     @Option(help: ArgumentHelp("The script that runs Kubernetes for a section.", valueName: "path"))
@@ -85,7 +86,8 @@ struct BenchmarkOptions: ParsableArguments {
             celRules: celRules, acts: acts ?? (quick ? 50_000 : 1_000_000), nodes: nodes ?? (quick ? 500 : 5_000),
             journal: journal, pools: pools ?? (quick ? 200 : 2_000), policies: policies ?? (quick ? 10 : 100),
             flood: flood ?? (quick ? 1_000 : 10_000), patience: Double(patience),
-            program: (program ?? ProcessInfo.processInfo.environment["INTERLOCK"]).map { URL(fileURLWithPath: $0).path } ?? Self.neighbour,
+            program: (program ?? ProcessInfo.processInfo.environment["INTERLOCK"]).map { URL(fileURLWithPath: $0).path }
+                ?? Self.neighbour,
             server: URL(fileURLWithPath: server).path)
     }
 

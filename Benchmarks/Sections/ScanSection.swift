@@ -22,7 +22,8 @@ enum ScanSection {
         do throws(BoundedProgram.Failure) {
             outcome = try await scan.run()
         } catch {
-            throw BenchmarkError(description: "\(sizes.program) did not run (\(error)); build it, or name it with --program")
+            throw BenchmarkError(
+                description: "\(sizes.program) did not run (\(error)); build it, or name it with --program")
         }
         let serving = watch.spent
         await server.shutdown()

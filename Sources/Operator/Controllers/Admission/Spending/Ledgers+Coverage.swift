@@ -40,8 +40,8 @@ extension Ledgers {
         let (policy, prices) = (
             owner.policy.flatMap { context.cluster.compiledPolicy($0) }, context.cluster.prices(at: now)
         )
-        return context.cluster.pools.store.objects.compactMap { object in
-            guard let pool = object.value,
+        return context.cluster.pools(inNamespacesOf: policy).compactMap { pool in
+            guard
                 policy?.covers(
                     .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
                     namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace)) ?? true

@@ -13,7 +13,7 @@ struct PoolClosures: Sendable {
     /// - Parameter mayOpen: whether the spending is known.
     func follow(_ closings: BudgetClosings, of policy: CompiledPolicy, mayOpen: Bool, at now: Timestamp) async throws {
         var failure: (any Error)?
-        for pool in pools where binds(policy, pool) {
+        for pool in pools(of: policy) where binds(policy, pool) {
             guard let step = closings.step(for: pool, by: policy, mayOpen: mayOpen, at: now) else { continue }
             do {
                 var next = pool
@@ -32,7 +32,7 @@ struct PoolClosures: Sendable {
 
     /// Opens the pools whose policy is gone, is not enforced, has no budget, or does not match them any more.
     func openUnbound() async throws {
-        let unbound = pools.filter { unboundClosure(of: $0) != nil }
+        let unbound = pools(of: nil).filter { unboundClosure(of: $0) != nil }
         if unbound.isEmpty { return }
         try await confirmPolicies()
         var failure: (any Error)?
@@ -47,8 +47,8 @@ struct PoolClosures: Sendable {
         if let failure { throw failure }
     }
 
-    private var pools: [GPUNodePool] {
-        context.cluster.pools.store.objects.compactMap(\.value).filter { !$0.isDeletionAdmitted }
+    private func pools(of policy: CompiledPolicy?) -> some Sequence<GPUNodePool> {
+        context.cluster.pools(inNamespacesOf: policy).lazy.filter { !$0.isDeletionAdmitted }
     }
 
     /// - Returns: the status with what the step has lowered.

@@ -15,8 +15,8 @@ extension SpendLedgerReconciler {
         let exhausted = update.exhaustedByNodes
         if exhausted.isEmpty { return }
         var failure: (any Error)?
-        for object in context.cluster.pools.store.objects {
-            guard let pool = object.value, !pool.isDeletionAdmitted,
+        for pool in context.cluster.pools(inNamespacesOf: policy) {
+            guard !pool.isDeletionAdmitted,
                 // Such a pool is closed already, and opens again.
                 !(owner.budget?.chargesRunning == true && pool.status.isClosable),
                 policy.covers(

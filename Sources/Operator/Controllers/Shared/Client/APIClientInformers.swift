@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
@@ -6,6 +7,9 @@ import Logging
 
 /// Creates caches that follow a real API server.
 public struct APIClientInformers: InformerFactory {
+    /// Budgets read all pools and their namespaces in turn. If only some stayed decoded, each would be decoded each time.
+    private static let decodedOfKindsReadInTurn = 10_000
+
     private let client: APIClient
     private let limits: InformerLimits
     private let watchTimeout: Duration?
@@ -69,6 +73,10 @@ public struct APIClientInformers: InformerFactory {
     ) -> Informer<Object> {
         var source = APIObjectSource(client, kind, labelSelector: label)
         if let watchTimeout { source.watchTimeout = watchTimeout }
+        var limits = limits
+        if kind == GPUNodePool.kind || kind == .namespace {
+            limits.decodedObjects = max(limits.decodedObjects, Self.decodedOfKindsReadInTurn)
+        }
         return Informer(
             name: kind.plural, source: source, indexes: indexes, limits: limits, clock: clock, logger: logger,
             decode: decode)

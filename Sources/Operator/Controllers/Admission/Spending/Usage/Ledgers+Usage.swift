@@ -17,10 +17,12 @@ extension Ledgers {
         }
         var count = UsageCount(
             self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: prices)
-        for object in context.cluster.pools.store.objects {
-            guard let pool = object.value else { continue }
-            try count.add(pool)
+        let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
+        // With its earlier labels, a namespace may have belonged to the budget.
+        let pools = context.cluster.pools(inNamespacesOf: policy) { namespace in
+            history?.pastLabels(ofNamespace: namespace).isEmpty == false
         }
+        for pool in pools { try count.add(pool) }
         for deleted in history?.deletedPools ?? [] {
             // If the pool was created again, the new pool reports the machines of both. A reference counts only for
             // its own time.

@@ -101,7 +101,7 @@ final class PoolHistory: Sendable {
         let past = retention.start(at: time)
         state.withLock { state in
             state.deletedPools.removeAll { $0.at <= past }
-            state.begun = state.begun.filter { past < $0.value }
+            for (key, begun) in state.begun where begun <= past { state.begun[key] = nil }
             for (key, pastStates) in state.pastStates where pastStates.contains(where: { $0.until <= past }) {
                 let left = pastStates.filter { past < $0.until }
                 state.pastStates[key] = left.isEmpty ? nil : left

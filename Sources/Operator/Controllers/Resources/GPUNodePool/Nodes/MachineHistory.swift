@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import KubeRuntime
 import Providers
 
 /// The current and past machines of one target.
@@ -7,6 +8,13 @@ struct MachineHistory: Sendable {
     /// The oldest past machines beyond this number are removed.
     static let maximumPast = 10_000
 
+    /// The objects from which the current machines were read.
+    struct Source: Sendable {
+        var pool: CachedObject<GPUNodePool>
+        var capacity: CachedCapacity
+    }
+
+    private var source: Source?
     private var machines: [String: MachineLifetime] = [:]
     /// Since then, the history contains every machine.
     private(set) var watched: Timestamp
@@ -18,6 +26,14 @@ struct MachineHistory: Sendable {
         machines.values.sorted { ($0.machine.created, $0.machine.name) < ($1.machine.created, $1.machine.name) }
     }
 
+    /// The machines, if an update from `source` would change nothing. Time alone changes a history with past machines.
+    func unchanged(since source: Source) -> [MachineLifetime]? {
+        guard let last = self.source, last.pool === source.pool, last.capacity.isSame(as: source.capacity),
+            machines.values.allSatisfy({ $0.goneAt == nil })
+        else { return nil }
+        return sorted
+    }
+
     /// Whether the history contains only machines that were gone at this time.
     func isOver(by past: Timestamp) -> Bool { machines.values.allSatisfy { $0.goneAt.map { $0 <= past } ?? false } }
 
@@ -25,10 +41,12 @@ struct MachineHistory: Sendable {
     ///
     /// - Parameters:
     ///   - spec: the admitted spec, for which new machines were made.
-    ///   - past: no ledger needs machines that were gone at this time.
+    ///   - past: no ledger needs machines that were gone at this time. Finding it reads all ledgers.
     mutating func update(
-        _ current: [PoolMachine], madeFor spec: GPUNodePoolSpec, at now: Timestamp, forgetting past: Timestamp
+        _ current: [PoolMachine], from source: Source? = nil, madeFor spec: GPUNodePoolSpec, at now: Timestamp,
+        forgetting past: @autoclosure () -> Timestamp
     ) {
+        self.source = source
         let current = current.map { identified($0) }
         let uids = Set(current.map(\.uid))
         for (uid, known) in machines where !uids.contains(uid) && known.goneAt == nil { machines[uid]?.goneAt = now }
@@ -36,7 +54,7 @@ struct MachineHistory: Sendable {
             machines[machine.uid] = MachineLifetime(
                 machine: machine, spec: machines[machine.uid]?.spec ?? spec, goneAt: nil)
         }
-        forget(past)
+        if machines.count > uids.count { forget(past()) }
     }
 
     /// The machine with its known UID.

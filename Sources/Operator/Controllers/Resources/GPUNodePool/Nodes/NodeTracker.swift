@@ -93,21 +93,23 @@ final class NodeTracker: PoolMachineSource {
     }
 
     func usage(of key: ObjectKey) -> PoolMachines {
-        guard let pool = cluster.pools.store[key]?.value else {
-            return cluster.pools.store[key] == nil ? .known([]) : .unknown("GPUNodePool \(key) cannot be read")
-        }
+        guard let object = cluster.pools.store[key] else { return .known([]) }
+        guard let pool = object.value else { return .unknown("GPUNodePool \(key) cannot be read") }
         var machines: [MachineLifetime] = []
         for (provider, spec) in providers(of: pool) {
             let admitted = AdmittedPool(pool, with: spec)
             guard let target = provider.target(of: admitted) else { continue }
             if let reason = watch.unknownReason(of: target.kind) { return .unknown(reason) }
             if let reason = watch.lossReason(of: target, recorded: pool.status.provider) { return .unknown(reason) }
-            switch watch.contents(of: target) {
-            case .unknown(let message): return .unknown(message)
-            case .known(let objects, let nodes):
-                let observed = CapacityObservation(
-                    capabilities: watch.capabilities, target: watch.cached(target), machines: objects, nodes: nodes)
-                machines += record(provider.machines(of: admitted, observed: observed), madeFor: spec, at: target)
+            switch watch.capacity(of: target) {
+            case .failure(let unknown): return .unknown(unknown.message)
+            case .success(let capacity):
+                machines += record(MachineHistory.Source(pool: object, capacity: capacity), madeFor: spec, at: target) {
+                    let observed = CapacityObservation(
+                        capabilities: watch.capabilities, target: capacity.target?.value,
+                        machines: capacity.decodedMachines, nodes: capacity.decodedNodes())
+                    return provider.machines(of: admitted, observed: observed)
+                }
             }
         }
         return .known(machines)
@@ -126,14 +128,16 @@ final class NodeTracker: PoolMachineSource {
         return providers
     }
 
+    /// Adds the machines to the target's history, unless it has them from the same objects already.
     private func record(
-        _ machines: [PoolMachine], madeFor spec: GPUNodePoolSpec, at target: ResourceReference
+        _ source: MachineHistory.Source, madeFor spec: GPUNodePoolSpec, at target: ResourceReference,
+        machines read: () -> [PoolMachine]
     ) -> [MachineLifetime] {
-        let now = now()
-        let past = retention.start(at: now)
+        if let known = histories.withLock({ $0[target]?.unchanged(since: source) }) { return known }
+        let (machines, now) = (read(), now())
         return histories.withLock { histories in
             histories[target, default: MachineHistory(since: now)]
-                .update(machines, madeFor: spec, at: now, forgetting: past)
+                .update(machines, from: source, madeFor: spec, at: now, forgetting: retention.start(at: now))
             return histories[target]?.sorted ?? []
         }
     }

@@ -97,25 +97,43 @@ final class ProviderCache: Sendable {
     ///
     /// - Parameter object: the target, if the caller has just read it.
     func contents(of target: ResourceReference, object: JSONValue? = nil) -> CapacityContents {
-        guard let provider = MachineProviders.provider(ofTargets: target.kind) else {
-            return .unknown("no provider has targets of kind \(target.kind.kind)")
+        switch capacity(of: target, object: object) {
+        case .failure(let unknown): return .unknown(unknown.message)
+        case .success(let capacity):
+            return .known(machines: capacity.decodedMachines, nodes: capacity.decodedNodes(of: object))
         }
-        var machines: [JSONValue] = []
+    }
+
+    /// The same without decoding machines or Nodes.
+    func capacity(of target: ResourceReference, object: JSONValue? = nil) -> Result<CachedCapacity, UnknownCapacity> {
+        func unknown(_ message: String) -> Result<CachedCapacity, UnknownCapacity> {
+            .failure(UnknownCapacity(message: message))
+        }
+        guard let provider = MachineProviders.provider(ofTargets: target.kind) else {
+            return unknown("no provider has targets of kind \(target.kind.kind)")
+        }
+        let capabilities = capabilities
+        var capacity = CachedCapacity(
+            provider: provider,
+            target: capabilities.serves(target.kind) ? informers[target.kind]?.store[target.key] : nil)
         // Without objects for machines, the target says which Nodes are its own.
         let kind = provider.machineKind ?? target.kind
-        if let reason = unknownReason(of: kind) { return .unknown(reason) }
-        if let error = capabilities.errorHidingObjects(of: kind) { return .unknown(error.message) }
-        guard capabilities.serves(kind) || provider.machineKind != nil else { return .known(machines: [], nodes: []) }
+        if let reason = unknownReason(of: kind) { return unknown(reason) }
+        if let error = capabilities.errorHidingObjects(of: kind) { return unknown(error.message) }
+        guard capabilities.serves(kind) || provider.machineKind != nil else { return .success(capacity) }
         if capabilities.serves(kind), let informer = informers[kind] {
-            if let reason = staleReason(of: informer) { return .unknown(reason) }
-            machines = Self.objects(of: informer, target)
+            if let reason = staleReason(of: informer) { return unknown(reason) }
+            capacity.machines = Self.objects(of: informer, target)
         }
-        guard provider.joinsThisCluster else { return .known(machines: machines, nodes: []) }
-        nodesNeeded.continuation.yield()
-        if let reason = staleReason(of: nodes) { return .unknown(reason) }
-        let object = object ?? cached(target)
-        let named = Self.objects(of: nodes, provider.alias(of: target, object: object))
-        return .known(machines: machines, nodes: object.map { provider.nodes(named, of: $0) } ?? named)
+        guard provider.joinsThisCluster else { return .success(capacity) }
+        if let reason = staleReason(of: nodes) {
+            nodesNeeded.continuation.yield()
+            return unknown(reason)
+        }
+        let alias =
+            provider.machineKind == nil ? provider.alias(of: target, object: object ?? capacity.target?.value) : target
+        capacity.nodes = Self.objects(of: nodes, alias)
+        return .success(capacity)
     }
 
     /// The targets to which a machine or Node can belong.
@@ -145,8 +163,10 @@ final class ProviderCache: Sendable {
             "the cache of \(informer.name) has had no contact to the API server for \(staleAfter.components.seconds) s"
     }
 
-    private static func objects(of informer: Informer<JSONValue>, _ target: ResourceReference) -> [JSONValue] {
-        informer.store.objects(index: MachineIndex.index.name, value: target.indexValue).compactMap(\.value)
+    private static func objects(of informer: Informer<JSONValue>, _ target: ResourceReference) -> [CachedObject<
+        JSONValue
+    >] {
+        informer.store.objects(index: MachineIndex.index.name, value: target.indexValue)
     }
 
     // MARK: Watching

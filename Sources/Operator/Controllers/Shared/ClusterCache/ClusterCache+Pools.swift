@@ -1,0 +1,28 @@
+import Gate
+import InterlockAPI
+import KubeCore
+import KubeRuntime
+
+extension ClusterCache {
+    /// The readable pools in the namespaces that a policy matches. The others are not decoded, so a team's budget costs
+    /// time only for the team's pools.
+    ///
+    /// - Parameters:
+    ///   - policy: nil for all pools.
+    ///   - isAlsoWanted: whether a namespace counts although the policy does not match it now.
+    func pools(
+        inNamespacesOf policy: CompiledPolicy?, orWhere isAlsoWanted: (String) -> Bool = { _ in false }
+    ) -> some Sequence<GPUNodePool> {
+        var answers: [String: Bool] = [:]
+        let wanted = pools.store.objects.filter { object in
+            guard let policy else { return true }
+            let namespace = object.key.namespace
+            if let known = answers[namespace] { return known }
+            let answer =
+                policy.covers(namespace: namespace, labels: labels(ofNamespace: namespace)) || isAlsoWanted(namespace)
+            answers[namespace] = answer
+            return answer
+        }
+        return wanted.lazy.compactMap(\.value)
+    }
+}
