@@ -42,8 +42,10 @@ extension Gate {
         }
         // A plan without anything to price, such as a new prompt, does nothing to a budget.
         guard assessment.plan.cost != nil || !input.estimate.isKnown else { return explanation }
-        explanation.budgets = enforced.flatMap { BudgetOutlook.all(of: $0, input: input) }
-            .prefix(PlanExplanation.maximumListed).map(BudgetEffect.init)
+        for policy in enforced where explanation.budgets.count < PlanExplanation.maximumListed {
+            let room = PlanExplanation.maximumListed - explanation.budgets.count
+            explanation.budgets += BudgetOutlook.all(of: policy, input: input).prefix(room).map(BudgetEffect.init)
+        }
         explanation.budgetsAt = explanation.budgets.isEmpty ? nil : Timestamp(seconds: context.now.second)
         return explanation
     }

@@ -77,8 +77,10 @@ final class CommittedPools: Sendable {
     /// Updates the totals for one pool.
     func recount(pool key: ObjectKey) {
         update { state in
+            // Most changes of a pool's status leave its amounts as they are.
+            let before = state.commitments[key]
             state.recount(pool: key, from: self)
-            return true
+            return state.commitments[key] != before
         }
     }
 
