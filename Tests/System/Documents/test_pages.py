@@ -1,7 +1,10 @@
 import unittest
+from pathlib import Path
 from textwrap import indent
 
+import metrics
 import output
+import page
 import pages
 
 
@@ -59,3 +62,19 @@ class Pages(unittest.TestCase):
     def test_a_block_without_an_end_is_reported(self):
         with self.assertRaisesRegex(ValueError, "^2: "):
             pages.blocks("text\n```sh\nls\n")
+
+    def test_only_a_page_with_something_to_run_needs_a_cluster(self):
+        self.assertFalse(page.has_steps("# Title\n```text\nls\n```\n```mermaid\ngraph\n```"))
+        for text in "```sh\nls\n```", "```yaml\na: 1\n```", "```\nno form\n```", "```text\nno end":
+            self.assertTrue(page.has_steps(text), text)
+
+
+class Metrics(unittest.TestCase):
+    def faults(self, text):
+        return metrics.faults(Path(__file__).resolve().parents[3], text)
+
+    def test_a_metric_has_the_type_and_the_labels_of_the_reference(self):
+        good = '# TYPE interlock_tasks_total counter\ninterlock_tasks_total{phase="a,b=\\"c\\""} 1\n'
+        self.assertEqual(self.faults(good), [])
+        for old, new in ("counter", "gauge"), ("{phase", "{state"), ("tasks_total", "new_total"), ("# TYPE", "#"):
+            self.assertEqual(len(self.faults(good.replace(old, new))), 1, new)
