@@ -65,8 +65,9 @@ struct Interlock: AsyncParsableCommand {
         } catch {
             // Help and the version are errors, too, and exit with 0. Wrong usage exits with 1.
             let code = exitCode(for: error)
+            let message = fullMessage(for: error)
             let text = Invocation.help(
-                HelpText.joiningExamples(in: fullMessage(for: error), of: self),
+                HelpText.isForPrograms(arguments) ? message : HelpText.joiningExamples(in: message, of: self),
                 commands: configuration.subcommands.map { $0._commandName })
             if code.isSuccess {
                 print(text)

@@ -14,6 +14,12 @@ enum HelpText {
         return String(result)
     }
 
+    /// Whether the arguments ask for all help as JSON, or for a script. These have no broken lines, and are so long
+    /// that a search for each example takes seconds.
+    static func isForPrograms(_ arguments: [String]) -> Bool {
+        arguments.contains("--experimental-dump-help") || arguments.contains("--generate-completion-script")
+    }
+
     /// The indented lines in the help of a command and its subcommands, except lists.
     private static func examples(of command: any ParsableCommand.Type) -> [[Character]] {
         let lines = command.configuration.discussion.split(separator: "\n").filter {
