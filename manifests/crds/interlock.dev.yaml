@@ -511,7 +511,7 @@ spec:
                 - Hold
                 default: Hold
               deadline:
-                description: The task fails if it has not ended this long after its creation.
+                description: The task fails if it has not ended this long after the last edit of its spec.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
@@ -10273,7 +10273,7 @@ spec:
                         - Hold
                         default: Hold
                       deadline:
-                        description: The task fails if it has not ended this long after its creation.
+                        description: The task fails if it has not ended this long after the last edit of its spec.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:

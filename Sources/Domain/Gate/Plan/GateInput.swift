@@ -7,6 +7,9 @@ final class GateInput: Sendable {
     let context: GateContext
     let changes: [DecodedChange]
     let impacts: [Impact]
+    /// Of the whole request. The plan shows it, and expressions read it.
+    let impact: Impact
+    private let changesMany: Bool
     let estimate: CostEstimate
     /// With the recent steps that nobody approved. Expressions see this one.
     let summedEstimate: CostEstimate
@@ -24,6 +27,10 @@ final class GateInput: Sendable {
         let changes = request.changes.indices.map { DecodedChange(at: $0, of: request, workloads, in: context) }
         self.changes = changes
         impacts = changes.map(ImpactTable.impact)
+        // Without a Terraform plan, which lists every resource.
+        changesMany = changes.count { $0.change.kind != .cloudResource && $0.hasChanges } >= Self.manyObjects
+        impact = max(
+            impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : ImpactTable.sandbox)
         let isLease = request.lease != nil
         estimate = CostEstimate(of: changes, isLease: isLease, prices: context.prices, at: context.now)
         summedEstimate =
@@ -34,7 +41,9 @@ final class GateInput: Sendable {
         pools = ChangedPool.all(in: changes, of: request, context)
         facts =
             context.policies.hasRules
-            ? RuleFacts(request, changes: changes, impacts: impacts, estimate: estimate, summedEstimate: summedEstimate)
+            ? RuleFacts(
+                request, changes: changes, impacts: impacts, impact: impact, estimate: estimate,
+                summedEstimate: summedEstimate)
             : nil
     }
 
@@ -47,15 +56,6 @@ final class GateInput: Sendable {
 
     /// A task that changes this many objects has High impact, whatever each change is.
     private static let manyObjects = 10
-
-    var impact: Impact {
-        max(impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : ImpactTable.sandbox)
-    }
-
-    /// Without a Terraform plan, which lists every resource.
-    private var changesMany: Bool {
-        changes.count { $0.change.kind != .cloudResource && $0.hasChanges } >= Self.manyObjects
-    }
 
     /// The highest impact of the changes that have other machines than these; nil where there is none.
     func impact(except subjects: Set<RuleEvaluator.Subject>) -> Impact? {

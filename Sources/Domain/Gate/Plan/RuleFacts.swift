@@ -34,7 +34,7 @@ final class RuleFacts: Sendable {
 
     /// - Parameter summedEstimate: with the recent steps that nobody approved. Expressions see this one.
     init(
-        _ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], estimate: CostEstimate,
+        _ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], impact: Impact, estimate: CostEstimate,
         summedEstimate: CostEstimate
     ) {
         self.summedEstimate = summedEstimate
@@ -46,8 +46,7 @@ final class RuleFacts: Sendable {
             ]
         }
         plan = Value([
-            "impact": .string(
-                max(impacts.max() ?? .none, request.warmPool == nil ? .none : ImpactTable.sandbox).rawValue),
+            "impact": .string(impact.rawValue),
             "changes": .array(planned),
         ])
         task = Value(request.task ?? .null)

@@ -59,7 +59,8 @@ public struct AgentTaskSpec: SchemaObject {
             "onFailure", \.onFailure, to: .hold,
             "Treatment of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values."
         ),
-        .optional("deadline", \.deadline, "The task fails if it has not ended this long after its creation."),
+        .optional(
+            "deadline", \.deadline, "The task fails if it has not ended this long after the last edit of its spec."),
         .defaulted("suspend", \.suspend, to: false, "Pauses the task until the value is false again."),
     ]
 

@@ -188,6 +188,18 @@ struct ObjectRulesTests {
         #expect(plan(9) == .low)
         #expect(plan(10) == .high)
     }
+
+    @Test("expressions see that impact, too, so that a policy's own approvers are asked")
+    func manyInExpressions() {
+        let policy = ValidationTests.policy(ValidationTests.rule("plan.impact != 'High'"))
+        func decision(_ count: Int) -> Decision {
+            let changes = (0..<count).map { index in
+                Fixture.change("c\(index)", target: "p\(index)", to: Fixture.pool { $0.labels = ["a": "b"] })
+            }
+            return Gate.assess(Fixture.request(changes), in: Fixture.context([policy])).verdict.decision
+        }
+        #expect(decision(9) != .deny && decision(10) == .deny)
+    }
 }
 
 extension JSONObject {
