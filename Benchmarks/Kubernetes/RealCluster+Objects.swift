@@ -13,6 +13,8 @@ struct Asker: Sendable {
 }
 
 extension RealCluster {
+    /// The policy of `createRules`, which matches everything.
+    static let widePolicy = "everything"
     private static let roleBinding = ResourceKind(
         group: "rbac.authorization.k8s.io", version: "v1", kind: "RoleBinding", plural: "rolebindings")
 
@@ -32,13 +34,15 @@ extension RealCluster {
     }
 
     /// A price list, and a policy under which nothing needs an approval.
-    func createRules() async throws {
+    func createRules(hasBudget: Bool = true) async throws {
         var prices = PriceBook.make()
         var type = InstanceTypeFacts()
         (type.name, type.gpuClass, type.gpus) = (SampleFleet.instanceType, "nvidia-h100-80gb", 8)
         prices.spec.instanceTypes = [type]
         _ = try await admin.create(PriceBook.kind, object: prices.json)
-        _ = try await admin.create(GuardPolicy.kind, object: Self.policy("everything").json)
+        var policy = Self.policy(Self.widePolicy)
+        if !hasBudget { policy.spec.budget = nil }
+        _ = try await admin.create(GuardPolicy.kind, object: policy.json)
     }
 
     /// With limits, an hourly budget, and a rule that asks for no approval.

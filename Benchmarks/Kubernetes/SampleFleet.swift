@@ -11,8 +11,6 @@ import Providers
 /// these has a monthly budget, too.
 struct SampleFleet: Sendable {
     static let instanceType = "p5.48xlarge"
-    /// A policy that matches all pools.
-    static let widePolicy = "everything"
 
     let nodes: Int
     let pools: Int

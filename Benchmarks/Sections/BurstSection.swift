@@ -70,7 +70,7 @@ enum BurstSection {
         namespaces: Int, _ sizes: Sizes, _ body: (RealCluster, [Asker]) async throws -> [Figure]
     ) async throws -> [Figure] {
         try await RealCluster.with(sizes) { cluster in
-            try await cluster.createRules()
+            try await cluster.createRules(hasBudget: false)
             let askers = (0..<namespaces).map { Asker(namespace: "team-\($0)") }
             for asker in askers {
                 try await cluster.createNamespace(asker.namespace)

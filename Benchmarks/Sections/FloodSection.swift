@@ -119,7 +119,7 @@ struct FloodSection {
     /// Waits until each task of the flood has a verdict.
     private func settle() async throws -> (waiting: Int, isSettled: Bool) {
         Progress.say("  waiting for all verdicts")
-        let limit = 8 * sizes.patience
+        let limit = 12 * sizes.patience
         var tasks: [PackedJSON] = []
         let timing = try await Waiting.until(limit: limit, every: .seconds(2)) {
             // Lists of all tasks would take processor time from the controller.

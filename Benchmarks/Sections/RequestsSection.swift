@@ -2,10 +2,13 @@ import Foundation
 import InterlockAPI
 import InterlockTestKit
 import JSON
+import KubeClient
+import KubeCore
 
 /// Counts the requests that the controller sends for a task that adds a node, in the API server's audit log.
 enum RequestsSection {
-    private static let tasks = 10
+    private static let tasks = 5
+    private static let asker = Asker(namespace: "shop")
     /// The controller renews its lock and looks for providers at fixed times, with or without tasks.
     private static let periodic: Set<String> = ["leases", "customresourcedefinitions"]
 
@@ -16,26 +19,36 @@ enum RequestsSection {
 
     static func measure(_ sizes: Sizes) async throws -> [Figure] {
         try await RealCluster.with(sizes, isAudited: true) { cluster in
-            let asker = Asker(namespace: "shop")
-            try await cluster.createRules()
+            try await cluster.createRules(hasBudget: false)
             try await cluster.createNamespace(asker.namespace)
             try await cluster.createAgent(of: asker)
-            for index in 0...tasks { try await cluster.create(GPUNodePool.make("pool-\(index)", in: asker.namespace)) }
+            for index in 0..<(2 * (tasks + 1)) {
+                try await cluster.create(GPUNodePool.make("pool-\(index)", in: asker.namespace))
+            }
             return try await ControllerProcess.with(in: cluster) { _ in
-                try await cluster.waitUntilReady()
-                let watch = try await TaskWatch(cluster)
-                var earlier = 0
-                for index in 0...tasks {
-                    try await cluster.ask("task-\(index)", by: asker, pool: "pool-\(index)", isWatched: true)
-                    try await watch.success(of: ["task-\(index)"])
-                    // Events and the totals of policies follow within a second. Tasks that overlapped would share them.
-                    try await Task.sleep(for: .milliseconds(1_300))
-                    // The first task only warms up.
-                    if index == 0 { earlier = try requests(in: cluster).count }
-                }
-                return figures(of: try requests(in: cluster).dropFirst(earlier))
+                let plain = try await run(from: 0, in: cluster)
+                let budget = RealCluster.policy(RealCluster.widePolicy).json[path: "spec", "budget"] ?? .null
+                _ = try await cluster.admin.mergePatch(
+                    GuardPolicy.kind, name: RealCluster.widePolicy, patch: ["spec": ["budget": budget]])
+                return figures("no budget", of: plain)
+                    + figures("a budget", of: try await run(from: tasks + 1, in: cluster))
             }
         }
+    }
+
+    /// Runs tasks one by one, and returns their requests. A first one only warms up.
+    private static func run(from first: Int, in cluster: RealCluster) async throws -> ArraySlice<Request> {
+        try await cluster.waitUntilReady()
+        let watch = try await TaskWatch(cluster)
+        var earlier = 0
+        for index in first...(first + tasks) {
+            try await cluster.ask("task-\(index)", by: asker, pool: "pool-\(index)", isWatched: true)
+            try await watch.success(of: ["task-\(index)"])
+            // Events and the totals of policies follow within a second. Tasks that overlapped would share them.
+            try await Task.sleep(for: .milliseconds(1_300))
+            if index == first { earlier = try requests(in: cluster).count }
+        }
+        return try requests(in: cluster).dropFirst(earlier)
     }
 
     private static func requests(in cluster: RealCluster) throws -> [Request] {
@@ -54,9 +67,9 @@ enum RequestsSection {
         }
     }
 
-    private static func figures(of requests: ArraySlice<Request>) -> [Figure] {
+    private static func figures(_ setting: String, of requests: ArraySlice<Request>) -> [Figure] {
         func figure(_ what: String, _ count: Int) -> Figure {
-            Figure(.requests, what, Double(count) / Double(tasks), "per task")
+            Figure(.requests, "\(setting), \(what)", Double(count) / Double(tasks), "per task")
         }
         let counts = Dictionary(requests.map { ($0.name, 1) }, uniquingKeysWith: +)
         return [

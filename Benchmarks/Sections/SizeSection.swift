@@ -89,7 +89,7 @@ struct SizeSection {
 
     private func editPolicy() async throws -> [Figure] {
         let patch: JSONValue = ["spec": ["bounds": ["maxNodesPerPool": 999]]]
-        return try await edit("a policy for all pools", GuardPolicy.kind, SampleFleet.widePolicy, patch, until: "idle")
+        return try await edit("a policy for all pools", GuardPolicy.kind, RealCluster.widePolicy, patch, until: "idle")
         {
             try await controller.waitUntilIdle(limit: 2 * sizes.patience)
         }
