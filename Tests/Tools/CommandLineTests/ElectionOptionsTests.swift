@@ -16,6 +16,13 @@ struct ElectionOptionsTests {
         #expect(try ElectionOptions.parse(["--shards", "16"]).shardMap().count == 16)
     }
 
+    @Test("only a controller with several shards warns that they are deprecated")
+    func deprecated() throws {
+        #expect(try ElectionOptions.parse([]).deprecation == nil)
+        #expect(try ElectionOptions.parse(["--shards", "1"]).deprecation == nil)
+        #expect(try ElectionOptions.parse(["--shards", "2"]).deprecation?.hasPrefix("--shards is deprecated") == true)
+    }
+
     @Test(
         "a wrong number of shards, or shards without an election, have a message with what to do",
         arguments: [

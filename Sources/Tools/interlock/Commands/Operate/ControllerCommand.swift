@@ -19,7 +19,7 @@ struct ControllerCommand: AsyncParsableCommand {
             Otherwise, /readyz, events and the waiting objects show the reason.
 
             Serves /healthz, /readyz and /metrics. For high availability, run two or three processes: one leads, and another \
-            takes over when it stops (--leader-elect). In a large cluster, several leaders can share the work (--shards).
+            takes over when it stops (--leader-elect).
             """)
 
     @Option(
@@ -145,6 +145,7 @@ struct ControllerCommand: AsyncParsableCommand {
         controllerConfiguration.spans = try spans.settings()
         controllerConfiguration.traces = try telemetryOptions.traces()
         let shards = try election.shardMap()
+        if let deprecation = election.deprecation { logger.warning("\(deprecation)") }
         guard election.leaderElect else {
             logger.warning("there is no leader election; run no other controller for this cluster")
             let controller = InterlockController(

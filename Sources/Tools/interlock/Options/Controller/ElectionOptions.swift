@@ -46,10 +46,10 @@ struct ElectionOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Distribute the namespaces over this many leaders.",
+            "Deprecated: distribute the namespaces over this many leaders.",
             discussion: """
-                Use the same number in every process. Each shard has its own leader-election lease. One leader makes all \
-                admissions.
+                It still works, but it makes nothing faster, because one leader plans and admits all changes. Use the same number \
+                in every process, and stop all of them before you change or remove it.
                 """,
             valueName: "count"))
     var shards = 1
@@ -64,6 +64,12 @@ extension ElectionOptions {
             throw CommandExit.error("--shards needs leader election; remove --no-leader-elect")
         }
         return ShardMap(count: shards)
+    }
+
+    /// For the log; nil if no deprecated option is in use.
+    var deprecation: String? {
+        guard shards > 1 else { return nil }
+        return "--shards is deprecated, because it makes nothing faster; stop all replicas, and start them without it"
     }
 
     /// - Parameters:
