@@ -49,10 +49,10 @@ struct SizeSection {
                 processor: try controller.usage().processor, server: cluster.serverProcessor - server)
         }
         try await fleet.createMachines(in: cluster)
+        try await fleet.createPolicies(in: cluster)
         try await ControllerProcess.with(in: cluster) { _ in
             try await wait(until: "each pool is ready") { $0.isReady }
         }
-        try await fleet.createPolicies(in: cluster)
         return admission
     }
 
