@@ -85,7 +85,7 @@ extension GroupPool {
             )
         }
         warnings.append(
-            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/guides/providers.md)"
+            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/guides/cluster-api.md)"
         )
     }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import InterlockCheck
 import InterlockReports
 import JSON
+import Text
 
 struct PolicyTestCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -47,7 +48,7 @@ struct PolicyTestCommand: AsyncParsableCommand {
             for outcome in outcomes { PolicyTestReport.lines(outcome, terminal).forEach { terminal.line($0) } }
             terminal.line(
                 terminal.styled(
-                    "\(outcomes.count) cases: \(outcomes.count - failed) passed, \(failed) failed.",
+                    "\(NumberText.count(outcomes.count, "case")): \(outcomes.count - failed) passed, \(failed) failed.",
                     failed == 0 ? .green : .red, .bold))
         }
         if failed > 0 { throw CommandExit(code: .error, message: nil) }
