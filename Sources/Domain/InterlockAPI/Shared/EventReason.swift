@@ -2,7 +2,8 @@
 ///
 /// The comments are the manual's reference, in the form "Warning on a pool: what happened".
 public enum EventReason {
-    /// Normal on a task, pool or agent: Interlock made a plan, or the plan changed.
+    /// Normal on a task, pool or agent: Interlock made a plan, or the plan changed. A task that is admitted at once has
+    /// only the event `Admitted`.
     public static let planned = "Planned"
     /// Normal on a task, pool or agent: an approval of the plan counts.
     public static let approved = "Approved"

@@ -58,7 +58,7 @@ struct HelpSnapshotTests {
 
             For emergencies. You need the RBAC verb breakglass, and a GuardPolicy that names you in breakGlass.
 
-            This emergency approval replaces missing approvals and overrides freezes. Bounds, budgets, rules,
+            This emergency approval replaces missing approvals and overrides freezes. Limits, budgets, rules,
             halts and denials still apply. Interlock reports it, it expires after some minutes, and another
             approver must review it with interlock approve.
 
@@ -73,7 +73,7 @@ struct HelpSnapshotTests {
 
             OPTIONS:
               -m, --message <text>    The reason, which is kept in the record.
-              --digest <digest>       Answer only if the plan still has this digest (at least 12 hex digits).
+              --digest <digest>       Decide only if the plan still has this digest (at least 12 hex digits).
               -y, --yes               Do not ask for confirmation.
               --kubeconfig <file>     Path of the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.

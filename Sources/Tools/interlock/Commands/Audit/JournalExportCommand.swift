@@ -7,10 +7,10 @@ import KubeCore
 struct JournalExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write all acts that belong to one object to a file that others can check.",
+        abstract: "Write all audit events of one object to a file that others can check.",
         discussion: """
-            The tar file has the acts of the object, of its plans, and of the policies that decided, with the signatures of the \
-            installation. README.txt in it says how to check them with ssh-keygen and sha256sum. Other acts stay private: only \
+            The tar file has the audit events of the object, of its plans, and of the policies that decided, with the signatures of the \
+            installation. README.txt in it says how to check them with ssh-keygen and sha256sum. Other events stay private: only \
             their digests are included.
 
               interlock journal export ./journal triple-h100 -n shop --output triple-h100.tar

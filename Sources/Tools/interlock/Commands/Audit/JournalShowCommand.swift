@@ -7,9 +7,9 @@ import KubeCore
 struct JournalShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Print the acts on record.",
+        abstract: "Print the audit events on record.",
         discussion: """
-            With -o json, each line is one act, as the journal has it.
+            With -o json, each line is one audit event, as the journal has it.
 
               interlock journal show ./journal --act Approved --by alice --since 30d
               interlock journal show ./journal --policy gpu-production --act Decided
@@ -28,19 +28,19 @@ struct JournalShowCommand: AsyncParsableCommand {
     @Option(name: [.customShort("n"), .long], help: ArgumentHelp("Only in this namespace.", valueName: "name"))
     var namespace: String?
 
-    @Option(help: ArgumentHelp("Only acts with this name, such as Approved or Admitted.", valueName: "name"))
+    @Option(help: ArgumentHelp("Only audit events with this name, such as Approved or Admitted.", valueName: "name"))
     var act: String?
 
-    @Option(help: ArgumentHelp("Only acts of this user.", valueName: "user"))
+    @Option(help: ArgumentHelp("Only audit events of this user.", valueName: "user"))
     var by: String?
 
-    @Option(help: ArgumentHelp("Only acts in which this policy took part.", valueName: "name"))
+    @Option(help: ArgumentHelp("Only audit events in which this policy took part.", valueName: "name"))
     var policy: String?
 
-    @Option(help: ArgumentHelp("Only acts since this time, or this long ago, such as 30d.", valueName: "time"))
+    @Option(help: ArgumentHelp("Only audit events since this time, or this long ago, such as 30d.", valueName: "time"))
     var since: SinceArgument?
 
-    @Option(help: ArgumentHelp("Only acts before this time.", valueName: "time"))
+    @Option(help: ArgumentHelp("Only audit events before this time.", valueName: "time"))
     var until: SinceArgument?
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")

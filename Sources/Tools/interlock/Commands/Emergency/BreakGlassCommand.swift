@@ -8,7 +8,7 @@ struct BreakGlassCommand: AsyncParsableCommand {
         discussion: """
             For emergencies. You need the RBAC verb breakglass, and a GuardPolicy that names you in breakGlass.
 
-            This emergency approval replaces missing approvals and overrides freezes. Bounds, budgets, rules, halts and denials \
+            This emergency approval replaces missing approvals and overrides freezes. Limits, budgets, rules, halts and denials \
             still apply. Interlock reports it, it expires after some minutes, and another approver must review it with \
             interlock approve.
 

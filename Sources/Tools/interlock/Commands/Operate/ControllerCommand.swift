@@ -54,7 +54,7 @@ struct ControllerCommand: AsyncParsableCommand {
 
     @OptionGroup var agents: AgentGroupOptions
     @OptionGroup(title: "Election Options") var election: ElectionOptions
-    @OptionGroup(title: "Escalation Options") var escalation: EscalationOptions
+    @OptionGroup(title: "Notification Options") var escalation: EscalationOptions
     @OptionGroup(title: "Provider Options") var providers: ProviderOptions
     @OptionGroup(title: "Prometheus Options") var prometheus: PrometheusOptions
     @OptionGroup(title: "Journal Options") var journal: JournalOptions

@@ -17,7 +17,7 @@ struct AnswerOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Answer only if the plan still has this digest (at least 12 hex digits).", valueName: "digest"))
+            "Decide only if the plan still has this digest (at least 12 hex digits).", valueName: "digest"))
     var digest: String?
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")

@@ -9,16 +9,16 @@ struct ElectionOptions: ParsableArguments {
     @Flag(
         inversion: .prefixedNo,
         help: ArgumentHelp(
-            "Reconcile only while this process holds the leader-election lease.",
+            "Reconcile only while this process holds the leader lock.",
             discussion: "With --no-leader-elect, two controllers could spend the same budget."))
     var leaderElect = true
 
-    @Option(help: ArgumentHelp("Name of the leader-election lease.", valueName: "name"))
+    @Option(help: ArgumentHelp("Name of the leader lock.", valueName: "name"))
     var leaderElectLeaseName = "interlock-controller"
 
     @Option(
         help: ArgumentHelp(
-            "Namespace of the leader-election lease.",
+            "Namespace of the leader lock.",
             discussion: "Default: the pod's namespace, or interlock-system outside a pod.",
             valueName: "name"))
     var leaderElectNamespace: String?
