@@ -129,11 +129,13 @@ private struct HaltAfterAdmission {
     @Sendable func interfere(
         _ place: ControllerSandbox, _ moment: FaultyAccess.Moment, _ call: FaultyAccess.Call
     ) async throws {
-        // This is the last check before the write. The admission has ended, so the new policy does not wait for it.
-        guard moment == .before, case .apply(let target, _, let mode) = call, mode.isDryRun, target.key == place.pool,
+        guard moment == .before, case .apply(let target, _, let mode) = call, target.key == place.pool,
             !isDone.isSet,
             try await place.cluster.read(AgentTask.self, place.sandbox.key("task"))?.status.phase == .applying
         else { return }
+        // The write that follows the admission at once has no dry run, so it gets a second try.
+        guard mode.isDryRun else { throw Status(code: 409, reason: "Conflict", message: "the pool has been modified") }
+        // This is the last check before the write. The admission has ended, so the new policy does not wait for it.
         isDone.set()
         try await place.policy { spec in
             spec.ask()

@@ -118,6 +118,29 @@ struct RequestCountTests {
         }
     }
 
+    @Test("a halt that arrives while the admission is written holds the write that follows at once")
+    func halt() async throws {
+        try await Scenario.withCluster { scenario in
+            let (cluster, clock) = (scenario.cluster, ManualClock(start: .systemNow()))
+            try await cluster.withController { try await scenario.setUp() }
+            let isFirst = Mutex(true)
+            let access = FaultyAccess(cluster.controller.access) { moment, call in
+                guard moment == .after, call.key.name == "task", isFirst.withLock({ exchange(&$0, with: false) })
+                else { return }
+                try await cluster.edit(GuardPolicy.self, ObjectKey(name: "guard"), ["spec": ["halt": true]])
+                // The policy's own status waits for this write, so another task shows that the cache has the halt.
+                let other = try await scenario.submit([.scale("h100", to: 4)], as: "other")
+                try await cluster.expect(AgentTask.self, other, to: "be held") { $0.status.isHeld }
+            }
+            try await cluster.withController(access: access, now: { clock.time }) {
+                let key = try await scenario.submit([.scale("h100", to: 3)])
+                let task = try await cluster.expect(AgentTask.self, key, to: "be held") { $0.status.isHeld }
+                #expect(task.status.phase == .applying)
+            }
+            #expect(try await cluster.read(GPUNodePool.self, scenario.pool)?.spec.replicas == nil)
+        }
+    }
+
     @Test("a pool that takes longer than a moment has its task say that the change is written")
     func slowPool() async throws {
         try await Scenario.withCluster { scenario in
