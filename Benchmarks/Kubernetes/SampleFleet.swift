@@ -7,8 +7,8 @@ import Providers
 
 /// A large cluster: teams with Karpenter pools, their machines, and policies with budgets.
 ///
-/// Each team has a namespace, and a policy with a monthly budget. A tenth of the policies match all teams, and one of
-/// these has a monthly budget, too.
+/// Each team has a namespace, and a policy with a monthly budget. A tenth of the policies match all teams: one of
+/// these has an hourly budget, and one a monthly budget. The tasks of the first team wait for approval.
 struct SampleFleet: Sendable {
     static let instanceType = "p5.48xlarge"
 
@@ -16,9 +16,11 @@ struct SampleFleet: Sendable {
     let pools: Int
     let policies: Int
 
-    private var teams: Int { max(1, policies - max(3, policies / 10)) }
+    private var teams: Int { max(2, policies - max(3, policies / 10)) }
 
     static func namespace(_ team: Int) -> String { "team-\(team)" }
+
+    func pools(ofTeam team: Int) -> [String] { stride(from: team, to: pools, by: teams).map { "pool-\($0)" } }
 
     /// Everything but the machines and most policies.
     func createPools(in cluster: RealCluster) async throws {
@@ -31,7 +33,7 @@ struct SampleFleet: Sendable {
         try await TestCluster(admin: .init(cluster.admin)).install(definitions)
         try await cluster.createRules()
         try await Load.run("namespaces created", 0..<teams) { try await cluster.createNamespace(Self.namespace($0)) }
-        try await cluster.createAgent(of: Asker(namespace: Self.namespace(0)))
+        for team in 0..<2 { try await cluster.createAgent(of: Asker(namespace: Self.namespace(team))) }
         try await Load.run("pools created", 0..<pools) { try await cluster.create(pool($0)) }
     }
 
@@ -47,13 +49,16 @@ struct SampleFleet: Sendable {
 
     /// Fills up to `policies`.
     func createPolicies(in cluster: RealCluster) async throws {
-        _ = try await cluster.admin.create(GuardPolicy.kind, object: RealCluster.askingPolicy.json)
+        var asking = RealCluster.askingPolicy
+        asking.spec.match.namespaces = [Self.namespace(0)]
+        _ = try await cluster.admin.create(GuardPolicy.kind, object: asking.json)
         try await Load.run("policies created", 0..<max(0, policies - 2)) { index in
             var policy = RealCluster.policy("guard-\(index)")
             if index < teams {
                 policy.spec.match.namespaceSelector = LabelSelector(matchLabels: ["team": Self.namespace(index)])
             }
-            if index <= teams { policy.spec.budget?.maxMonthly = Money(2_000_000_000) }
+            policy.spec.budget?.maxMonthly = Money(2_000_000_000)
+            if index > teams { policy.spec.budget = nil }
             _ = try await cluster.admin.create(GuardPolicy.kind, object: policy.json)
         }
     }

@@ -83,6 +83,20 @@ final class TaskWatch: Sendable {
         return timings
     }
 
+    /// The median time from the request that creates a task until its admission. One task after the other raises a pool.
+    func admission(by asker: Asker, pools: ArraySlice<String>, limit: Double) async throws -> Timing {
+        var seconds: [Double] = []
+        for pool in pools {
+            let (name, created) = ("raise-\(pool)", Self.now)
+            try await cluster.ask(name, by: asker, pool: pool, nodes: 9, isWatched: true)
+            let timing = try await Waiting.until(limit: limit) { seen.withLock { $0[name]?.verdict != nil } }
+            guard let instants = seen.withLock({ $0[name] }), let verdict = instants.verdict else { return timing }
+            if instants.last?.phase != .succeeded { try check([name], are: .applying) }
+            seconds.append(verdict - created)
+        }
+        return Timing(seconds: seconds.percentile(0.5) ?? 0)
+    }
+
     /// Waits until these tasks have succeeded.
     ///
     /// - Returns: the instant at which the last one did, on the monotonic clock.

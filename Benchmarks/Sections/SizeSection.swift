@@ -24,8 +24,13 @@ struct SizeSection {
             return try await ControllerProcess.with(in: cluster) { controller in
                 let section = SizeSection(
                     cluster: cluster, controller: controller, pools: pools, watch: watch, sizes: sizes)
-                return try await [admission] + section.start() + section.rest() + section.editPolicy()
-                    + section.editPrice() + [Figure(.size, "peak memory", controller.usage().peak, "MB")]
+                var figures = [admission]
+                figures += try await section.start()
+                figures += try await section.rest()
+                figures += try await section.editPolicy()
+                figures += try await section.editPrice()
+                figures.append(try await section.admit(in: fleet))
+                return figures + [Figure(.size, "peak memory", try controller.usage().peak, "MB")]
             }
         }
     }
@@ -85,6 +90,16 @@ struct SizeSection {
             Figure(.size, "memory at rest", after.resident, "MB"),
             Figure(.size, "a verdict at rest", try await verdict()),
         ]
+    }
+
+    /// Each of these tasks reserves money in the ledgers of three budgets.
+    private func admit(in fleet: SampleFleet) async throws -> Figure {
+        Progress.say("  admissions")
+        _ = try await controller.waitUntilIdle(limit: sizes.patience)
+        let timing = try await watch.admission(
+            by: Asker(namespace: SampleFleet.namespace(1)), pools: fleet.pools(ofTeam: 1).prefix(5),
+            limit: sizes.patience)
+        return Figure(.size, "an admission", timing)
     }
 
     private func editPolicy() async throws -> [Figure] {
