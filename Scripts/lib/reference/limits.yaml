@@ -155,6 +155,10 @@ Objects:
   source: [ChangeRemainder+Making.swift, 'maximumBytes = ']
   unit: bytes
   past: the change is shown as not verified
+- what: earlier values of the fields that a change sets
+  source: [EarlierValues+Fields.swift, 'maximumBytes = ']
+  unit: bytes
+  past: the change cannot be rolled back
 - what: leases of a pool
   source: [LeaseAdoption.swift, 'maximumLeases = ']
   past: the next one does not begin

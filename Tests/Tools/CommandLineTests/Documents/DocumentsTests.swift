@@ -20,8 +20,16 @@ struct DocumentsTests {
         return found
     }()
 
+    /// The words that contain `sign`. A regular expression needs many seconds for the whole manual.
+    private func words(of text: String, with sign: Unicode.Scalar) -> String {
+        let all = text.utf8.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\n") }
+        let byte = UInt8(ascii: sign)
+        return all.filter { $0.contains(byte) }.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
+    }
+
     private func flags(_ text: String) -> Set<String> {
-        Set(text.matches(of: /(?:^|[\s`(\[\/])(--[a-z][a-z-]*[a-z])/).map { String($0.output.1) })
+        let found = words(of: text, with: "-").matches(of: /(?:^|[\s`(\[\/])(--[a-z][a-z-]*[a-z])/)
+        return Set(found.map { String($0.output.1) })
     }
 
     /// What follows `interlock` in code, up to the end of the command.
@@ -55,7 +63,8 @@ struct DocumentsTests {
     @Test("every flag that a document names is one of some command")
     func allFlags() throws {
         let list = "Tests/System/Documents/foreign-flags.txt"
-        let known = Self.commands.values.reduce(into: try Manual.words(in: list)) { $0.formUnion(flags($1)) }
+        let helps = [Interlock.helpMessage(columns: 1_000)] + Self.commands.values
+        let known = helps.reduce(into: try Manual.words(in: list)) { $0.formUnion(flags($1)) }
         for (path, text) in try Manual.pages() where path != "docs/benchmarks.md" {
             #expect(flags(text).subtracting(known) == [], "\(path): another program's flag belongs in \(list)")
         }
@@ -85,7 +94,8 @@ struct DocumentsTests {
         let known = Set(TelemetryOptions.help.keys)
         var named: Set<String> = []
         for (path, text) in try Manual.pages() {
-            let metrics = Set(text.matches(of: /\binterlock_[a-z_]*[a-z]\b/).map { String($0.output) })
+            let found = words(of: text, with: "_").matches(of: /\binterlock_[a-z_]*[a-z]\b/)
+            let metrics = Set(found.map { String($0.output) })
             #expect(metrics.subtracting(known) == [], "\(path)")
             named.formUnion(metrics)
         }
