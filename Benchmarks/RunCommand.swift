@@ -25,16 +25,34 @@ struct RunCommand: AsyncParsableCommand {
     func run() async throws {
         let sizes = options.sizes
         var figures: [Figure] = []
+        var failed: [String] = []
         var sections = Section.allCases.filter { only.isEmpty || only.contains($0) }
         // A flood measures `pending` on its way.
         if sections.contains(.flood) { sections.removeAll { $0 == .pending } }
         for section in sections {
             Progress.say("\(section.rawValue): \(section.title(sizes))")
-            let child = try await ChildProcess(arguments: ["measure", section.rawValue] + sizes.arguments)
-            let line = try child.readLine()
-            try await child.finish()
-            for json in line.arrayValue ?? [] { figures.append(try Figure(json: json)) }
+            do {
+                figures += try await Self.measure(section, sizes)
+            } catch {
+                // The other sections take minutes, so their results must not be lost.
+                Progress.say("\(section.rawValue) failed: \(error)")
+                failed.append(section.rawValue)
+            }
         }
+        show(figures)
+        if !failed.isEmpty { throw BenchmarkError(description: "these failed: \(failed.joined(separator: ", "))") }
+    }
+
+    private static func measure(_ section: Section, _ sizes: Sizes) async throws -> [Figure] {
+        let watch = UsageMeter()
+        let child = try await ChildProcess(arguments: ["measure", section.rawValue] + sizes.arguments)
+        let line = try child.readLine()
+        try await child.finish()
+        Progress.say("  done after \(Int(watch.spent.wall)) s")
+        return try (line.arrayValue ?? []).map { try Figure(json: $0) }
+    }
+
+    private func show(_ figures: [Figure]) {
         switch output {
         case .table:
             for line in FigureTable.lines(figures, cores: ProcessInfo.processInfo.activeProcessorCount) { print(line) }
