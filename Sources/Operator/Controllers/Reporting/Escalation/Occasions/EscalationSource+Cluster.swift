@@ -84,8 +84,11 @@ private struct ClusterEscalations: Sendable {
         request.agent = agent
         // An unknown agent may match any policy.
         let isAgentKnown = agent != nil
+        // One message stands for all refused tasks of the requester, whatever they change.
+        let isRefused = task.status.refusal != nil
         let matching = routes.filter {
-            $0.policy.mayBeAbout(request) || !isAgentKnown && $0.policy.spec?.match.agents != nil
+            $0.policy.mayBeAbout(request) || isRefused && $0.policy.mayBeAbout(requesterOf: request)
+                || !isAgentKnown && $0.policy.spec?.match.agents != nil
         }
         return task.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
     }
