@@ -171,9 +171,13 @@ struct PoolProvisioner: Sendable {
                 "finalizers": .array(finalizers.map(JSONValue.string)),
             ]
         ]
+        let reference = ResourceReference(kind: GPUNodePool.kind, key: pool.key)
         do {
-            _ = try await providers.context.client(of: self).merge(
-                ResourceReference(kind: GPUNodePool.kind, key: pool.key), patch, into: .object)
+            let stored = try await providers.context.client(of: self).merge(reference, patch, into: .object)
+            // Without its finalizer the pool may be gone.
+            if isSet {
+                providers.context.writes.record(stored[path: "metadata", "resourceVersion"]?.stringValue, of: reference)
+            }
         } catch let answer as Status where answer.hasCode(.conflict, .notFound) {
             // The pool changed or was deleted. That change starts the next reconcile.
         }

@@ -44,7 +44,8 @@ struct RequestCountTests {
                 }
             // An agent's delivery, the cluster's ledger, and the totals of a policy, which all tasks of a second share.
             let isBackground =
-                [.configMap, SpendLedger.kind].contains(kind) || (kind == GuardPolicy.kind && verb == "status")
+                [.configMap, SpendLedger.kind].contains(kind)
+                || ([AgentConfig.kind, GuardPolicy.kind].contains(kind) && verb == "status")
             return isBackground ? nil : "\(verb) \(kind.kind)"
         }
     }
