@@ -55,7 +55,7 @@ package struct ScanReport {
                 [group.label, group.makerCell, group.machinesCell] + figures.map { isRead ? $0 : ScanText.unknown }
                     + [group.limitCells.gpus, group.limitCells.hourly])
         }
-        let legend = "FREE: GPUs that no pod asks for. LIMIT: in GPUs. AT LIMIT: the dearest mix, for an hour."
+        let legend = "FREE: GPUs that no pod asks for. LIMIT: in GPUs. AT LIMIT: the most expensive mix, for an hour."
         return lines(of: table, cutting: ["MACHINES", "MADE BY", "GROUP"]) + [terminal.styled(legend, .dim)]
     }
 

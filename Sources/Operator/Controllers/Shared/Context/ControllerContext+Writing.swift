@@ -37,14 +37,6 @@ extension ControllerContext {
         writes.isAhead(of: cached?.resourceVersion, ResourceReference(kind: Resource.kind, key: key))
     }
 
-    /// Whether this process has written a newer version of the object.
-    func hasWritten<Resource: CustomResource>(past resource: Resource) -> Bool {
-        guard let written = writes.version(of: ResourceReference(kind: Resource.kind, key: resource.key)),
-            let newest = UInt64(written), let read = UInt64(resource.metadata.resourceVersion)
-        else { return false }
-        return read < newest
-    }
-
     /// Writes into the status of an undecodable object which field is wrong.
     func reportUndecodable(_ kind: ResourceKind, key: ObjectKey, failure: DecodingFailure) async throws {
         let address = ResourceReference(kind: kind, key: key)

@@ -9,7 +9,7 @@ struct CheckCommand: AsyncParsableCommand {
         commandName: "check",
         abstract: "Check manifests and Terraform plans against policies, in CI or before a commit.",
         discussion: """
-            Gives the same verdict as the controller, and names the rules and approvers. Without a cluster or --base, every object \
+            Judges by the same rules as the controller, and names the rules and approvers. Without a cluster or --base, every object \
             counts as new. The command writes nothing.
 
               interlock check deploy/ --policy policies/
