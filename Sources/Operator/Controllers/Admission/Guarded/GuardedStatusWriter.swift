@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Providers
 
 /// Writes the status of a guarded object, with the events and metrics that belong to the difference.
 struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
