@@ -9,7 +9,7 @@ package struct HaltSituation: Sendable {
     var caller: Caller
     /// Nil if the policy does not exist yet.
     package var policy: GuardPolicy?
-    /// The number of admitted tasks that are not complete; nil if the caller may not read tasks.
+    /// The number of admitted tasks that are not complete; nil if the caller may not read tasks, or they are too many.
     package var applying: Int?
     /// The names of other halted policies.
     package var others: [String] = []
@@ -48,11 +48,13 @@ extension ClusterSession {
         return situation
     }
 
+    /// Nil if there are more tasks than one page has: a halt must not wait for the list of the flood that it is to stop.
     private func applyingTasks() async throws -> Int? {
         do {
-            return try await reduce(AgentTask.kind, in: [""], into: 0) { count, item in
-                if ListedObject(item, kind: AgentTask.kind).phase == .applying { count += 1 }
-            }
+            let options = ListOptions(limit: 250, dropsManagedFields: true)
+            let page = try await client.list(AgentTask.kind, namespace: "", options: options)
+            guard page.continueToken == nil else { return nil }
+            return page.items.count { ListedObject($0, kind: AgentTask.kind).phase == .applying }
         } catch {
             guard ClientError(error).kind == .forbidden else { throw error }
             return nil
