@@ -48,7 +48,7 @@ struct ElectionOptions: ParsableArguments {
         help: ArgumentHelp(
             "Deprecated: distribute the namespaces over this many leaders.",
             discussion: """
-                It still works, but it makes nothing faster, because one leader plans and admits all changes. Use the same number \
+                It still works, but it gains little, because one leader plans and admits all changes. Use the same number \
                 in every process, and stop all of them before you change or remove it.
                 """,
             valueName: "count"))
@@ -69,7 +69,7 @@ extension ElectionOptions {
     /// For the log; nil if no deprecated option is in use.
     var deprecation: String? {
         guard shards > 1 else { return nil }
-        return "--shards is deprecated, because it makes nothing faster; stop all replicas, and start them without it"
+        return "--shards is deprecated, because it gains little; stop all replicas, and start them without it"
     }
 
     /// - Parameters:
