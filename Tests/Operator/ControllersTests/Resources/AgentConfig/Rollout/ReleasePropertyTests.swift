@@ -14,7 +14,8 @@ struct ReleasePropertyTests {
         print("ReleasePropertyTests seed \(seeds.seed)")
         var releases = 0
         var failures = 0
-        for _ in 0..<40 {
+        // Some seeds need more than 40 walks to reach both ends often enough.
+        for count in 0..<160 where count < 40 || releases < 40 || failures < 10 {
             var walk = try await Walk(seed: seeds.next())
             for _ in 0..<100 {
                 try await walk.step()
