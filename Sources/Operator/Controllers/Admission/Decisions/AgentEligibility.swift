@@ -47,8 +47,8 @@ enum AgentEligibility: Sendable, Hashable {
 }
 
 extension AgentEligibility {
-    /// Whether the requester of a task may act as this agent. An agent must be in `spec.users`; without that list,
-    /// people may act as the agent, even if the requester is unknown.
+    /// Whether the requester of a task may act as this agent. An agent must be in the admitted `spec.users`; without
+    /// that list, people may act as the agent, even if the requester is unknown.
     func requested(by provenance: Provenance, agentGroups: [String]) -> AgentEligibility {
         guard case .known(let agent) = self else { return self }
         guard let requester = provenance.requester else {
@@ -60,7 +60,10 @@ extension AgentEligibility {
             }
         }
         let isAgent = !Set(agentGroups).isDisjoint(with: provenance.requesterGroups ?? [])
-        guard isAgent, agent.users == nil else { return self }
+        guard isAgent, agent.users == nil || agent.hasUnadmittedUsers else { return self }
+        if agent.users?.contains(requester) == true {
+            return .waiting("waits until the edit of AgentConfig \(agent.name) that lists \(requester) is admitted")
+        }
         return .denied(
             """
             \(requester) is an agent, and AgentConfig \(agent.name) does not list it; add it to spec.users, so that no \

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 
 extension RequestingAgent {
@@ -11,6 +12,12 @@ extension RequestingAgent {
             name: config.metadata.name, riskClass: riskClass,
             isEnabled: admitted.enabled && config.spec.enabled, users: Self.users(admitted, config.spec),
             owners: Self.owners(admitted, config.spec), labels: config.metadata.labels, spec: admitted.json)
+    }
+
+    /// Whether `users` are the first of this agent, and wait for admission. They keep others out, and let no agent in.
+    var hasUnadmittedUsers: Bool {
+        guard users != nil, let spec else { return false }
+        return spec["users"]?.arrayValue?.isEmpty ?? true
     }
 
     /// Nil if any person may act as the agent.
