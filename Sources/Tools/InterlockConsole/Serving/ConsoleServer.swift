@@ -7,6 +7,8 @@ import KubeRuntime
 
 /// Serves the pages of the console. Each request reads the cluster with the visitor's rights; nothing is kept between requests.
 struct ConsoleServer: Sendable {
+    private static let mostNewSearches: Int = 3
+
     let visitors: any ConsoleVisitors
     /// Only for somebody who can read its folder.
     var journal: JournalFolder?
@@ -59,17 +61,35 @@ struct ConsoleServer: Sendable {
 
     private func page(_ request: HTTPServer.Request, _ session: ClusterSession) async throws -> HTTPServer.Response {
         guard let choice = NamespaceChoice(request) else { return Self.error(400, NamespaceName.problem) }
-        let readable =
+        var readable =
             if let names = choice.remembered { ReadableNamespaces.only(names) } else {
                 try await session.readableNamespaces()
             }
+        var response = try await page(request, session, choice, readable: readable)
+        // A role may have gone since its namespace was found. That must not hide the other namespaces.
+        for _ in 0..<Self.mostNewSearches where response.status == 403 && choice.name == nil {
+            let found = try await session.readableNamespaces()
+            guard found != readable else { break }
+            readable = found
+            response = try await page(request, session, choice, readable: readable)
+        }
+        return response
+    }
+
+    private func page(
+        _ request: HTTPServer.Request, _ session: ClusterSession, _ choice: NamespaceChoice,
+        readable: ReadableNamespaces
+    ) async throws -> HTTPServer.Response {
         let query = request.query.filter { $0.name != "namespace" }.map { ($0.name, $0.value) }
         let visit = ConsoleVisit(
             session: session, caller: try await session.caller(),
             address: PageAddress(request.path, query: Dictionary(query) { first, _ in first }),
             namespaces: choice.name.map { .only([$0]) } ?? readable, policies: try await session.policies(),
             journal: journal, now: .systemNow())
-        if let document = try await ConsoleRoutes.document(visit) { return document }
+        switch try await visit.ifAllowed({ try await ConsoleRoutes.document(visit) }) {
+        case .success(let document): if let document { return document }
+        case .failure(let refusal): return Self.error(403, refusal.message)
+        }
         let page = try await ConsoleForm.$token.withValue(visitors.formToken(for: request)) {
             try await visit.ifAllowed { try await ConsoleRoutes.page(visit) }
         }

@@ -32,7 +32,7 @@ struct NamespaceChoice: Sendable, Hashable {
         let rest = "HttpOnly; SameSite=Strict; Path=/"
         if isNew { return "\(Self.chosenCookie)=\(name ?? ""); \(rest)" }
         // A browser keeps 4 KB.
-        guard remembered == nil, case .only(let names) = readable, (1...50).contains(names.count) else { return nil }
+        guard case .only(let names) = readable, names != remembered, (1...50).contains(names.count) else { return nil }
         return "\(Self.readableCookie)=\(names.joined(separator: ".")); Max-Age=60; \(rest)"
     }
 }

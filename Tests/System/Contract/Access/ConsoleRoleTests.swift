@@ -23,8 +23,11 @@ extension ContractSuite {
                 cookie = String(try #require(access.open(with: code)).split(separator: ";")[0])
             }
 
-            func send(_ target: String, form: String? = nil) async throws -> (status: Int, text: String) {
-                let headers: HTTPHeaderFields = ["Host": access.host, "Cookie": cookie, "Origin": access.origin]
+            func send(_ target: String, form: String? = nil, remembering readable: [String] = []) async throws -> (
+                status: Int, text: String
+            ) {
+                let cookies = cookie + "; interlock-readable=" + readable.joined(separator: ".")
+                let headers: HTTPHeaderFields = ["Host": access.host, "Cookie": cookies, "Origin": access.origin]
                 var request = try HTTPServer.Request(
                     method: form == nil ? "GET" : "POST", target: target, headers: headers)
                 if let form { request.body = Array("token=\(access.formToken(for: request))&\(form)".utf8) }
@@ -55,6 +58,18 @@ extension ContractSuite {
                 let answer = try await browser.send("/answer", form: form + "&reason=ok")
                 #expect(answer.status == 303, "\(answer.text)")
                 try await users.place.cluster.expectPhase(.succeeded, of: key)
+            }
+        }
+
+        @Test("a namespace in which the approver no longer has a role does not hide the others")
+        func lostRole() async throws {
+            try await UserFixture.open { users in
+                let (key, _) = try await users.waitingTask()
+                let browser = try Browser(try users.place.sandbox.server.person("alice"))
+                for (path, text) in [("/", key.name), ("/money.csv", "month,namespace,spent")] {
+                    let page = try await browser.send(path, remembering: ["kube-system", key.namespace])
+                    #expect(page.status == 200 && page.text.contains(text), "\(path): \(page)")
+                }
             }
         }
 
