@@ -165,8 +165,9 @@ final class SyncedFolder: Sendable {
                     while !(try await isSettled(kind, key, client)) { try await Task.sleep(for: .milliseconds(100)) }
                     state.withLock { $0.syncs += 1 }
                 } catch {
-                    // Another client wrote at the same time. The next sync follows soon.
-                    if !"\(error)".contains("409"), !Task.isCancelled {
+                    // Another client wrote or deleted the object at the same time. The next sync follows soon.
+                    let isRace = "\(error)".contains("409") || (error as? APIError)?.isNotFound == true
+                    if !isRace, !Task.isCancelled {
                         state.withLock { $0.failures.append("\(error)") }
                     }
                 }
