@@ -51,7 +51,7 @@ extension ClusterSession {
     /// Nil if there are more tasks than one page has: a halt must not wait for the list of the flood that it is to stop.
     private func applyingTasks() async throws -> Int? {
         do {
-            let options = ListOptions(limit: 250, dropsManagedFields: true)
+            let options = ListOptions(limit: Self.pageSize, dropsManagedFields: true)
             let page = try await client.list(AgentTask.kind, namespace: "", options: options)
             guard page.continueToken == nil else { return nil }
             return page.items.count { ListedObject($0, kind: AgentTask.kind).phase == .applying }

@@ -4,7 +4,7 @@ import KubeCore
 
 extension ClusterSession {
     /// Objects in one page of a long list. A page of tasks is about 2 MB.
-    private static let pageSize: Int = 250
+    static let pageSize: Int = 250
 
     /// Reads a list page by page, and keeps of each object only what `add` keeps.
     ///

@@ -322,6 +322,25 @@ struct ApprovingLiveTests {
         }
     }
 
+    @Test("a halt counts the running tasks of one page, and gives no number for more")
+    func haltInFlood() async throws {
+        try await withCluster { people in
+            try await submit("running", to: people) { $0.status.phase = .applying }
+            var task = ApprovingFixture.task("more").json
+            task["status"] = nil
+            for number in 1...ClusterSession.pageSize {
+                if number == ClusterSession.pageSize {
+                    #expect(try await people.admin.haltSituation(nil).applying == 1)
+                }
+                task["metadata"] = ["name": .string("more-\(number)")]
+                _ = try await people.admin.client.create(AgentTask.kind, namespace: "shop", object: task)
+            }
+            let situation = try await people.admin.haltSituation(nil)
+            #expect(situation.applying == nil)
+            #expect(try await people.admin.setHalt(true, situation, name: nil, reason: "a flood").isHalted)
+        }
+    }
+
     @Test("resume fails if the policy has changed since it was shown, and halt does not")
     func resumeConflict() async throws {
         try await withCluster { people in
