@@ -20,10 +20,8 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
     /// Writes the status and records its events.
     func save(_ status: Resource.Status, of resource: Resource) async throws -> StatusWrite {
         // A finalizer or a task's change was written since the object was read, so the API server would refuse this.
-        let written = context.writes.version(of: ResourceReference(kind: Resource.kind, key: resource.key))
-        if let newest = written.flatMap({ UInt64($0) }), let read = UInt64(resource.metadata.resourceVersion),
-            read < newest, status != resource.status
-        {
+        let reference = ResourceReference(kind: Resource.kind, key: resource.key)
+        if context.writes.hasReplaced(resource.metadata.resourceVersion, of: reference), status != resource.status {
             return .outdated
         }
         let result = try await context.write(status, of: resource)

@@ -19,16 +19,25 @@ final class RecentWrites: Sendable {
     /// The version that this process wrote last; nil if `isAhead` has found it in the cache since.
     func version(of reference: ResourceReference) -> String? { versions.withLock { $0[reference] }.map { "\($0)" } }
 
+    /// Whether this process has written the object since that version was read.
+    func hasReplaced(_ read: String, of reference: ResourceReference) -> Bool {
+        versions.withLock { $0[reference] }.map { Self.isOlder(read, than: $0) } ?? false
+    }
+
     /// Whether this process wrote a newer version than the cache has. The cache's next change reconciles the object.
     ///
     /// - Parameter cached: the cached version; nil if the object does not exist.
     func isAhead(of cached: String?, _ reference: ResourceReference) -> Bool {
         versions.withLock { versions in
             guard let written = versions[reference] else { return false }
-            // Versions of one kind of object are growing numbers.
-            if let cached = cached.flatMap({ UInt64($0) }), cached < written { return true }
+            if let cached, Self.isOlder(cached, than: written) { return true }
             versions[reference] = nil
             return false
         }
+    }
+
+    /// Versions of one kind of object are growing numbers.
+    private static func isOlder(_ version: String, than written: UInt64) -> Bool {
+        UInt64(version).map { $0 < written } ?? false
     }
 }
