@@ -98,7 +98,7 @@ struct PoolPriceTests {
         let lines = prices.lines(Terminal(isColoured: false, isInteractive: false) { _ in })
         #expect(lines[0].hasSuffix("10 GPUs of nvidia-h100-80gb on 2 instance types, OnDemand in us-east-1"))
         #expect(lines[1] == "  per hour    67.00 USD")
-        #expect(lines[5] == "  dearest mix 2 nodes of 1 × nvidia-h100-80gb on p5.4xlarge, OnDemand in us-east-1")
+        #expect(lines[5] == "  priced as   2 nodes of 1 × nvidia-h100-80gb on p5.4xlarge, OnDemand in us-east-1")
         #expect(prices.candidates.map(\.price.instanceType) == ["p5.48xlarge", "p5.4xlarge"])
         #expect(prices.json["nodes"] == 3)
     }

@@ -54,7 +54,7 @@ package struct PoolPrice {
             lines.append(
                 "  per month   \((cost * Money.hoursPerMonth).text) \(currency)  (\(Money.hoursPerMonth) hours)")
         }
-        if spec.isMixed { lines += mix.map { "  dearest mix " + printable(Self.summary(of: $0)) } }
+        if spec.isMixed { lines += mix.map { "  priced as   " + printable(Self.summary(of: $0)) } }
         for candidate in candidates.prefix(Self.maximumListed) {
             let label = candidate.outcome == .applies ? "price       " : "not used    "
             lines.append(

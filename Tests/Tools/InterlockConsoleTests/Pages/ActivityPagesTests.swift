@@ -26,7 +26,7 @@ struct ActivityPagesTests {
     func latest() throws {
         let words = try page(acts: 4_500).words
         #expect(words.contains("UTC Approved · task t0 in shop · by bob") && !words.contains("task t50 "))
-        #expect(words.contains("the latest 2,000 of 4,500 acts") && !words.contains("no journal"))
+        #expect(words.contains("the latest 2,000 of 4,500 events") && !words.contains("no journal"))
     }
 
     @Test("filters narrow by act, person, kind and time")
@@ -35,7 +35,7 @@ struct ActivityPagesTests {
             let words = try page(acts: 2, query).words
             #expect(words.contains("task t1") && !words.contains("task t0"))
         }
-        #expect(try page(acts: 2, ["kind": "GPUNodePool"]).words.contains("No act matches"))
+        #expect(try page(acts: 2, ["kind": "GPUNodePool"]).words.contains("No event matches"))
         #expect(try page(acts: 1_500, ["days": "1"]).words.contains("of 1,441"))
     }
 

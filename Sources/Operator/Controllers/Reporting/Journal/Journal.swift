@@ -146,7 +146,7 @@ final class Journal: Service {
             queue.putBack(batch)
             batch.end(error)
             queue.endWaiting(error)
-            logger.error("the journal cannot be written; acts wait in memory", metadata: ["error": "\(error)"])
+            logger.error("the journal cannot be written; audit events wait in memory", metadata: ["error": "\(error)"])
             return nil
         }
     }

@@ -45,7 +45,7 @@ struct ActivityPage {
                 .init(name: "q", label: "Name, person or text"),
                 .init(name: "kind", label: "Kind", choices: [("", "Any")] + Self.kinds),
                 .init(
-                    name: "act", label: "Act",
+                    name: "act", label: "Event",
                     choices: [("", "Any")] + acts.map { ($0, ConsoleParts.words(ofState: $0)) }),
                 .init(
                     name: "days", label: "Time",
@@ -56,7 +56,7 @@ struct ActivityPage {
             ])
         let source = ConsoleParts.notice(
             .plain,
-            "This console has no journal. These acts are from the statuses of objects that still exist, so deleted objects and earlier plans are missing."
+            "This console has no journal. These events are from the statuses of objects that still exist, so deleted objects and earlier plans are missing."
         )
         return ConsolePage(
             title: "Activity", section: .activity,
@@ -70,7 +70,7 @@ struct ActivityPage {
     private var list: [HTML] {
         let entries = log.latest
         guard !entries.isEmpty else {
-            return [ConsoleParts.empty("No act matches", "Choose a longer time, or remove a filter.")]
+            return [ConsoleParts.empty("No event matches", "Choose a longer time, or remove a filter.")]
         }
         let paging = Paging(total: entries.count, at: address)
         var days: [(title: String, moments: [ConsoleParts.Moment])] = []
@@ -80,7 +80,7 @@ struct ActivityPage {
             days[days.count - 1].moments.append(moment(entry))
         }
         let rest =
-            "These are the latest \(entries.count.groupedText) of \(log.matching.groupedText) acts. A filter finds earlier ones."
+            "These are the latest \(entries.count.groupedText) of \(log.matching.groupedText) events. A filter finds earlier ones."
         return days.map { ConsoleParts.card($0.title, aside: "UTC", [ConsoleParts.timeline($0.moments, now: now)]) } + [
             paging.html, log.matching > entries.count ? ConsoleParts.quiet(rest) : "",
         ]

@@ -45,7 +45,9 @@ extension ScanPage {
                 + (figures.map { isRead ? $0 : ScanText.unknown } + [group.limitCells.gpus, group.limitCells.hourly])
                 .map { HTML($0) } + [HTML("small", [:], HTML(limit))]
         }
-        let titles = ["Group", "Nodes", "GPUs", "Free", hourly, "GPU limit", "\(hourly) at limit", "Dearest mix"]
+        let titles = [
+            "Group", "Nodes", "GPUs", "Free", hourly, "GPU limit", "\(hourly) at limit", "Most expensive mix",
+        ]
         return Self.card("Groups", Self.table(titles, numbers: 2..<7, rows: rows))
     }
 

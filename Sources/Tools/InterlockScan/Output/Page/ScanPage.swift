@@ -148,7 +148,8 @@ package struct ScanPage {
         let isKnown = scan.groups.contains { if case .unknown = $0.limit { false } else { true } }
         let ordered = scan.unlimitedGroups + closed.sorted { $0.hourlyAtLimit.known > $1.hourlyAtLimit.known }
         return BarChart(
-            title: "What the limits allow", subtitle: "\(scan.currency) an hour, with the dearest mix of machines",
+            title: "What the limits allow",
+            subtitle: "\(scan.currency) an hour, with the most expensive mix of machines",
             legend: [(.used, "runs now"), (.room, "can start without an edit"), (.endless, "no limit")],
             rows: isKnown && scan.hourlyAtLimits.known > .zero ? ordered.map(row) : [])
     }

@@ -59,7 +59,8 @@ struct WhyCommand: AsyncParsableCommand {
         var count = 0
         while let act = try acts.next() {
             if count == 0, output.output == .text {
-                output.terminal.line("\(printable(reference.description)) was deleted. The journal has its acts:")
+                output.terminal.line(
+                    "\(printable(reference.description)) was deleted. The journal has its audit events:")
             }
             count += 1
             output.terminal.line(

@@ -39,10 +39,10 @@ struct JournalExportCommand: AsyncParsableCommand {
         }
         guard !archive.acts.isEmpty else {
             try archive.damage.exitUnlessWhole()
-            throw CommandExit.error("the journal has no acts of \(printable(object.description))")
+            throw CommandExit.error("the journal has no audit events of \(printable(object.description))")
         }
         try UserFile.write(archive.tar, to: output)
-        terminal.line("\(archive.acts.count) acts are in \(printable(output)).")
+        terminal.line("\(archive.acts.count) audit events are in \(printable(output)).")
         if archive.unsigned > 0 {
             terminal.line(
                 "\(archive.unsigned) of them are not signed yet: export again after the next checkpoint or, after a crash, when a controller has started on this folder."
