@@ -165,7 +165,7 @@ struct Labels: Hashable, Comparable {
     private init(pairs: [Pair]) { self.pairs = pairs }
 
     var overflowing: Labels { Labels(pairs: pairs.map { Pair(name: $0.name, value: "overflow") }) }
-    var areOverflowing: Bool { !pairs.isEmpty && self == overflowing }
+    var areOverflowing: Bool { !pairs.isEmpty && pairs.allSatisfy { $0.value == "overflow" } }
 
     static func < (left: Labels, right: Labels) -> Bool { left.pairs.lexicographicallyPrecedes(right.pairs) }
 }
