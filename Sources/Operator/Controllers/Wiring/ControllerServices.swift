@@ -18,6 +18,7 @@ struct ControllerServices: Sendable {
     let queryErrors = QueryErrors()
     let driftBackoff = DriftBackoff()
     let taskMemory = TaskMemory()
+    let steadyUsage: SteadyUsage = SteadyUsage()
     /// The optional parts are nil only in tests of a single reconciler.
     var capacity: ProviderCache?
     var nodes: (any PoolMachineSource)?
@@ -40,7 +41,7 @@ struct ControllerServices: Sendable {
     var ledgers: Ledgers {
         Ledgers(
             context: context, lock: lock, machines: nodes, history: history, modelCosts: modelCosts,
-            requests: ledgerRequests)
+            requests: ledgerRequests, steady: steadyUsage)
     }
 
     var providers: ProviderServices {
@@ -70,6 +71,7 @@ extension ControllerServices {
         self.capacity = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)
         history = PoolHistory(cluster, now: context.now)
+        cluster.pools.onChange { [steadyUsage] change in steadyUsage.forget(change.key) }
         modelCosts = ModelCosts(cluster.tasks, now: context.now)
         provisioningTimeout = configuration.provisioningTimeout
         checks = CheckMeasurement(

@@ -11,4 +11,5 @@ struct Ledgers: Sendable {
     /// Nil in a preview.
     let modelCosts: ModelCosts?
     let requests: LedgerRequests
+    let steady: SteadyUsage
 }

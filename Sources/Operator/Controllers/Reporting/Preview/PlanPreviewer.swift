@@ -33,7 +33,8 @@ public struct PlanPreviewer: Sendable {
         let lock = AdmissionLock(cluster: context.cluster)
         admission = AdmissionService(context: context, approvals: approvals, lock: lock, denials: DenialLog())
         let ledgers = Ledgers(
-            context: context, lock: lock, machines: nil, history: nil, modelCosts: nil, requests: LedgerRequests())
+            context: context, lock: lock, machines: nil, history: nil, modelCosts: nil, requests: LedgerRequests(),
+            steady: SteadyUsage())
         // Only the controller may write the annotations that name a task and its plan.
         tasks = TaskReconciler(
             context: context, approvals: approvals, admission: admission, ledgers: ledgers, checks: nil,

@@ -23,6 +23,6 @@ extension ClusterCache {
             answers[namespace] = answer
             return answer
         }
-        return wanted.lazy.compactMap(\.value)
+        return wanted.lazy.compactMap { $0.value }
     }
 }

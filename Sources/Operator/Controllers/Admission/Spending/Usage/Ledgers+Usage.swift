@@ -67,7 +67,11 @@ extension Ledgers {
                 let through = ledger.status.through, through + SpendBook.freshness >= now
             else { continue }
             do throws(UnknownUsage) {
-                let usage = try usage(for: owner, since: ledger, to: now)
+                // No budget is per pool, and a few accounts add up faster than thousands.
+                let usage = try usage(for: owner, since: ledger, to: now).map {
+                    PoolUsage(key: ObjectKey(namespace: $0.key.namespace, name: ""), nodes: $0.nodes)
+                }
+                for index in ledger.status.accounts.indices { ledger.status.accounts[index].pool = "" }
                 ledger.status = SpendMeter.advanced(
                     ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.per)
                 // If the cache does not show a pool's last admission yet, its cost counts from the last certain time.

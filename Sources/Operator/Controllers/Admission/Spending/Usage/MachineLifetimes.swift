@@ -1,8 +1,24 @@
+import Gate
+import InterlockAPI
 import KubeCore
+import Providers
 
-/// The machines that ran for a pool, with the specs for their prices.
+/// The machines that ran for a pool.
 struct MachineLifetimes: Sendable, Hashable {
     var nodes: [MachineLifetime]
     /// Machines that disappeared before this time may be missing; nil if none is.
     var watched: Timestamp?
+
+    /// The same machines with the specs for their prices.
+    func priced(by prices: PriceTable) -> MachineLifetimes {
+        func facts(_ type: String) -> InstanceTypeFacts? {
+            guard case .success(let facts) = prices.facts(of: type) else { return nil }
+            return facts
+        }
+        let priced = nodes.map { node in
+            MachineLifetime(
+                machine: node.machine, spec: node.machine.priced(as: node.spec, knowing: facts), goneAt: node.goneAt)
+        }
+        return MachineLifetimes(nodes: priced, watched: watched)
+    }
 }

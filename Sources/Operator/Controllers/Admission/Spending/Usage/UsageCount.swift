@@ -33,9 +33,23 @@ struct UsageCount {
         let pastStates = history?.pastStates(of: pool.key) ?? []
         let spans = ledgers.spans(of: owner, counting: pool, pastStates, from: begin, to: end)
         if spans.isEmpty { return }
-        try add(
-            pool, nodes: try machines.nodes(of: pool), pastStates: pastStates, spans: spans,
-            since: history?.begin(of: pool.key) ?? begin)
+        let nodes = try machines.nodes(of: pool)
+        if let nodes, pastStates.isEmpty, spans.count == 1 {
+            return usage.append(try steadyUsage(of: pool, nodes: nodes, during: spans[0]))
+        }
+        try add(pool, nodes: nodes, pastStates: pastStates, spans: spans, since: history?.begin(of: pool.key) ?? begin)
+    }
+
+    private func steadyUsage(
+        of pool: GPUNodePool, nodes: MachineLifetimes, during span: Range<Timestamp>
+    ) throws(UnknownUsage) -> PoolUsage {
+        let facts = SteadyUsage.Facts(of: pool, machines: nodes, prices: pricing.prices)
+        if let known = ledgers.steady.usage(with: facts, during: span) { return known }
+        let usage = try pricing.usage(
+            of: pool, nodes: nodes.priced(by: pricing.prices), pastStates: [], from: span.lowerBound,
+            to: span.upperBound)
+        ledgers.steady.remember(usage, with: facts, during: span)
+        return usage
     }
 
     mutating func add(_ deleted: PoolHistory.DeletedPool) throws(UnknownUsage) {
@@ -55,6 +69,7 @@ struct UsageCount {
         spans: [Range<Timestamp>],
         since first: Timestamp
     ) throws(UnknownUsage) {
+        let nodes = nodes?.priced(by: pricing.prices)
         for span in spans {
             if let nodes {
                 usage.append(

@@ -19,17 +19,15 @@ struct MachineHistory: Sendable {
     /// Since then, the history contains every machine.
     private(set) var watched: Timestamp
 
-    init(since now: Timestamp) { watched = now }
-
     /// Sorted by creation and name.
-    var sorted: [MachineLifetime] {
-        machines.values.sorted { ($0.machine.created, $0.machine.name) < ($1.machine.created, $1.machine.name) }
-    }
+    private(set) var sorted: [MachineLifetime] = []
+
+    init(since now: Timestamp) { watched = now }
 
     /// The machines, if an update from `source` would change nothing. Time alone changes a history with past machines.
     func unchanged(since source: Source) -> [MachineLifetime]? {
         guard let last = self.source, last.pool === source.pool, last.capacity.isSame(as: source.capacity),
-            machines.values.allSatisfy({ $0.goneAt == nil })
+            sorted.allSatisfy({ $0.goneAt == nil })
         else { return nil }
         return sorted
     }
@@ -55,6 +53,9 @@ struct MachineHistory: Sendable {
                 machine: machine, spec: machines[machine.uid]?.spec ?? spec, goneAt: nil)
         }
         if machines.count > uids.count { forget(past()) }
+        sorted = machines.values.sorted {
+            ($0.machine.created, $0.machine.name) < ($1.machine.created, $1.machine.name)
+        }
     }
 
     /// The machine with its known UID.

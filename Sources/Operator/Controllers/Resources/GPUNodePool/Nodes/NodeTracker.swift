@@ -9,6 +9,7 @@ import Synchronization
 final class NodeTracker: PoolMachineSource {
     private let cluster: ClusterCache
     private let watch: ProviderCache
+    private let known: PoolTargetsCache
     private let retention: HistoryRetention
     private let now: @Sendable () -> Timestamp
     // A mutex: informers write while ledgers read.
@@ -17,6 +18,7 @@ final class NodeTracker: PoolMachineSource {
     init(cluster: ClusterCache, watch: ProviderCache, now: @escaping @Sendable () -> Timestamp) {
         self.cluster = cluster
         self.watch = watch
+        known = PoolTargetsCache(pools: cluster.pools)
         retention = HistoryRetention(cluster: cluster)
         self.now = now
         let started = now()
@@ -46,7 +48,7 @@ final class NodeTracker: PoolMachineSource {
     private func begin(_ pool: GPUNodePool, since started: Timestamp) {
         // A pool that an earlier version admitted has no record of its target.
         guard pool.status.admittedBy?.at.map({ $0 >= started }) ?? (pool.status.admitted == nil) else { return }
-        let targets = targets(of: pool)
+        let targets = known.targets(of: pool).all
         histories.withLock { histories in
             for target in targets where histories[target] == nil {
                 histories[target] = MachineHistory(since: Timestamp(seconds: 0))
@@ -68,7 +70,7 @@ final class NodeTracker: PoolMachineSource {
     }
 
     func watched(_ pool: GPUNodePool) -> Timestamp? {
-        let targets = targets(of: pool)
+        let targets = known.targets(of: pool).all
         return histories.withLock { histories in
             let times = targets.compactMap { histories[$0]?.watched }
             return times.count == targets.count ? times.max() : nil
@@ -76,7 +78,7 @@ final class NodeTracker: PoolMachineSource {
     }
 
     func lastSeen(of pool: GPUNodePool) -> [MachineLifetime] {
-        let (targets, now) = (targets(of: pool), now())
+        let (targets, now) = (known.targets(of: pool).all, now())
         return histories.withLock { histories in
             targets.flatMap { histories[$0]?.sorted ?? [] }.map { machine in
                 var machine = machine
@@ -86,55 +88,40 @@ final class NodeTracker: PoolMachineSource {
         }
     }
 
-    /// The pool's current target, and the one that it has not left yet.
-    private func targets(of pool: GPUNodePool) -> [ResourceReference] {
-        let own = pool.target(of: pool.status.admitted ?? pool.spec)
-        return Array(Set([own, pool.recordedTarget?.reference].compactMap { $0 }))
-    }
-
     func usage(of key: ObjectKey) -> PoolMachines {
         guard let object = cluster.pools.store[key] else { return .known([]) }
-        guard let pool = object.value else { return .unknown("GPUNodePool \(key) cannot be read") }
+        guard let targets = known.targets(of: object) else { return .unknown("GPUNodePool \(key) cannot be read") }
         var machines: [MachineLifetime] = []
-        for (provider, spec) in providers(of: pool) {
-            let admitted = AdmittedPool(pool, with: spec)
-            guard let target = provider.target(of: admitted) else { continue }
+        for (provider, target) in targets.paid {
             if let reason = watch.unknownReason(of: target.kind) { return .unknown(reason) }
-            if let reason = watch.lossReason(of: target, recorded: pool.status.provider) { return .unknown(reason) }
+            if let reason = watch.lossReason(of: target, recorded: targets.recorded) { return .unknown(reason) }
             switch watch.capacity(of: target) {
             case .failure(let unknown): return .unknown(unknown.message)
             case .success(let capacity):
-                machines += record(MachineHistory.Source(pool: object, capacity: capacity), madeFor: spec, at: target) {
-                    let observed = CapacityObservation(
-                        capabilities: watch.capabilities, target: capacity.target?.value,
-                        machines: capacity.decodedMachines, nodes: capacity.decodedNodes())
-                    return provider.machines(of: admitted, observed: observed)
+                let source = MachineHistory.Source(pool: object, capacity: capacity)
+                guard let found = record(source, of: provider, at: target) else {
+                    return .unknown("GPUNodePool \(key) cannot be read")
                 }
+                // Not copied, because an array compares with itself at no cost.
+                machines = machines.isEmpty ? found : machines + found
             }
         }
         return .known(machines)
     }
 
-    /// The provider of the admitted spec, and the one that the pool has not left yet. The machines of both cost money.
-    private func providers(of pool: GPUNodePool) -> [(any CapacityProvider, GPUNodePoolSpec)] {
-        var providers: [(any CapacityProvider, GPUNodePoolSpec)] = []
-        if let admitted = pool.status.admitted, case .provider(let provider) = ProviderChoice(for: admitted) {
-            providers.append((provider, admitted))
-        }
-        let targets = providers.compactMap { pool.target(of: $0.1) }
-        if let recorded = pool.recordedTarget, !targets.contains(recorded.reference) {
-            providers.append((recorded.provider, pool.status.admitted ?? pool.spec))
-        }
-        return providers
-    }
-
     /// Adds the machines to the target's history, unless it has them from the same objects already.
+    ///
+    /// - Returns: all machines of that history; nil if the pool cannot be read.
     private func record(
-        _ source: MachineHistory.Source, madeFor spec: GPUNodePoolSpec, at target: ResourceReference,
-        machines read: () -> [PoolMachine]
-    ) -> [MachineLifetime] {
-        if let known = histories.withLock({ $0[target]?.unchanged(since: source) }) { return known }
-        let (machines, now) = (read(), now())
+        _ source: MachineHistory.Source, of provider: any CapacityProvider, at target: ResourceReference
+    ) -> [MachineLifetime]? {
+        if let same = histories.withLock({ $0[target]?.unchanged(since: source) }) { return same }
+        guard let pool = source.pool.value else { return nil }
+        let (spec, capacity) = (pool.status.admitted ?? pool.spec, source.capacity)
+        let observed = CapacityObservation(
+            capabilities: watch.capabilities, target: capacity.target?.value, machines: capacity.decodedMachines,
+            nodes: capacity.decodedNodes())
+        let (machines, now) = (provider.machines(of: AdmittedPool(pool, with: spec), observed: observed), now())
         return histories.withLock { histories in
             histories[target, default: MachineHistory(since: now)]
                 .update(machines, from: source, madeFor: spec, at: now, forgetting: retention.start(at: now))
