@@ -86,6 +86,23 @@ extension ControllerAttack {
                     acts as another
                     """)
         },
+        .init("an editor names an agent as the first user of another agent, and that edit waits for approval") {
+            fixture in
+            let (place, config) = (fixture.place, fixture.place.sandbox.key("shadow"))
+            try await place.cluster.apply(AgentConfig.make(config.name, in: config.namespace))
+            try await place.cluster.expectReason("Delivered", of: AgentConfig.self, config)
+            try await place.edit(AgentConfig.kind, config, ["spec": ["users": ["agent-bot"]]], by: "carol")
+            try await place.cluster.expectReason("AwaitingApproval", of: AgentConfig.self, config)
+            let key = try await place.submit([.scale("bystander", to: 3)], as: "early") { $0.spec.agent = config.name }
+            _ = try await place.cluster.expect(AgentTask.self, key, to: "wait for the edit") {
+                $0.status.message == "waits until the edit of AgentConfig shadow that lists agent-bot is admitted"
+            }
+            #expect(try await place.admittedReplicas("bystander") == 2)
+
+            let digest = try #require(try await place.cluster.read(AgentConfig.self, config)?.status.plan?.digest)
+            try await place.answer(by: "alice", digest: digest, on: AgentConfig.kind, config)
+            try await place.cluster.expectPhase(.succeeded, of: key)
+        },
         .init("an agent requests to become a user of another agent with other rules") { fixture in
             let place = fixture.place
             try await place.cluster.apply(AgentConfig.make("shadow", in: place.sandbox.namespace))
