@@ -13,10 +13,19 @@ final class DryRuns: Sendable {
         let version: String
         let after: GuardedSnapshot
         let isForced: Bool
+
+        /// About the memory that it takes. A snapshot has the spec three times, and an agent's spec has its prompt.
+        fileprivate var bytes: Int {
+            4_000 + 3 * after.spec.text().utf8.count
+                + after.metadata.annotations.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
+        }
     }
 
     // A mutex, only because later reconciles of the task read it.
     private let answers = Mutex<[String: Answer]>([:])
+
+    /// About the memory that all answers take.
+    var bytes: Int { answers.withLock { $0.values.reduce(0) { $0 + $1.bytes } } }
 
     func record(_ change: TaskChange, on live: GuardedSnapshot, after: GuardedSnapshot, isForced: Bool) {
         guard change.target.kind.isOwn else { return }

@@ -4,8 +4,13 @@ import Synchronization
 
 /// What the reconciles of tasks remember, to save requests. Losing it costs requests, and changes no decision.
 final class TaskMemory: Sendable {
-    /// Further tasks that wait have dry runs in each reconcile.
-    static let mostWaitingPlans = 1_000
+    /// Enough for 10,000 tasks that change a pool. Further tasks that wait have dry runs in each reconcile.
+    private static let mostBytesOfPlans: Int = 64_000_000
+
+    private struct WaitingPlans {
+        var byTask: [ObjectKey: WaitingPlan] = [:]
+        var bytes: Int = 0
+    }
 
     private struct Confirmation {
         let versions: PolicyVersions
@@ -16,7 +21,7 @@ final class TaskMemory: Sendable {
 
     // Mutexes: tasks are reconciled at the same time.
     private let steps = Mutex<[ObjectKey: UnrecordedStep]>([:])
-    private let plans = Mutex<[ObjectKey: WaitingPlan]>([:])
+    private let plans = Mutex(WaitingPlans())
     private let confirmation = Mutex<Confirmation?>(nil)
 
     subscript(unrecordedStep key: ObjectKey) -> UnrecordedStep? {
@@ -25,8 +30,15 @@ final class TaskMemory: Sendable {
     }
 
     subscript(waitingPlan key: ObjectKey) -> WaitingPlan? {
-        get { plans.withLock { $0[key] } }
-        set { plans.withLock { if $0[key] != nil || $0.count < Self.mostWaitingPlans { $0[key] = newValue } } }
+        get { plans.withLock { $0.byTask[key] } }
+        set {
+            plans.withLock { plans in
+                plans.bytes -= plans.byTask.removeValue(forKey: key)?.bytes ?? 0
+                guard let newValue, plans.bytes + newValue.bytes <= Self.mostBytesOfPlans else { return }
+                plans.byTask[key] = newValue
+                plans.bytes += newValue.bytes
+            }
+        }
     }
 
     func forget(_ key: ObjectKey) {

@@ -20,6 +20,8 @@ struct WaitingPlan: Sendable {
     }
 
     let dryRuns: DryRuns
+    /// About the memory that it takes.
+    let bytes: Int
     private let uid: String
     private let generation: Int
     private let inputs: Inputs
@@ -29,6 +31,7 @@ struct WaitingPlan: Sendable {
 
     init(of task: AgentTask, dryRuns: DryRuns, from inputs: Inputs) {
         self.dryRuns = dryRuns
+        bytes = dryRuns.bytes
         uid = task.metadata.uid
         generation = task.metadata.generation
         self.inputs = inputs

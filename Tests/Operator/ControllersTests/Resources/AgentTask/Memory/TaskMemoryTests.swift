@@ -45,6 +45,26 @@ struct TaskMemoryTests {
         return try await body(cluster)
     }
 
+    @Test("the plans of 10,000 waiting tasks are remembered, but of few whose targets are large")
+    func room() async throws {
+        try await withCache { cluster in
+            let memory = TaskMemory()
+            func remembered(_ count: Int, on target: GuardedSnapshot) -> Int {
+                let dryRuns = DryRuns()
+                dryRuns.record(Self.task.spec.changes[0], on: target, after: target, isForced: false)
+                let plan = WaitingPlan(of: Self.task, dryRuns: dryRuns, from: WaitingPlan.Inputs(cluster, at: Self.now))
+                let keys = (0..<count).map { ObjectKey(namespace: "n", name: "task-\($0)") }
+                for key in keys { memory[waitingPlan: key] = plan }
+                defer { for key in keys { memory.forget(key) } }
+                return keys.count { memory[waitingPlan: $0] != nil }
+            }
+            var large = GuardedSnapshot(Self.pool)
+            large.spec["note"] = .string(String(repeating: "x", count: 1_000_000))
+            #expect(remembered(100, on: large) == 21)
+            #expect(remembered(10_000, on: GuardedSnapshot(Self.pool)) == 10_000)
+        }
+    }
+
     @Test("a waiting task needs no request until its target or its plan changes")
     func waiting() async throws {
         let memory = TaskMemory()
