@@ -56,6 +56,16 @@ struct SentenceTests {
                 "Grow pool h100 in shop from 16 to 32 GPUs (upper limit)",
                 "it at least doubles a pool, from 16 to 32 GPUs", true
             ),
+            (
+                "{\(reference), sizeIn: GPUs, replicas: 12}", "{\(reference), sizeIn: GPUs, replicas: 16}",
+                "Grow pool h100 in shop from 12 to 16 GPUs (upper limit)",
+                "it can double the nodes of a pool, from 12 to 16 GPUs", true
+            ),
+            (
+                "{\(reference), sizeIn: GPUs, replicas: 64}", "{\(reference), sizeIn: GPUs, replicas: 96}",
+                "Grow pool h100 in shop from 64 to 96 GPUs (upper limit)",
+                "it can add 4 or more nodes, from 64 to 96 GPUs", true
+            ),
         ] as [(String?, String?, String, String, Bool)])
     func pools(before: String?, after: String?, sentence: String, cause: String, canBeUndone: Bool) throws {
         let summary = try Planned([Planned.pool(from: before, to: after)]).summary

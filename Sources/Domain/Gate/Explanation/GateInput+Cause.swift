@@ -62,6 +62,8 @@ extension DecodedChange {
         return switch step {
         case .doubling:
             start?.desiredReplicas == 0 ? "starts a pool that has no nodes" : "at least doubles a pool, \(sizes)"
+        case .doublingNodes: "can double the nodes of a pool, \(sizes)"
+        case .manyMore where pool?.countsGPUs == true: "can add 4 or more nodes, \(sizes)"
         case .manyMore: "adds 4 or more nodes, \(sizes)"
         case .fewMore: "adds fewer than 4 nodes, \(sizes)"
         case .emptying: "removes all nodes of a pool"

@@ -3,6 +3,8 @@ enum ImpactReason: Sendable, Hashable {
     /// A change of a pool's size.
     enum Step: Sendable, Hashable {
         case doubling, manyMore, fewMore, emptying, belowFloor, fewer
+        /// A size in GPUs grows to less than double, but has room for twice the nodes.
+        case doublingNodes
     }
 
     case unlisted, unreadable, unknownSize, deletion, creation

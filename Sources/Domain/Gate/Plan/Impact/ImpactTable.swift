@@ -4,36 +4,8 @@ import KubeCore
 
 /// How much harm a change can do, from the values before and after it.
 ///
-/// | change | impact |
-/// |---|---|
-/// | nothing differs; deletion of a target that does not exist | None |
-/// | pool: labels, taints and zones that replace no node; ceiling, a lower floor; a new pool without nodes | Low |
-/// | pool: lease, retireAfterIdle, a higher floor | Medium |
-/// | pool: fewer than 4 nodes more and less than double; fewer nodes, but some | Medium |
-/// | pool: hardware or place of a pool without nodes; its deletion; encryption turned on; anything else | Medium |
-/// | pool: at least double, or from none; 4 or more nodes more; to none; below the old floor | High |
-/// | pool with nodes: gpuClass, instanceType, gpusPerNode, region, capacityType, provider, removal, NoExecute taint | High |
-/// | pool with nodes: the lists of classes, instance types and capacity types | High |
-/// | reference that has or had a size: another object in its place | High |
-/// | reference that has or had a size: deletion | Destructive |
-/// | pool: a change that makes Karpenter replace nodes, such as labels, taints or fewer zones | High |
-/// | pool: encryption.atRest turned off without nodes | High |
-/// | pool: deletion with nodes, admitted or existing; encryption.atRest turned off with nodes | Destructive |
-/// | agent: disabled; features, flags and prompt of an Advisory one; a new one that is Advisory or disabled | Low |
-/// | agent: the rest of `HarmlessAgents`; enabled or new and ChangeMaking | Medium |
-/// | agent: enabled or new and Autonomous | High |
-/// | agent: deletion | Destructive |
-/// | pool: its nodes or GPUs after the change are not known | High |
-/// | cloud resource: new, or changed | Low |
-/// | cloud resource: data that is no longer encrypted | High |
-/// | cloud resource: deletion, also to create it again | Destructive |
-/// | other object: deletion | Destructive |
-/// | other object: the fields of `HarmlessObjects`; a Job with those of `HarmlessJobs` | Medium |
-/// | workload: at least double the GPUs outside of pools, or 4 or more pods with such GPUs more | High |
-/// | a field of an agent, a Job or another object that these tables do not list | High |
-/// | content that cannot be decoded (it is denied, too) | High |
-///
-/// The highest line that applies counts.
+/// docs/concepts/impact.md has the table, and the highest line that applies counts. Content that cannot be decoded is High,
+/// and is denied, too.
 enum ImpactTable {
     /// Of a task that gets a sandbox.
     static let sandbox = Impact.medium
@@ -140,7 +112,8 @@ enum ImpactTable {
         let (old, new) = (Int128(max(0, before.desiredReplicas)), Int128(max(0, after.desiredReplicas)))
         if new == old { return nil }
         if new > old {
-            if new >= 2 * old || (newNodes > oldNodes && newNodes >= 2 * oldNodes) { return (.high, .doubling) }
+            if new >= 2 * old { return (.high, .doubling) }
+            if newNodes > oldNodes, newNodes >= 2 * oldNodes { return (.high, .doublingNodes) }
             return newNodes - oldNodes >= 4 ? (.high, .manyMore) : (.medium, .fewMore)
         }
         if newNodes == 0 { return (.high, .emptying) }
