@@ -8,6 +8,9 @@ import YAML
 /// A request in namespace `shop` as the gate judges and explains it. A node costs 80 USD an hour.
 struct Planned {
     static let now: Timestamp = Timestamp(seconds: 1_800_000_000)
+    private static let prices = """
+        {currency: USD, prices: [{gpuClass: h100, hourly: '10'}], instanceTypes: [{name: p5, gpuClass: h100, gpus: 8}]}
+        """
 
     var source: PlanSummary.Source
 
@@ -22,7 +25,7 @@ struct Planned {
             uid: "uid", namespace: "shop", namespaceLabels: ["env": "prod"], requester: requester, changes: changes,
             task: spec.map { ["metadata": ["name": "task"], "spec": $0] },
             lease: try spec?["lease"].map { try DurationString(json: $0) })
-        let prices = try PriceBookSpec(json: Self.yaml("{currency: USD, prices: [{gpuClass: h100, hourly: '10'}]}"))
+        let prices = try PriceBookSpec(json: Self.yaml(Self.prices))
         let compiled = PolicySet.compile(
             GuardPolicy(metadata: ObjectMeta(name: "guard"), spec: try GuardPolicySpec(json: Self.yaml(policy))))
         let pool = Commitments.Pool(

@@ -9,6 +9,7 @@ struct SentenceTests {
         provider: {none: null, karpenter: {sizing: Static, nodeClassRef: {group: karpenter.k8s.aws, kind: EC2NodeClass, name: gpu}}}
         """
     private static let reference = "provider: {none: null, nodePool: {name: gpu}}"
+    private static let eightPerNode = "\(reference), sizeIn: GPUs, instanceTypes: [p5]"
 
     @Test(
         "a change of a pool says what happens, why it has its impact, and whether it can be undone",
@@ -57,12 +58,12 @@ struct SentenceTests {
                 "it at least doubles a pool, from 16 to 32 GPUs", true
             ),
             (
-                "{\(reference), sizeIn: GPUs, replicas: 12}", "{\(reference), sizeIn: GPUs, replicas: 16}",
+                "{\(eightPerNode), replicas: 12}", "{\(eightPerNode), replicas: 16}",
                 "Grow pool h100 in shop from 12 to 16 GPUs (upper limit)",
                 "it can double the nodes of a pool, from 12 to 16 GPUs", true
             ),
             (
-                "{\(reference), sizeIn: GPUs, replicas: 64}", "{\(reference), sizeIn: GPUs, replicas: 96}",
+                "{\(eightPerNode), replicas: 64}", "{\(eightPerNode), replicas: 96}",
                 "Grow pool h100 in shop from 64 to 96 GPUs (upper limit)",
                 "it can add 4 or more nodes, from 64 to 96 GPUs", true
             ),
