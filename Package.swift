@@ -306,8 +306,8 @@ let package = Package(
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
-                "Prometheus", "Providers", "RepositoryRoot", "Seeds", "SSHSignature", "Summaries", "Text", lifecycle,
-                log, metrics,
+                "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature", "Summaries",
+                "Text", lifecycle, log, metrics,
             ]),
         Layer.operator.tests("KueueTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(

@@ -15,7 +15,7 @@ public struct KarpenterSimulation: MachineSimulation {
 
     /// Keyed by NodePool, oldest first.
     private var claims: [String: [SimulatedClaim]] = [:]
-    private var seenLimits: [String: [String: Int]] = [:]
+    private var seen: [String: SimulatedNodePool] = [:]
     private var count = 0
 
     public init() {}
@@ -36,8 +36,9 @@ public struct KarpenterSimulation: MachineSimulation {
             return
         }
         guard try await isMarked(nodePool, world) else { return }
-        let limits = world.supply.limitsLag ? seenLimits[nodePool.name] ?? nodePool.limits : nodePool.limits
-        seenLimits[nodePool.name] = nodePool.limits
+        let earlier = seen.updateValue(nodePool, forKey: nodePool.name) ?? nodePool
+        // Karpenter reads limits and template from one object, so it never pairs old limits with a new template.
+        let limits = world.supply.limitsLag && earlier.template == nodePool.template ? earlier.limits : nodePool.limits
         let wanted = nodePool.replicas ?? world.supply.demand
         try await shrink(nodePool, to: wanted, isForced: nodePool.replicas != nil, world)
         for limits in [limits, nodePool.limits] { try await grow(nodePool, to: wanted, within: limits, world) }

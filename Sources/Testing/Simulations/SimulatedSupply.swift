@@ -17,7 +17,7 @@ public struct SimulatedSupply: Sendable, Hashable {
     public var resources: SimulatedResources?
     /// The resources of single instance types. They count before `resources`.
     public var types: [String: SimulatedResources] = [:]
-    /// Whether the provider takes one more step with the limits that it saw before.
+    /// Whether the provider takes one more step with the limits that it saw before, unless the template has changed.
     public var limitsLag: Bool = false
 
     public init() {}
