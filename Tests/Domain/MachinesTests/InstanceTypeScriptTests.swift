@@ -11,8 +11,8 @@ struct InstanceTypeScriptTests {
         let folder = FileManager.default.temporaryDirectory.appending(path: "types-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
-        let table = folder.appending(path: "list.swift")
-        let list = repositoryRoot.appending(path: "Sources/Domain/Machines/Hardware/GPUInstanceTypeList.swift")
+        let table = folder.appending(path: "instance-types.txt")
+        let list = repositoryRoot.appending(path: "Sources/Base/CDataFiles/data/gpus/instance-types.txt")
         try FileManager.default.copyItem(at: list, to: table)
         let files = [
             "--aws":
@@ -40,7 +40,7 @@ struct InstanceTypeScriptTests {
         }
         let added = try lines(table).subtracting(lines(list))
         #expect(
-            Set(added.map { $0.drop { $0 == " " } }) == [
+            added == [
                 "aws p99.48xlarge 16 nvidia-a100-80gb", "azure standard_nc192ads_a100_v4 8 nvidia-a100-80gb",
                 "google a9-highgpu-8g 8 nvidia-b200",
             ])

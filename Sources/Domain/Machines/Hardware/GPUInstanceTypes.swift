@@ -1,3 +1,6 @@
+import CDataFiles
+import Text
+
 /// All known machine types with GPUs, by name in lower case.
 package enum GPUInstanceTypes {
     package struct Entry: Sendable {
@@ -17,6 +20,8 @@ package enum GPUInstanceTypes {
         }
     }
 
+    /// Each line has a cloud, an instance type, the number of GPUs (0 for a part of one) and the GPU class.
+    private static let list = String(embedded: il_gpu_instance_types())
     private static let aws = table("aws")
     private static let google = table("google")
     private static let azure = table("azure")

@@ -1,11 +1,17 @@
+import CDataFiles
 import InterlockAPI
 import Machines
+import Text
 
-/// The tables of `Scripts/list-prices`.
+/// The tables that `Scripts/list-prices` writes to `CDataFiles/data/prices`.
 ///
 /// A line with `@` has the date and the address of a source, and the next, with `=`, its name. Each line below has a
 /// region, and pairs of a name and a price in USD. `+nvidia-t4` is one GPU that is attached to a machine.
 enum BuiltInPrices {
+    static let aws = String(embedded: il_prices_aws())
+    static let azure = String(embedded: il_prices_azure())
+    static let google = String(embedded: il_prices_google())
+
     static func read() -> ListPrices {
         var list = ListPrices(currency: "USD")
         for (cloud, table) in [(Cloud.aws, aws), (.google, google), (.azure, azure)] {

@@ -1,6 +1,8 @@
+import CDataFiles
 import JSON
+import Text
 
-/// The types of built-in kinds, parsed from a compact text.
+/// The types of built-in kinds, parsed from the files in `CDataFiles/data/kubernetes/types`.
 ///
 /// Each line defines a type: `Name: field type marker; …`. Lines that begin with a space continue it. `atomic` before
 /// the name makes the type one value for merging. `!` after a field name makes the field required.
@@ -19,9 +21,31 @@ struct BuiltInTypes {
         let text: String
     }
 
-    static let groups = [
-        meta, core, pod, volumes, apps, autoscaling, rbac, events, coordination, extensions, batch, networking, policy,
-        discovery, scheduling,
+    static let groups: [Group] = [
+        // Types that all groups share.
+        Group(package: "io.k8s.apimachinery.pkg.apis.meta.v1", alias: "meta", text: String(embedded: il_types_meta())),
+        Group(package: "io.k8s.api.core.v1", alias: "core", text: String(embedded: il_types_core())),
+        // The types of a pod, except its volumes.
+        Group(package: "io.k8s.api.core.v1", alias: "core", text: String(embedded: il_types_pod())),
+        Group(package: "io.k8s.api.core.v1", alias: "core", text: String(embedded: il_types_volumes())),
+        Group(package: "io.k8s.api.apps.v1", alias: "apps", text: String(embedded: il_types_apps())),
+        // Only the types of the `scale` subresource.
+        Group(
+            package: "io.k8s.api.autoscaling.v1", alias: "autoscaling", text: String(embedded: il_types_autoscaling())),
+        Group(package: "io.k8s.api.rbac.v1", alias: "rbac", text: String(embedded: il_types_rbac())),
+        Group(package: "io.k8s.api.events.v1", alias: "events", text: String(embedded: il_types_events())),
+        Group(
+            package: "io.k8s.api.coordination.v1", alias: "coordination",
+            text: String(embedded: il_types_coordination())),
+        // CustomResourceDefinitions.
+        Group(
+            package: "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1", alias: "crd",
+            text: String(embedded: il_types_extensions())),
+        Group(package: "io.k8s.api.batch.v1", alias: "batch", text: String(embedded: il_types_batch())),
+        Group(package: "io.k8s.api.networking.v1", alias: "networking", text: String(embedded: il_types_networking())),
+        Group(package: "io.k8s.api.policy.v1", alias: "policy", text: String(embedded: il_types_policy())),
+        Group(package: "io.k8s.api.discovery.v1", alias: "discovery", text: String(embedded: il_types_discovery())),
+        Group(package: "io.k8s.api.scheduling.v1", alias: "scheduling", text: String(embedded: il_types_scheduling())),
     ]
 
     /// Keyed by the full name, such as `io.k8s.api.core.v1.Pod`.
