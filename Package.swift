@@ -83,6 +83,7 @@ let package = Package(
     targets: [
         Layer.base.systemLibrary("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev", yum: "openssl-devel"),
         Layer.base.systemLibrary("CYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev", yum: "libyaml-devel"),
+        .target(name: "CDataFiles", path: "Sources/Base/CDataFiles", exclude: ["data"]),
         Layer.base.library("Programs", [subprocess, system]),
         Layer.base.library("Protobuf"),
         Layer.base.library("Text"),
@@ -111,8 +112,8 @@ let package = Package(
         Layer.kubernetes.library(
             "DevCluster",
             [
-                "CEL", "Cryptography", "HTTPServer", "JSON", "KubeCEL", "KubeCore", "Protobuf", "Text", "YAML", deque,
-                heap,
+                "CDataFiles", "CEL", "Cryptography", "HTTPServer", "JSON", "KubeCEL", "KubeCore", "Protobuf", "Text",
+                "YAML", deque, heap,
             ]),
         Layer.kubernetes.library(
             "KubeRuntime",
@@ -128,19 +129,22 @@ let package = Package(
             ]),
         Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
         Layer.domain.library("Differences", ["Gate", "InterlockAPI", "JSON", "Text", "YAML"], settings: quickly),
-        Layer.domain.library("Machines", ["InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
+        Layer.domain.library(
+            "Previews", ["Differences", "Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries"], settings: quickly),
+        Layer.domain.library("Machines", ["CDataFiles", "InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
         Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"], settings: quickly),
         Layer.domain.library(
             "Providers", ["Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "Machines", "Text"]),
 
         .target(name: "CManifests", path: "Sources/Operator/CManifests"),
         Layer.operator.library(
+            "ClusterAccess", ["Gate", "InterlockAPI", "JSON", "KubeClient", "KubeCore", "Providers"], settings: quickly),
+        Layer.operator.library(
             "Controllers",
             [
-                "AWS", "Cryptography", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI", "JSON",
-                "KubeClient",
-                "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Prometheus", "Providers", "SSHSignature",
-                "Summaries", "Text", lifecycle, log, metrics,
+                "AWS", "ClusterAccess", "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
+                "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Previews",
+                "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", lifecycle, log, metrics,
             ], settings: quickly),
         Layer.operator.library(
             "Kueue",
@@ -151,7 +155,10 @@ let package = Package(
 
         Layer.testing.library(
             "Simulations",
-            ["Controllers", "Cryptography", "JSON", "KubeCore", "KubeRuntime", "Providers", "Text", "YAML"]),
+            [
+                "CDataFiles", "Controllers", "Cryptography", "JSON", "KubeCore", "KubeRuntime", "Providers", "Text",
+                "YAML",
+            ]),
         Layer.testing.library(
             "InterlockTestKit",
             [
@@ -162,35 +169,31 @@ let package = Package(
         Layer.tools.library(
             "InterlockClient",
             [
-                "CManifests", "Controllers", "Cryptography", "Differences", "Summaries", "Evidence", "Gate", "HTTP",
-                "HTTPServer", "InterlockAPI",
-                "JSON", "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Providers", "SSHSignature",
-                "Text", "YAML", system,
+                "ClusterAccess", "CManifests", "Cryptography", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer",
+                "InterlockAPI", "JSON", "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "OpenTelemetry", "Programs",
+                "Providers", "SSHSignature", "Summaries", "Text", "YAML", system,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockReports",
             [
-                "Controllers", "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON",
-                "KubeCore",
-                "Summaries", "Text", "YAML",
+                "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON", "KubeCore",
+                "Previews", "Summaries", "Text", "YAML",
             ], settings: quickly),
         Layer.tools.library(
             "InterlockCheck",
             [
-                "Controllers", "DevCluster", "Differences", "Summaries", "Evidence", "Gate", "InterlockAPI",
-                "InterlockClient", "InterlockReports",
-                "JSON", "KubeCEL", "KubeCore", "Machines", "Terraform", "Text", "YAML", system,
+                "Controllers", "DevCluster", "Differences", "Evidence", "Gate", "InterlockAPI", "InterlockClient",
+                "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Previews", "Summaries", "Terraform",
+                "Text", "YAML", system,
             ], settings: quickly),
         .target(
             name: "CConsoleFiles", path: "Sources/Tools/CConsoleFiles", exclude: ["console.js", "icon.svg", "style"]),
         Layer.tools.library(
             "InterlockConsole",
             [
-                "CConsoleFiles", "Controllers", "Summaries", "YAML", "Cryptography", "Differences", "Evidence", "Gate",
-                "HTML",
-                "HTTPServer", "InterlockAPI",
-                "InterlockClient",
-                "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Text",
+                "CConsoleFiles", "Cryptography", "Differences", "Evidence", "Gate", "HTML", "HTTPServer",
+                "InterlockAPI", "InterlockClient", "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
+                "Programs", "Providers", "Summaries", "Text", "YAML",
             ], settings: quickly),
         Layer.tools.library(
             "InterlockDemo",
@@ -210,14 +213,15 @@ let package = Package(
         Layer.tools.library(
             "InterlockPrices",
             [
-                "DevCluster", "Gate", "HTTP", "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockReports",
-                "JSON", "KubeCEL", "KubeCore", "Machines", "Text", "YAML", system,
+                "CDataFiles", "DevCluster", "Gate", "HTTP", "InterlockAPI", "InterlockCheck", "InterlockClient",
+                "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Text", "YAML", system,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockScan",
             [
-                "DevCluster", "Gate", "HTML", "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockPrices",
-                "InterlockReports", "JSON", "KubeClient", "KubeCore", "Machines", "Providers", "Text", "YAML",
+                "CDataFiles", "DevCluster", "Gate", "HTML", "InterlockAPI", "InterlockCheck", "InterlockClient",
+                "InterlockPrices", "InterlockReports", "JSON", "KubeClient", "KubeCore", "Machines", "Providers",
+                "Text", "YAML",
             ], settings: quickly),
         .executableTarget(
             name: "interlock",
@@ -332,9 +336,8 @@ let package = Package(
             "InterlockCheckTests",
             [
                 "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient",
-                "InterlockReports",
-                "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "RepositoryRoot", "ToolFixtures",
-                "YAML",
+                "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Previews",
+                "RepositoryRoot", "ToolFixtures", "YAML",
             ]),
         Layer.tools.tests(
             "InterlockClientTests",
@@ -361,8 +364,8 @@ let package = Package(
             "InterlockReportsTests",
             [
                 "Controllers", "DevCluster", "Differences", "Gate", "InterlockAPI", "InterlockClient",
-                "InterlockReports",
-                "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ToolFixtures",
+                "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Previews",
+                "ToolFixtures",
             ]),
         Layer.tools.tests(
             "InterlockScanTests",

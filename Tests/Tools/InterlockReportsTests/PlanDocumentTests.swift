@@ -6,6 +6,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Previews
 import Testing
 
 @testable import InterlockReports

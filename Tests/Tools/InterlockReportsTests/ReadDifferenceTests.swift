@@ -5,6 +5,7 @@ import InterlockTestKit
 import JSON
 import KubeClient
 import KubeCore
+import Previews
 import Testing
 
 @testable import InterlockClient

@@ -10,6 +10,9 @@ public struct TemporaryDenial: Sendable, Hashable {
         self.until = until
     }
 
+    /// The beginning of a held task's message.
+    package var beginning: String { "held" + (until.map { " until \($0)" } ?? "") }
+
     /// Nil where a rule denies the request itself.
     ///
     /// A freeze, a halt, a policy that has to be corrected, and a missing price of the existing pool are temporary.

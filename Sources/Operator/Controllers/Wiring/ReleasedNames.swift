@@ -1,4 +1,5 @@
-import JSON
+// Its public types were released as part of this module.
+@_exported import ClusterAccess
 
 // Earlier names, so that released code still compiles. The compiler offers to replace them.
 
@@ -7,19 +8,5 @@ extension InterlockController.Configuration {
     public var admissionTrialPeriod: Duration {
         get { admissionProbePeriod }
         set { admissionProbePeriod = newValue }
-    }
-}
-
-extension ExpectedAdmission {
-    @available(*, deprecated, renamed: "probedPolicy")
-    public var triedPolicy: String? {
-        get { probedPolicy }
-        set { probedPolicy = newValue }
-    }
-
-    @available(*, deprecated, renamed: "init(variants:probedPolicy:agentGroups:)")
-    @_disfavoredOverload
-    public init(variants: [[JSONValue]], triedPolicy: String? = nil, agentGroups: [String] = []) {
-        self.init(variants: variants, probedPolicy: triedPolicy, agentGroups: agentGroups)
     }
 }

@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Previews
 
 extension PlanFiles {
     /// What the policies of the files would stop and do if they were enforced.

@@ -3,6 +3,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Previews
 
 /// The tasks, pools and agents in the files of `plan`, or their policies.
 package struct PlanFiles: Sendable {

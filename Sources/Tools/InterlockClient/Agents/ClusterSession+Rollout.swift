@@ -1,4 +1,3 @@
-import Controllers
 import InterlockAPI
 import JSON
 import KubeClient

@@ -1,4 +1,4 @@
-import Controllers
+import ClusterAccess
 import Differences
 import Gate
 import InterlockAPI

@@ -1,4 +1,4 @@
-import Controllers
+import ClusterAccess
 import JSON
 import KubeCEL
 import KubeCore
@@ -109,10 +109,10 @@ enum Diagnosis {
         }
         let bundle = configuration["webhooks"]?[0]?[path: "clientConfig", "caBundle"]
         guard let left = WebhookManifests.timeLeft(ofBase64: bundle) else {
-            return [.problem("its configuration has no certificate", remedy: WebhookCertificate.remedy)]
+            return [.problem("its configuration has no certificate", remedy: CertificateRenewal.remedy)]
         }
-        let expiry = WebhookCertificate.message(timeLeft: left)
-        if left <= .zero { return [.problem(expiry, remedy: WebhookCertificate.remedy)] }
+        let expiry = CertificateRenewal.message(timeLeft: left)
+        if left <= .zero { return [.problem(expiry, remedy: CertificateRenewal.remedy)] }
         guard answer == .holds else {
             return [
                 .problem(
@@ -120,8 +120,8 @@ enum Diagnosis {
                     remedy: "make a pod of the controller ready, and let the API server reach its port 9443")
             ]
         }
-        guard isOwnCertificate || left > WebhookCertificate.renewalTime else {
-            return [.warning(expiry, remedy: WebhookCertificate.remedy)]
+        guard isOwnCertificate || left > CertificateRenewal.renewalTime else {
+            return [.warning(expiry, remedy: CertificateRenewal.remedy)]
         }
         return [.ok("it records who writes; \(expiry)")]
     }

@@ -1,4 +1,4 @@
-import Controllers
+import ClusterAccess
 import InterlockAPI
 
 extension Manifests {

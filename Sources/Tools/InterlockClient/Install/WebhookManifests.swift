@@ -1,4 +1,4 @@
-import Controllers
+import ClusterAccess
 import Cryptography
 import InterlockAPI
 import JSON
@@ -63,7 +63,7 @@ struct WebhookManifests: Sendable {
     private static func certificate(for host: String, keeping installed: JSONValue?) throws -> (JSONValue, Duration) {
         let earlier = text(ofBase64: installed?["ca.crt"])
         if let installed, earlier != nil, installed["tls.key"] != nil,
-            let left = timeLeft(ofBase64: installed["tls.crt"]), left > WebhookCertificate.renewalTime
+            let left = timeLeft(ofBase64: installed["tls.crt"]), left > CertificateRenewal.renewalTime
         {
             return (installed, left)
         }

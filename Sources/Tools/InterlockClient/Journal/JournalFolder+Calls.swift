@@ -1,7 +1,7 @@
-import Controllers
 import Evidence
 import InterlockAPI
 import KubeCore
+import OpenTelemetry
 
 extension JournalFolder {
     /// The calls of models and tools in the trace of a task, as its agent reported them: since the day before the task.

@@ -1,4 +1,3 @@
-import Controllers
 import Gate
 import InterlockAPI
 import KubeCore

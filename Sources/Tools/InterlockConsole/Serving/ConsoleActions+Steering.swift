@@ -1,4 +1,3 @@
-import Controllers
 import InterlockAPI
 import InterlockClient
 import KubeCore

@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Previews
 
 /// The key `outlook` of `plan -o json`: monthly cost, lease and budgets.
 extension PlanDocument {

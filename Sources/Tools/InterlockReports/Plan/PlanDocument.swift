@@ -1,10 +1,10 @@
-import Controllers
 import Differences
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Previews
 import Summaries
 
 /// The output of `plan`.

@@ -1,7 +1,7 @@
-import Controllers
 import InterlockAPI
 import JSON
 import KubeCore
+import Previews
 
 /// The output of `plan` about a policy, for programs.
 package enum PolicyPlanDocument {

@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Previews
 import Text
 
 /// The output of `plan` about a policy, for people.

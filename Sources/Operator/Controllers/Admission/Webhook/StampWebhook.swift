@@ -114,10 +114,10 @@ public final class StampWebhook: Service {
         // A certificate that cannot be read here has not been accepted for listening, either.
         guard let left = try? certificate?.timeLeft() else { return expiry.set(Double.nan) }
         expiry.set(Double(left.components.seconds))
-        guard left < WebhookCertificate.warningTime else { return warnedAt = nil }
+        guard left < CertificateRenewal.warningTime else { return warnedAt = nil }
         if let warnedAt, warnedAt - left < .seconds(3_600) { return }
         warnedAt = left
-        let message = "\(WebhookCertificate.message(timeLeft: left)); \(WebhookCertificate.remedy)"
+        let message = "\(CertificateRenewal.message(timeLeft: left)); \(CertificateRenewal.remedy)"
         logger.warning("\(message)")
         events?.record(
             ObservedEvent(

@@ -6,20 +6,21 @@ import KubeCore
 import KubeRuntime
 import Logging
 import Metrics
+import Previews
 import Providers
 
 /// Plans objects that are not written yet, with the same code as the controller and the data of a cluster.
-public struct PlanPreviewer: Sendable {
+package struct PlanPreviewer: Sendable {
     let context: ControllerContext
     let approvals: ApprovalVerifier
     let admission: AdmissionService
     let tasks: TaskReconciler
     private let requester: Requester
     /// What a verdict may miss, because the user may not read all namespaces; nil if nothing.
-    public let caveat: String?
+    package let caveat: String?
 
     /// Who asks for the changes.
-    public enum Requester: Sendable {
+    package enum Requester: Sendable {
         /// The user of the client, unless an existing object names somebody else.
         case caller(String)
         /// Another user, whatever the object says.
@@ -48,7 +49,7 @@ public struct PlanPreviewer: Sendable {
     ///   - expected: the admission policies without which no approval counts.
     ///   - namespace: the controller's.
     ///   - subject: the namespace of all objects to plan. With it, a role in that namespace is enough to read them.
-    public static func run<Result: Sendable>(
+    package static func run<Result: Sendable>(
         client: APIClient, requester: Requester, expected: ExpectedAdmission? = nil,
         namespace: String = "interlock-system", within subject: String? = nil,
         _ body: @Sendable (PlanPreviewer) async throws -> Result
@@ -83,10 +84,10 @@ public struct PlanPreviewer: Sendable {
     }
 
     /// For decisions on files.
-    public func snapshot() -> ClusterSnapshot { ClusterSnapshot(context.cluster) }
+    package func snapshot() -> ClusterSnapshot { ClusterSnapshot(context.cluster) }
 
     /// Plans an AgentTask, GPUNodePool or AgentConfig.
-    public func preview(_ object: JSONValue) async throws -> PlanPreview {
+    package func preview(_ object: JSONValue) async throws -> PlanPreview {
         switch object["kind"]?.stringValue {
         case AgentTask.kind.kind: try await preview(task: try AgentTask(json: object))
         case GPUNodePool.kind.kind: try await preview(guarded: GPUNodePool.self, object)

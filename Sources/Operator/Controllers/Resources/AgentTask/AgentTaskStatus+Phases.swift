@@ -108,8 +108,3 @@ extension AdmittedTarget {
         return resumed
     }
 }
-
-extension TemporaryDenial {
-    /// The beginning of a held task's message.
-    public var beginning: String { "held" + (until.map { " until \($0)" } ?? "") }
-}

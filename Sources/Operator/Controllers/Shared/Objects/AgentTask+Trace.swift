@@ -1,5 +1,8 @@
+import Cryptography
 import InterlockAPI
 import KubeCore
+import OpenTelemetry
+import Text
 
 extension AgentTask {
     /// The trace in which the agent asked for the task; nil if the task names none.
@@ -10,5 +13,12 @@ extension AgentTask {
     /// The trace of the task's life: the agent's, or one of its own.
     var traceID: String {
         agentTrace ?? TraceContext.identifier("\(metadata.uid)/Requested/\(metadata.generation)", digits: 32)
+    }
+}
+
+extension TraceContext {
+    /// Identifiers that follow from a text, so that a span which is sent twice is the same one.
+    static func identifier(_ text: String, digits: Int) -> String {
+        String(Hexadecimal.text(Digest.sha256(text.utf8)).prefix(digits))
     }
 }

@@ -1,10 +1,10 @@
-import Controllers
 import Differences
 import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Providers
 
 /// One agent: its rollout, its configuration, and what it has asked for.
 struct AgentPage {

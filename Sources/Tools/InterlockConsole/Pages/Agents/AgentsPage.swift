@@ -1,9 +1,9 @@
-import Controllers
 import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Providers
 
 /// All agents; those that need a person first.
 struct AgentsPage {

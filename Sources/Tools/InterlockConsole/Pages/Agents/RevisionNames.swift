@@ -1,5 +1,5 @@
-import Controllers
 import InterlockAPI
+import Providers
 
 /// Names an agent's revisions by their models, which people know, instead of by their hashes.
 struct RevisionNames {

@@ -1,8 +1,8 @@
-import Controllers
 import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Providers
 
 /// Promote, Roll back and Retry, each with what it will do.
 struct RolloutPanel {

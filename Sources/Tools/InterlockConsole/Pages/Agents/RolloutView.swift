@@ -1,7 +1,7 @@
-import Controllers
 import HTML
 import InterlockAPI
 import KubeCore
+import Providers
 
 /// Where the rollout of an agent's newest revision stands: weights, steps, metrics and evaluations.
 struct RolloutView {

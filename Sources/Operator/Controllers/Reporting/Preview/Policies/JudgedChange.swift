@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Previews
 
 /// The verdict of proposed policies on a task or an edit.
 struct JudgedChange: Sendable {

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Previews
 
 extension PlanPreviewer {
     /// Judges admitted tasks again, at the time of their admission.

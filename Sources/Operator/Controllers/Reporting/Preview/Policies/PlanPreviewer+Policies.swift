@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Previews
 
 extension PlanPreviewer {
     /// What these policies would stop and do, if they were enforced together in the place of those of the same name.
@@ -10,7 +11,7 @@ extension PlanPreviewer {
     /// - Parameters:
     ///   - since: changes that were admitted earlier are left out.
     ///   - progress: is called with the number of waiting changes that are planned, and of all.
-    public func previews(
+    package func previews(
         of policies: [GuardPolicy], since: Timestamp, progress: (Int, Int) -> Void = { _, _ in }
     ) async throws -> [PolicyPreview] {
         let now = context.now()

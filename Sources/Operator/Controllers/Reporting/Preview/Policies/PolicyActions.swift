@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Previews
 
 /// What an enforced policy would make Interlock do to the pools that it matches.
 struct PolicyActions {

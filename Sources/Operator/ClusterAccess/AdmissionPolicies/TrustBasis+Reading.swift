@@ -5,7 +5,7 @@ import Providers
 
 extension TrustBasis {
     /// Reads the policies from the API server and not from caches, for commands that run once.
-    static func now(
+    package static func now(
         expected: ExpectedAdmission?, namespace: String, at client: any ClusterClient
     ) async -> TrustBasis {
         guard let expected else { return .withoutPolicies }
@@ -31,7 +31,7 @@ extension TrustBasis {
         }
     }
 
-    static let withoutPolicies = TrustBasis.none(
+    package static let withoutPolicies = TrustBasis.none(
         reason: "no admission policies are configured that prove who wrote them")
 }
 
@@ -39,7 +39,7 @@ extension ExpectedAdmission {
     /// Why approvals do not count in a cluster now; nil if they do.
     ///
     /// - Parameter namespace: the controller's.
-    public func problem(in namespace: String, at client: any ClusterClient) async -> String? {
+    package func problem(in namespace: String, at client: any ClusterClient) async -> String? {
         guard case .none(let reason) = await TrustBasis.now(expected: self, namespace: namespace, at: client).trust
         else { return nil }
         return reason

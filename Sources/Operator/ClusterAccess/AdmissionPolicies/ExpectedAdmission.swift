@@ -23,21 +23,21 @@ public struct ExpectedAdmission: Sendable {
     /// controller restores limits without it.
     ///
     /// - Parameter mutates: whether it serves MutatingAdmissionPolicies.
-    func possible(mutates: Bool) -> [[ExpectedPolicy]] {
+    package func possible(mutates: Bool) -> [[ExpectedPolicy]] {
         variants.map { $0.compactMap(ExpectedPolicy.init).filter { $0.name != AdmissionManifests.limitsPolicy } }
             .filter { variant in !variant.isEmpty && (mutates || !variant.contains { $0.kind.isMutating }) }
     }
 }
 
 /// One expected policy or binding.
-struct ExpectedPolicy: Sendable, Hashable {
-    let kind: ResourceKind
-    let name: String
+package struct ExpectedPolicy: Sendable, Hashable {
+    package let kind: ResourceKind
+    package let name: String
     /// Normalized for the comparison (`NormalizedPolicySpec`).
-    let spec: JSONValue
+    package let spec: JSONValue
 
     /// Nil for an object of another kind.
-    init?(_ manifest: JSONValue) {
+    package init?(_ manifest: JSONValue) {
         let apiVersion = manifest["apiVersion"]?.stringValue
         let kind = manifest["kind"]?.stringValue
         guard let kind = ResourceKind.admissionKinds.first(where: { $0.apiVersion == apiVersion && $0.kind == kind }),
@@ -49,7 +49,7 @@ struct ExpectedPolicy: Sendable, Hashable {
     }
 
     /// `ValidatingAdmissionPolicy interlock-approvals`.
-    var title: String { "\(kind.kind) \(name)" }
+    package var title: String { "\(kind.kind) \(name)" }
 }
 
 extension ResourceKind {
@@ -58,18 +58,18 @@ extension ResourceKind {
             group: "admissionregistration.k8s.io", version: "v1", kind: kind, plural: plural, isNamespaced: false)
     }
 
-    static let validatingAdmissionPolicy = admission("ValidatingAdmissionPolicy", "validatingadmissionpolicies")
-    static let validatingAdmissionPolicyBinding = admission(
+    package static let validatingAdmissionPolicy = admission("ValidatingAdmissionPolicy", "validatingadmissionpolicies")
+    package static let validatingAdmissionPolicyBinding = admission(
         "ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings")
-    static let mutatingAdmissionPolicy = admission("MutatingAdmissionPolicy", "mutatingadmissionpolicies")
-    static let mutatingAdmissionPolicyBinding = admission(
+    package static let mutatingAdmissionPolicy = admission("MutatingAdmissionPolicy", "mutatingadmissionpolicies")
+    package static let mutatingAdmissionPolicyBinding = admission(
         "MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings")
 
     /// The kinds that `ExpectedAdmission` can contain.
-    static let admissionKinds = [
+    package static let admissionKinds = [
         validatingAdmissionPolicy, validatingAdmissionPolicyBinding, mutatingAdmissionPolicy,
         mutatingAdmissionPolicyBinding,
     ]
 
-    var isMutating: Bool { self == .mutatingAdmissionPolicy || self == .mutatingAdmissionPolicyBinding }
+    package var isMutating: Bool { self == .mutatingAdmissionPolicy || self == .mutatingAdmissionPolicyBinding }
 }

@@ -2,29 +2,36 @@ import JSON
 import KubeCore
 
 /// Whether the admission policies of a cluster are in force.
-enum EnforcementState: Sendable, Hashable {
+package enum EnforcementState: Sendable, Hashable {
     case inForce(PolicyVersions)
     case notInForce(PolicyMismatch)
 }
 
 /// Why the admission policies of a cluster are not in force.
-struct PolicyMismatch: Sendable, Hashable {
+package struct PolicyMismatch: Sendable, Hashable {
     /// The missing or altered object; nil if the reason is not about one object.
-    var kind: ResourceKind?
-    var name = ""
-    var uid = ""
+    package var kind: ResourceKind?
+    package var name = ""
+    package var uid = ""
     /// Without a full stop, because longer messages contain it.
-    var message: String
+    package var message: String
+
+    package init(kind: ResourceKind? = nil, name: String = "", uid: String = "", message: String) {
+        self.kind = kind
+        self.name = name
+        self.uid = uid
+        self.message = message
+    }
 }
 
 /// Compares a cluster's policies with the expected ones. Values in, values out.
-enum PolicyComparison {
-    static let remedy = "run interlock install --apply"
+package enum PolicyComparison {
+    package static let remedy = "run interlock install --apply"
 
     /// - Parameters:
     ///   - variants: sets of policies; one set in force is enough.
     ///   - found: returns the object of this kind and name; nil if there is none.
-    static func state(
+    package static func state(
         of variants: [[ExpectedPolicy]], found: (ExpectedPolicy) -> JSONValue?
     ) -> EnforcementState {
         var first: PolicyMismatch?

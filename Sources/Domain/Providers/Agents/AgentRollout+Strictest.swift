@@ -3,7 +3,7 @@ import KubeCore
 
 extension AgentRollout {
     /// A rollout that nothing passes which one of these would stop. Nil without any.
-    init?(strictestOf rollouts: [AgentRollout]) {
+    package init?(strictestOf rollouts: [AgentRollout]) {
         guard let first = rollouts.first else { return nil }
         self = first
         let plans = rollouts.map(\.steps).filter { !$0.isEmpty }

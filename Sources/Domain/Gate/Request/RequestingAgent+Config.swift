@@ -1,11 +1,10 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 
 extension RequestingAgent {
     /// The agent as it is admitted. If the current spec takes rights away, that counts at once.
-    public init(_ config: AgentConfig, admitted: AgentConfigSpec) {
+    package init(_ config: AgentConfig, admitted: AgentConfigSpec) {
         // A higher risk class counts when its release is complete.
         let riskClass = min(admitted.riskClass, config.status.rollout?.riskClass ?? admitted.riskClass)
         self.init(
@@ -15,7 +14,7 @@ extension RequestingAgent {
     }
 
     /// Whether `users` are the first of this agent, and wait for admission. They keep others out, and let no agent in.
-    var hasUnadmittedUsers: Bool {
+    package var hasUnadmittedUsers: Bool {
         guard users != nil, let spec else { return false }
         return spec["users"]?.arrayValue?.isEmpty ?? true
     }

@@ -4,8 +4,8 @@ import JSON
 ///
 /// Defaults are filled in. Null, empty lists and empty objects are removed, because in these kinds they mean the same
 /// as a missing field.
-enum NormalizedPolicySpec {
-    static func spec(of object: JSONValue) -> JSONValue {
+package enum NormalizedPolicySpec {
+    package static func spec(of object: JSONValue) -> JSONValue {
         var spec = object["spec"]?.objectValue ?? JSONObject()
         switch object["kind"]?.stringValue {
         case "ValidatingAdmissionPolicy": fill(&spec, key: "failurePolicy", value: "Fail")

@@ -7,22 +7,27 @@ import Providers
 /// created after it were created under these policies.
 ///
 /// It is in the controller's namespace: a user who can write there can replace the controller anyway.
-struct EnforcementRecord: Sendable, Hashable {
-    static let label = "interlock.dev/admission-record"
+package struct EnforcementRecord: Sendable, Hashable {
+    package static let label = "interlock.dev/admission-record"
 
-    let namespace: String
-    let versions: PolicyVersions
+    package let namespace: String
+    package let versions: PolicyVersions
+
+    package init(namespace: String, versions: PolicyVersions) {
+        self.namespace = namespace
+        self.versions = versions
+    }
 
     /// Each set of versions has its own record, which never changes.
-    var key: ObjectKey {
+    package var key: ObjectKey {
         let digits = versions.digest.split(separator: ":").last ?? ""
         return ObjectKey(namespace: namespace, name: "interlock-admission-\(digits.prefix(16))")
     }
 
-    var reference: ResourceReference { ResourceReference(kind: .configMap, key: key) }
+    package var reference: ResourceReference { ResourceReference(kind: .configMap, key: key) }
 
     /// - Parameter earlier: the proof of the versions that these replaced without a break. It goes on.
-    func manifest(continuing earlier: PoliciesInForce? = nil) -> JSONValue {
+    package func manifest(continuing earlier: PoliciesInForce? = nil) -> JSONValue {
         var data: JSONObject = [
             "policies": .string(versions.digest),
             "versions": .string(versions.all.map(\.line).joined(separator: "\n")),
@@ -42,7 +47,7 @@ struct EnforcementRecord: Sendable, Hashable {
     }
 
     /// Returns nil if the ConfigMap is not this record.
-    func policiesInForce(by configMap: JSONValue) -> PoliciesInForce? {
+    package func policiesInForce(by configMap: JSONValue) -> PoliciesInForce? {
         guard configMap[path: "data", "policies"]?.stringValue == versions.digest,
             configMap["immutable"]?.boolValue == true,
             let created = configMap[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
@@ -58,7 +63,7 @@ struct EnforcementRecord: Sendable, Hashable {
     }
 
     /// The proof in the record of other versions, if these versions replaced them without a break; nil otherwise.
-    func predecessor(in configMap: JSONValue) -> PoliciesInForce? {
+    package func predecessor(in configMap: JSONValue) -> PoliciesInForce? {
         guard let earlier = configMap[path: "data", "versions"]?.stringValue.flatMap(PolicyVersions.init(lines:)),
             versions.directlyFollow(earlier)
         else { return nil }

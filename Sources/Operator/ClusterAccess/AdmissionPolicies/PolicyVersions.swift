@@ -7,14 +7,14 @@ import KubeCore
 ///
 /// Only the API server writes UIDs and generations, and it never uses a UID again. Every change of a spec gets a new
 /// generation. So if a version is the same at two times, the spec was the same in between.
-struct PolicyVersion: Sendable, Hashable {
-    let kind: ResourceKind
-    let name: String
-    let uid: String
+package struct PolicyVersion: Sendable, Hashable {
+    package let kind: ResourceKind
+    package let name: String
+    package let uid: String
     /// The generation. Objects without one have their resource version, which changes with every write.
-    let version: String
+    package let version: String
 
-    init(_ expected: ExpectedPolicy, _ object: JSONValue) {
+    package init(_ expected: ExpectedPolicy, _ object: JSONValue) {
         self.init(expected.kind, name: expected.name, object: object)
     }
 
@@ -29,7 +29,7 @@ struct PolicyVersion: Sendable, Hashable {
     }
 
     /// Reads `line`.
-    init?(line: Substring) {
+    package init?(line: Substring) {
         let words = line.split(separator: " ", maxSplits: 3).map(String.init)
         guard words.count == 4, let kind = ResourceKind.admissionKinds.first(where: { $0.kind == words[0] }) else {
             return nil
@@ -41,7 +41,7 @@ struct PolicyVersion: Sendable, Hashable {
     }
 
     /// Whether this is `earlier`, or the very next spec of the same object.
-    func directlyFollows(_ earlier: PolicyVersion) -> Bool {
+    package func directlyFollows(_ earlier: PolicyVersion) -> Bool {
         guard kind == earlier.kind, name == earlier.name, uid == earlier.uid else { return false }
         if version == earlier.version { return true }
         guard let generation, let before = earlier.generation else { return false }
@@ -54,27 +54,27 @@ struct PolicyVersion: Sendable, Hashable {
     }
 
     /// Whether an object of the same name has this version and is not being deleted.
-    func matches(_ object: JSONValue) -> Bool {
+    package func matches(_ object: JSONValue) -> Bool {
         object[path: "metadata", "deletionTimestamp"] == nil && PolicyVersion(kind, name: name, object: object) == self
     }
 
-    var title: String { "\(kind.kind) \(name)" }
-    var line: String { "\(title) \(uid) \(version)" }
+    package var title: String { "\(kind.kind) \(name)" }
+    package var line: String { "\(title) \(uid) \(version)" }
 }
 
 /// The version of every policy and binding in a set.
-struct PolicyVersions: Sendable, Hashable {
-    let all: [PolicyVersion]
+package struct PolicyVersions: Sendable, Hashable {
+    package let all: [PolicyVersion]
     /// Identifies exactly these versions.
-    let digest: String
+    package let digest: String
 
-    init(_ versions: [PolicyVersion]) {
+    package init(_ versions: [PolicyVersion]) {
         all = versions.sorted { $0.line < $1.line }
         digest = ContentDigest.sha256(.array(all.map { .string($0.line) }))
     }
 
     /// Reads the `line` of each version.
-    init?(lines text: String) {
+    package init?(lines text: String) {
         let lines = text.split(separator: "\n")
         let versions = lines.compactMap(PolicyVersion.init(line:))
         guard versions.count == lines.count else { return nil }
@@ -85,7 +85,7 @@ struct PolicyVersions: Sendable, Hashable {
     /// of now. If both sets are right, nobody could write a false name in between.
     ///
     /// Mutating policies prove nothing, and added validating ones only refuse more.
-    func directlyFollow(_ earlier: PolicyVersions) -> Bool {
+    package func directlyFollow(_ earlier: PolicyVersions) -> Bool {
         let validating = earlier.all.filter { !$0.kind.isMutating }
         return !validating.isEmpty && validating.allSatisfy { old in all.contains { $0.directlyFollows(old) } }
     }

@@ -1,22 +1,21 @@
 import JSON
-import KubeCore
 
 /// What the status of a pod says about why it does not run.
-public struct PodState: Sendable {
+package struct PodState: Sendable {
     private let pod: JSONValue
 
-    public init(_ pod: JSONValue) { self.pod = pod }
+    package init(_ pod: JSONValue) { self.pod = pod }
 
-    public var name: String { pod[path: "metadata", "name"]?.stringValue ?? "" }
+    package var name: String { pod[path: "metadata", "name"]?.stringValue ?? "" }
 
     /// The statuses of its containers, init containers first.
-    var containers: [JSONValue] {
+    package var containers: [JSONValue] {
         ["initContainerStatuses", "containerStatuses"].flatMap { pod[path: "status", $0]?.arrayValue ?? [] }
     }
 
     /// The statuses that can have the result of a Job: without sidecars, which are stopped after it, and without init containers
     /// that only prepared it.
-    var programs: [JSONValue] {
+    package var programs: [JSONValue] {
         let sidecars = (pod[path: "spec", "initContainers"]?.arrayValue ?? [])
             .filter { $0["restartPolicy"] == "Always" }.compactMap { $0["name"] }
         let failed = (pod[path: "status", "initContainerStatuses"]?.arrayValue ?? []).filter { status in
@@ -26,7 +25,7 @@ public struct PodState: Sendable {
     }
 
     /// Why a container cannot start or was killed, or why no node takes the pod; nil if nothing is known to be wrong.
-    public var problem: String? {
+    package var problem: String? {
         for container in containers {
             if let waiting = container[path: "state", "waiting"],
                 !["ContainerCreating", "PodInitializing"].contains(waiting["reason"]?.stringValue ?? "")
@@ -42,7 +41,7 @@ public struct PodState: Sendable {
         return pod.condition("PodScheduled", is: .no)?.message
     }
 
-    var isReady: Bool { pod.isTrue(condition: "Ready") }
+    package var isReady: Bool { pod.isTrue(condition: "Ready") }
 
     /// Nil for a program that ended by itself: its exit code says that.
     private static func abnormalEnd(_ terminated: JSONValue?) -> String? {

@@ -7,7 +7,7 @@ import Providers
 /// The controllers' client for a real API server.
 public struct APIClusterClient: ClusterClient {
     /// The field manager of statuses.
-    static let manager = "interlock"
+    package static let manager = "interlock"
 
     private let client: APIClient
     /// Whether the writes are a user's. Unlike the controller's, they have to name their author.
@@ -18,7 +18,7 @@ public struct APIClusterClient: ClusterClient {
     }
 
     /// For the dry runs of a preview.
-    init(ofUser client: APIClient) {
+    package init(ofUser client: APIClient) {
         self.client = client
         isOfUser = true
     }

@@ -1,8 +1,8 @@
 import KubeCore
 
 /// What a person asks of a rollout, in an annotation of the AgentConfig.
-public struct RolloutCommand: Sendable, Hashable {
-    public enum Verb: String, Sendable, CaseIterable {
+package struct RolloutCommand: Sendable, Hashable {
+    package enum Verb: String, Sendable, CaseIterable {
         /// All sessions get the stable revision.
         case rollback
         /// Ends the current pause.
@@ -11,20 +11,20 @@ public struct RolloutCommand: Sendable, Hashable {
         case retry
     }
 
-    public let verb: Verb
+    package let verb: Verb
     /// The command is only about this revision.
-    public let revision: String
+    package let revision: String
     /// The annotation. The time in it makes each command different, so that each is carried out once.
-    public let text: String
+    package let text: String
 
-    public init(_ verb: Verb, revision: String, at now: Timestamp) {
+    package init(_ verb: Verb, revision: String, at now: Timestamp) {
         self.verb = verb
         self.revision = revision
         text = "\(verb) \(revision) \(now)"
     }
 
     /// Nil if the text is no command.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         let words = text.split(separator: " ", omittingEmptySubsequences: false)
         guard words.count == 3, let verb = Verb(rawValue: String(words[0])), text.utf8.count <= 512 else { return nil }
         self.verb = verb

@@ -3,22 +3,22 @@ import JSON
 import KubeCore
 
 /// Versions of the admission policies that have been in force without a break.
-struct PoliciesInForce: Sendable, Hashable {
-    let versions: PolicyVersions
+package struct PoliciesInForce: Sendable, Hashable {
+    package let versions: PolicyVersions
     /// By the API server's clock. Every API server enforced the policies at this time.
-    let since: Timestamp
+    package let since: Timestamp
     /// Changes after each break. An upgrade that replaces the versions directly is none.
-    let digest: String
+    package let digest: String
 
     /// - Parameter record: the UID of the `EnforcementRecord`. After a break there is a new one.
-    init(versions: PolicyVersions, since: Timestamp, record: String = "") {
+    package init(versions: PolicyVersions, since: Timestamp, record: String = "") {
         self.versions = versions
         self.since = since
         digest = ContentDigest.sha256([.string(versions.digest), .string(record)])
     }
 
     /// - Parameter digest: that of the versions that these replaced without a break.
-    init(versions: PolicyVersions, since: Timestamp, continuing digest: String) {
+    package init(versions: PolicyVersions, since: Timestamp, continuing digest: String) {
         self.versions = versions
         self.since = since
         self.digest = digest

@@ -21,7 +21,7 @@ public struct ShardMap: Sendable, Hashable {
         return Int(name.nameHash % UInt64(count))
     }
 
-    func shard(of key: ObjectKey) -> Int { shard(ofNamespace: key.namespace) }
+    package func shard(of key: ObjectKey) -> Int { shard(ofNamespace: key.namespace) }
 
     /// The leader-election lease of a shard. Shard 0 has the base name, so that a controller without shards is no
     /// special case.

@@ -1,16 +1,15 @@
 import InterlockAPI
 import KubeCore
-import Providers
 
 /// An admitted configuration, with the names by which a release knows it.
-struct AgentRevision: Sendable {
-    let spec: AgentConfigSpec
+package struct AgentRevision: Sendable {
+    package let spec: AgentConfigSpec
     /// Of its ConfigMap.
-    let name: String
+    package let name: String
     /// Digest of the model, prompt, tools and indexes. Their order does not count, so sorting them is no new attempt.
-    let content: String
+    package let content: String
 
-    init(_ spec: AgentConfigSpec, of agent: ObjectKey) {
+    package init(_ spec: AgentConfigSpec, of agent: ObjectKey) {
         self.spec = spec
         name = AgentDelivery(agent: agent, uid: "", admitted: spec).revisionKey.name
         var sorted = spec
