@@ -45,7 +45,18 @@ public final class LeapingClock: Clock, Sendable {
     public var time: Timestamp { start + now.offset }
 
     /// Jumps forward, and wakes all sleepers whose time has come.
-    public func advance(by duration: Duration) {
+    public func advance(by duration: Duration) { advanceWithoutWaiting(by: duration) }
+
+    /// Waits until the running controllers have seen all earlier writes, and then advances the clock.
+    ///
+    /// The compiler selects this overload in asynchronous code, so a test cannot omit the wait by accident.
+    package func advance(by duration: Duration) async throws {
+        try await ControllerCaches.catchUp()
+        advanceWithoutWaiting(by: duration)
+    }
+
+    /// Advances the clock even if a controller's caches are behind, to simulate time that passes while it works.
+    package func advanceWithoutWaiting(by duration: Duration) {
         let sleepers = state.withLock { state in
             state.leapt += duration
             return Array(state.sleepers.values)

@@ -14,15 +14,18 @@ extension TestCluster {
         clock: any Clock<Duration> = ContinuousClock(), now: @escaping @Sendable () -> Timestamp = { .systemNow() },
         logger: Logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }, _ body: () async throws -> Result
     ) async throws -> Result {
+        let caches = ControllerCaches(self.controller.sources, patience: patience)
         let controller = InterlockController(
-            access: access ?? self.controller.access, sources: self.controller.sources, events: self.controller.events,
+            access: access ?? self.controller.access, sources: caches, events: self.controller.events,
             configuration: configuration ?? standardConfiguration, clock: clock,
             now: now, logger: logger)
         let running = Task { await controller.run() }
         defer { running.cancel() }
         _ = await controller.waitUntilSynced()
         if configuration == nil, expectedAdmission != nil { try await expectApprovalsBelieved() }
-        let result = try await body()
+        let result = try await ControllerCaches.$running.withValue(ControllerCaches.running + [caches]) {
+            try await body()
+        }
         running.cancel()
         await running.value
         return result

@@ -20,8 +20,9 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     let logger: Logger
     let limits: InformerLimits
     let metrics: InformerMetrics
-    private let source: any ObjectSource
+    let source: any ObjectSource
     private let synced = SyncState()
+    private let isRunning = Atomic(false)
     // A mutex: written by the informer's task, read by health checks and decisions.
     private let lastContact = Mutex<Duration?>(nil)
     // A mutex, held while handlers run: a handler that is added later gets the existing objects before any change.
@@ -85,8 +86,16 @@ public final class Informer<Object: Sendable>: Service, Syncing {
 
     /// Follows the collection until the task is cancelled or the service group shuts down.
     public func run() async {
+        isRunning.store(true, ordering: .relaxed)
+        defer { isRunning.store(false, ordering: .relaxed) }
         await runUntilShutdown(source)
     }
+
+    /// Whether the informer has synced and is still running.
+    var isFollowing: Bool { hasSynced && isRunning.load(ordering: .relaxed) }
+
+    /// All objects, at a time when every handler has finished with them.
+    var deliveredObjects: [CachedObject<Object>] { handlers.withLock { _ in store.objects } }
 
     private func runUntilShutdown(_ source: some ObjectSource) async {
         await cancelWhenGracefulShutdown {

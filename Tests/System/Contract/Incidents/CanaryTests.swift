@@ -50,7 +50,7 @@ extension ContractSuite {
                 try await cluster.expect(AgentTask.self, key, to: "have a check that is \(phase.rawValue)") {
                     $0.status.checks.first?.phase == phase && $0.status.checks.first?.from != nil
                 }
-                fixture.clock.advance(by: leap)
+                try await fixture.clock.advance(by: leap)
             }
             let task = try await cluster.expectPhase(.rolledBack, of: key)
             #expect(task.status.message == "check errors failed: 0.04 is above 0.01; every change is rolled back")

@@ -58,7 +58,7 @@ extension ContractSuite {
             var spent = 0.0
             let end = ContinuousClock.now + .seconds(30)
             while ContinuousClock.now < end {
-                fixture.clock.advance(by: .seconds(60))
+                try await fixture.clock.advance(by: .seconds(60))
                 try await Task.sleep(for: .milliseconds(50))
                 let ledgers = try await fixture.sandbox.client.listAll(SpendLedger.kind).objects
                 spent = try ledgers.map { try SpendLedger(json: $0) }.filter { $0.metadata.name.hasPrefix(policy) }

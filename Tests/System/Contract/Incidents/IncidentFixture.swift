@@ -74,7 +74,7 @@ final class IncidentFixture {
     func ticking<Result>(_ body: () async throws -> Result) async throws -> Result {
         let ticking = Task { [clock] in
             while !Task.isCancelled {
-                clock.advance(by: .milliseconds(100))
+                clock.advanceWithoutWaiting(by: .milliseconds(100))
                 try await Task.sleep(for: .milliseconds(20))
             }
         }
@@ -92,7 +92,7 @@ final class IncidentFixture {
     ) async throws -> GPUNodePool {
         let end = clock.time + limit
         while true {
-            clock.advance(by: step)
+            try await clock.advance(by: step)
             // Nothing signals the end of a step, and most steps have no effect.
             for round in 0..<20 where round == 0 || !isDue() { try await Task.sleep(for: .milliseconds(5)) }
             guard let now = try await cluster.read(GPUNodePool.self, pool) else {

@@ -47,7 +47,7 @@ extension ContractSuite {
                 try await cluster.expect(AgentTask.self, key, to: "have a check that is \(phase.rawValue)") {
                     $0.status.checks.first?.phase == phase && $0.status.checks.first?.from != nil
                 }
-                fixture.clock.advance(by: leap)
+                try await fixture.clock.advance(by: leap)
             }
             let task = try await cluster.expectPhase(.rolledBack, of: key)
             #expect(

@@ -65,22 +65,22 @@ struct AccessReviewerTests {
     }
 
     @Test("an answer is cached for 30 seconds, for the same user, groups, verb and object")
-    func remembered() async {
+    func remembered() async throws {
         let reviewer = AccessReviewer(clock: clock)
         _ = await ask(reviewer)
         server.answer(["allowed": false])
-        clock.advance(by: .seconds(29))
+        try await clock.advance(by: .seconds(29))
         #expect(await ask(reviewer).authorCheck == .allowed)
         #expect(await ask(reviewer, Self.question("bob")).authorCheck != .allowed)
         #expect(await ask(reviewer, Self.question(verb: "breakglass")).authorCheck != .allowed)
-        clock.advance(by: .seconds(2))
+        try await clock.advance(by: .seconds(2))
         let revoked = await ask(reviewer)
         #expect(revoked.authorCheck == .refused("alice may not approve agenttasks here; RBAC has to grant that verb"))
         #expect(revoked.retryAfter == nil)
     }
 
     @Test("without an answer, the API server is asked again with back-off")
-    func unanswered() async {
+    func unanswered() async throws {
         let reviewer = AccessReviewer(clock: clock)
         server.answer(nil)
         var waits: [Duration] = []
@@ -95,7 +95,7 @@ struct AccessReviewerTests {
             let asked = server.asked.count
             #expect(await ask(reviewer).authorCheck == answer.authorCheck)
             #expect(server.asked.count == asked)
-            clock.advance(by: wait)
+            try await clock.advance(by: wait)
         }
         #expect(waits == [1, 2, 4, 8, 16, 30, 30].map { Duration.seconds($0) })
         server.answer(["allowed": true])

@@ -30,7 +30,7 @@ struct StoredExplanationTests {
                 }
                 let plan = try #require(first.status.plan)
                 #expect(plan.explanation?.budgetsAt == stage.time.now)
-                stage.time.advance(by: 120)
+                try await stage.time.advance(by: 120)
                 // An edit that is no part of the plan makes the controller judge the task again.
                 try await stage.scenario.submit([.scale("h100", to: 6)]) { $0.spec.deadline = .hours(99) }
                 let second = try await stage.cluster.expect(AgentTask.self, key, to: "wait again") {

@@ -78,10 +78,10 @@ struct AdmissionPolicyMonitorTests {
             monitor, clock in
             let versions = PolicyFixture.versions()
             #expect(monitor.graceLeft(for: versions) == .seconds(5))
-            clock.advance(by: .seconds(3))
+            try await clock.advance(by: .seconds(3))
             #expect(monitor.graceLeft(for: versions) == .seconds(2))
             #expect(monitor.graceLeft(for: PolicyFixture.versions(2)) == nil)
-            clock.advance(by: .seconds(3))
+            try await clock.advance(by: .seconds(3))
             #expect(monitor.graceLeft(for: versions) == .zero)
         }
     }
@@ -91,15 +91,15 @@ struct AdmissionPolicyMonitorTests {
         try await withMonitor(Self.served, until: { Self.reason($0).contains("just come into force") }) {
             monitor, clock in
             #expect(monitor.installationProblem?.contains("just come into force") == true)
-            clock.advance(by: .seconds(15))
+            try await clock.advance(by: .seconds(15))
             monitor.update()
             #expect(monitor.installationProblem == nil)
             // It serves the webhook also while approvals do not count.
-            clock.advance(by: .seconds(150))
+            try await clock.advance(by: .seconds(150))
             #expect(monitor.installationProblem == nil && Self.reason(monitor.trustBasis).contains("has not confirmed"))
         }
         try await withMonitor([:], until: { Self.reason($0).contains("is missing") }) { monitor, clock in
-            clock.advance(by: .seconds(15))
+            try await clock.advance(by: .seconds(15))
             monitor.update()
             #expect(monitor.installationProblem?.contains("test-approvals is missing") == true)
         }
@@ -109,9 +109,9 @@ struct AdmissionPolicyMonitorTests {
     func stale() async throws {
         let objects = Self.served.merging([.configMap: [Self.record]]) { $1 }
         try await withMonitor(objects, until: { $0.policies != nil }) { monitor, clock in
-            clock.advance(by: .seconds(150))
+            try await clock.advance(by: .seconds(150))
             #expect(Self.reason(monitor.trustBasis).isEmpty)
-            clock.advance(by: .seconds(1))
+            try await clock.advance(by: .seconds(1))
             #expect(
                 Self.reason(monitor.trustBasis).contains(
                     "has not confirmed the validatingadmissionpolicies for more than 150 s"))

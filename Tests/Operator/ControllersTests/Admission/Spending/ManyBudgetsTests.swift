@@ -34,7 +34,7 @@ struct ManyBudgetsTests {
                 }
                 #expect(ends == [.succeeded: 2, .denied: 4])
             }
-            stage.time.advance(by: 60)
+            try await stage.time.advance(by: 60)
             try await stage.withController {
                 for name in ["guard-2026-11", "narrow-2026-11"] {
                     let status = try await stage.expectCounted(name).status
@@ -74,7 +74,7 @@ struct ManyBudgetsTests {
                     try await stage.cluster.apply(
                         GPUNodePool.make("h100", in: Scenario.namespace) { $0.metadata.labels = labels("one") })
                     try await stage.cluster.expectReason("Ready", of: GPUNodePool.self, pool)
-                    stage.time.advance(by: 3_600)
+                    try await stage.time.advance(by: 3_600)
                     if isOfNamespace {
                         try await stage.cluster.createNamespace(Scenario.namespace, labels: labels("two"))
                     } else {
@@ -84,7 +84,7 @@ struct ManyBudgetsTests {
                     try await stage.cluster.expect(GuardPolicy.self, ObjectKey(name: "second"), to: "count the pool") {
                         $0.status.matchedPools == 1
                     }
-                    stage.time.advance(by: 2 * 3_600)
+                    try await stage.time.advance(by: 2 * 3_600)
                     // A new PriceBook causes all ledgers to be updated.
                     try await stage.cluster.apply(PriceBook.make("other", gpuClass: "another"))
                     #expect(try await stage.expectCounted("first-2026-11").status.spent == Money(160))
@@ -102,7 +102,7 @@ struct ManyBudgetsTests {
                 try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
                 try await stage.scenario.addPool("h100")
             }
-            stage.time.advance(by: 3_600)
+            try await stage.time.advance(by: 3_600)
             try await stage.cluster.apply(PriceBook.make(currency: "EUR"))
             try await stage.withController {
                 let ledger = try await stage.cluster.expect(

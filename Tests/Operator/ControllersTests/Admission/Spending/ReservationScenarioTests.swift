@@ -51,7 +51,7 @@ struct ReservationScenarioTests {
                 #expect(try await nodes(stage) == 17)
             }
             // The next update releases the reservations.
-            stage.time.advance(by: 60)
+            try await stage.time.advance(by: 60)
             try await stage.withController {
                 let ledger = try await stage.expectCounted()
                 #expect(ledger.status.reservations.isEmpty && ledger.status.reserved == .zero)

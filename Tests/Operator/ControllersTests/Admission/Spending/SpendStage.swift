@@ -16,7 +16,12 @@ final class StageTime: Sendable {
     init(_ text: String) { time = Mutex(Timestamp(parsing: text) ?? Timestamp(seconds: 0)) }
 
     var now: Timestamp { time.withLock { $0 } }
-    func advance(by seconds: Int64) { time.withLock { $0 = $0 + .seconds(seconds) } }
+
+    /// Waits until the running controller has seen all earlier writes, and then moves the clock.
+    func advance(by seconds: Int64) async throws {
+        try await ControllerCaches.catchUp()
+        time.withLock { $0 = $0 + .seconds(seconds) }
+    }
 }
 
 /// A scenario with a budget in the policy `guard`, and a clock of its own. A node costs 80 USD per hour.

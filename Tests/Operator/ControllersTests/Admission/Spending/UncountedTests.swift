@@ -35,7 +35,7 @@ struct UncountedTests {
                     GPUNodePool.make("a", in: Scenario.namespace, floor: 0) { $0.spec.ceiling = 10 })
                 try await stage.cluster.expectReason("Ready", of: GPUNodePool.self, stage.scenario.key("a"))
                 #expect(try await lease(stage, "one") == .succeeded)
-                stage.time.advance(by: 230)
+                try await stage.time.advance(by: 230)
                 if isReleased {
                     try await release(stage, "one")
                 } else {
@@ -48,19 +48,17 @@ struct UncountedTests {
                         GPUNodePool.make("a", in: Scenario.namespace, floor: 0) { $0.spec.ceiling = 10 })
                     try await stage.cluster.expectReason("Ready", of: GPUNodePool.self, pool)
                 }
-                stage.time.advance(by: 30)
+                try await stage.time.advance(by: 30)
                 #expect(try await lease(stage, "two") == .denied)
                 let messages = try await stage.cluster.read(AgentTask.self, stage.scenario.key("two"))?
                     .status.verdict?.rules.map(\.message)
-                // A deleted pool counts until the controller has seen the deletion, which may be after the clock has
-                // moved.
                 #expect(
-                    messages?.contains { $0.contains("51.12 are spent") || $0.contains("53.34 are spent") } == true,
+                    messages?.contains { $0.contains("51.12 are spent") } == true,
                     "\(messages ?? [])")
             }
             // After a restart, the pools themselves show the usage.
             guard isReleased else { return }
-            stage.time.advance(by: 30)
+            try await stage.time.advance(by: 30)
             let phase = try await stage.withController { try await lease(stage, "three") }
             #expect(phase == .denied)
         }

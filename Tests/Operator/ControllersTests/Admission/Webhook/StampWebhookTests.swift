@@ -50,7 +50,7 @@ struct StampWebhookTests {
         func letTimePass(until isMet: () -> Bool) async throws {
             while !isMet() {
                 try Task.checkCancellation()
-                clock.advance(by: .seconds(2))
+                try await clock.advance(by: .seconds(2))
                 await Task.yield()
             }
         }

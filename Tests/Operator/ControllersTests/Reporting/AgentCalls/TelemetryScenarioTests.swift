@@ -58,7 +58,7 @@ struct TelemetryScenarioTests {
             }
             // Ledgers are counted each minute, and when a controller starts.
             for _ in 0..<2 {
-                stage.time.advance(by: 90)
+                try await stage.time.advance(by: 90)
                 try await stage.withController { _ = try await stage.expectCounted() }
             }
             try await stage.withController {

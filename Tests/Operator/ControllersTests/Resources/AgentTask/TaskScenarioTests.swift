@@ -380,7 +380,7 @@ struct TaskScenarioTests {
                 try await scenario.cluster.expect(AgentTask.self, key, to: "have alice's approval") {
                     $0.status.approvals?.needed.first?.have == 1
                 }
-                clock.advance(by: .seconds(4 * 3600))
+                try await clock.advance(by: .seconds(4 * 3600))
                 try await scenario.approve(key, by: "bob", digest: digest)
                 let task = try await scenario.cluster.expect(AgentTask.self, key, to: "have bob's approval only") {
                     $0.status.approvals?.given.first { $0.by == "bob" }?.counts == true

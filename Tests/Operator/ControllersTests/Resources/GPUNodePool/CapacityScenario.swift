@@ -86,7 +86,7 @@ struct CapacityScenario: Sendable {
     }
 
     /// Lets so much time be over at once.
-    func skip(_ duration: Duration) { clock.advance(by: duration) }
+    func skip(_ duration: Duration) async throws { try await clock.advance(by: duration) }
 
     func karpenterPool(_ replicas: Int) -> GPUNodePool {
         GPUNodePool.make("gpus", in: Scenario.namespace, floor: 0) { pool in

@@ -33,7 +33,7 @@ struct ScheduleScenarioTests {
         try await ObjectScenario.run { objects in
             try await objects.cluster.apply(schedule { $0.successfulTasksHistoryLimit = 1 })
             for run in 1...3 {
-                objects.clock.advance(by: .seconds(3_600))
+                try await objects.clock.advance(by: .seconds(3_600))
                 let status = try await objects.cluster.expect(
                     ScheduledTask.self, objects.scenario.key("hourly"), to: "have a successful task"
                 ) { [clock = objects.clock] in
@@ -130,13 +130,13 @@ struct ScheduleScenarioTests {
                 $0.successfulTasksHistoryLimit = 0
                 $0.taskTemplate.spec.lease = .hours(9)
             }
-            objects.clock.advance(by: .seconds(3 * 3_600))
+            try await objects.clock.advance(by: .seconds(3 * 3_600))
             _ = try await objects.cluster.expect(ScheduledTask.self, objects.scenario.key("hourly"), to: "succeed") {
                 $0.status.lastSuccessfulTime != nil
             }
             #expect(try await tasks(objects).count == 1)
             #expect(try await objects.scenario.admittedReplicas() == 3)
-            objects.clock.advance(by: .seconds(10 * 3_600))
+            try await objects.clock.advance(by: .seconds(10 * 3_600))
             let key = objects.scenario.key(ScheduleMachine.name(of: "hourly", at: due))
             _ = try await objects.cluster.expectObject(AgentTask.kind, key, to: "be deleted") { $0 == nil }
         }
@@ -147,7 +147,7 @@ struct ScheduleScenarioTests {
         try await ObjectScenario.run { objects in
             let name = ScheduleMachine.name(of: "hourly", at: try await once(objects))
             try await objects.scenario.submit([.scale("h100", to: 2)], as: name)
-            objects.clock.advance(by: .seconds(3 * 3_600))
+            try await objects.clock.advance(by: .seconds(3 * 3_600))
             let object = try await objects.cluster.expectReason(
                 "Refused", of: ScheduledTask.self, objects.scenario.key("hourly"))
             #expect(object.status.message?.contains("\(name) exists and is not of this schedule") == true)

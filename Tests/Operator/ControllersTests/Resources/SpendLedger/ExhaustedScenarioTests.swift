@@ -27,7 +27,7 @@ struct ExhaustedScenarioTests {
             }
             // The price rises, and exceeds the budget.
             try await stage.cluster.apply(PriceBook.make(hourly: "40"))
-            stage.time.advance(by: 3 * 3_600)
+            try await stage.time.advance(by: 3 * 3_600)
             try await stage.withController {
                 let held = try await stage.cluster.expect(GPUNodePool.self, pool, to: "have a scale-down") {
                     !$0.status.scaleDowns.isEmpty
@@ -40,42 +40,87 @@ struct ExhaustedScenarioTests {
 
     @Test("usage without a known price, also of deleted pools, is counted as soon as there is a price")
     func weekend() async throws {
-        try await SpendStage.open(at: "2026-11-20T17:00:00Z") { stage in
-            try await stage.withController {
-                try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
-                try await stage.scenario.addPool("a")
-                try await stage.scenario.addPool("b", floor: 1)
-                var book = PriceBook.make()
-                let end = stage.time.now + .seconds(3_600)
-                book.spec.prices[0].until = end
-                try await stage.cluster.apply(book)
-                stage.time.advance(by: 3_600)
-                for name in ["a", "b"] {
-                    stage.time.advance(by: 86_400)
-                    try await delete(name, stage)
-                }
-                stage.time.advance(by: 3_600)
-                var next = book.spec.prices[0]
-                (next.from, next.until, next.hourly) = (end, nil, Money(20))
-                book.spec.prices.append(next)
-                try await stage.cluster.apply(book)
-                let ledger = try await stage.expectCounted()
-                // Three nodes for an hour at 80, two for a day at 160, and one for two days.
-                #expect(ledger.status.spent == Money(3 * 80 + 2 * 24 * 160 + 48 * 160))
+        try await SpendStage.open(at: Self.friday) { stage in
+            try await stage.withController { try await playWeekend(stage) }
+        }
+    }
+
+    @Test("the clock waits for a late watch of prices, so that no usage is counted at a price that has ended")
+    func lateWatch() async throws {
+        try await SpendStage.open(at: Self.friday) { direct in
+            try await LatePriceWatch.run(on: direct.cluster) { watch, cluster in
+                let stage = SpendStage(scenario: Scenario(cluster: cluster), time: direct.time)
+                try await stage.withController { try await playWeekend(stage, watch: watch) }
             }
         }
     }
 
-    /// Returns when the controller has seen the deletion.
+    @Test("the clock does not move while the controller has not seen a write")
+    func stuckWatch() async throws {
+        try await SpendStage.open(at: Self.friday) { stage in
+            try await LatePriceWatch.run(on: stage.cluster) { watch, cluster in
+                var impatient = cluster
+                impatient.patience = .seconds(1)
+                let start = stage.time.now
+                try await impatient.withController(now: { stage.time.now }) {
+                    watch.delay(.untilReleased)
+                    try await cluster.apply(PriceBook.make())
+                    await #expect(throws: UnmetExpectation.self) { try await stage.time.advance(by: 3_600) }
+                    #expect(stage.time.now == start)
+                }
+            }
+        }
+    }
+
+    private static let friday: String = "2026-11-20T17:00:00Z"
+
+    /// The price ends after an hour, a pool is deleted on each of the next two days, and then a new price is added.
+    ///
+    /// - Parameter watch: delays the end of the price, and has the ledger updated after the first day.
+    private func playWeekend(_ stage: SpendStage, watch: LatePriceWatch? = nil) async throws {
+        try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
+        try await stage.scenario.addPool("a")
+        try await stage.scenario.addPool("b", floor: 1)
+        var book = PriceBook.make()
+        let end = stage.time.now + .seconds(3_600)
+        book.spec.prices[0].until = end
+        watch?.delay(.untilListed)
+        try await stage.cluster.apply(book)
+        try await stage.time.advance(by: 3_600)
+        try await stage.time.advance(by: 86_400)
+        if let watch {
+            try await updateLedger(stage)
+            watch.release()
+        }
+        try await delete("a", stage)
+        try await stage.time.advance(by: 86_400)
+        try await delete("b", stage)
+        try await stage.time.advance(by: 3_600)
+        var next = book.spec.prices[0]
+        (next.from, next.until, next.hourly) = (end, nil, Money(20))
+        book.spec.prices.append(next)
+        try await stage.cluster.apply(book)
+        let ledger = try await stage.expectCounted()
+        // Three nodes for an hour at 80, two for a day at 160, and one for two days.
+        #expect(ledger.status.spent == Money(3 * 80 + 2 * 24 * 160 + 48 * 160))
+    }
+
+    /// Edits the budget, and waits until the ledger has counted up to now or reports that it cannot.
+    private func updateLedger(_ stage: SpendStage) async throws {
+        var budget = Budget()
+        (budget.currency, budget.maxMonthly) = ("USD", Money(2_000_000))
+        try await stage.cluster.apply(GuardPolicy.make("guard") { [budget] in $0.budget = budget })
+        let now = stage.time.now
+        try await stage.cluster.expect(SpendLedger.self, ObjectKey(name: "guard-2026-11"), to: "be updated") {
+            $0.status.through == now
+                || $0.status.conditions[ConditionType.ready]?.message.contains("is not counted yet") == true
+        }
+    }
+
     private func delete(_ name: String, _ stage: SpendStage) async throws {
         let key = stage.scenario.key(name)
         let uid = try #require(try await stage.cluster.read(GPUNodePool.self, key)?.metadata.uid)
         try await stage.cluster.access.delete(
             ResourceReference(kind: GPUNodePool.kind, key: key), uid: uid, resourceVersion: nil)
-        // The controller sees this pool after the deletion.
-        try await stage.cluster.apply(GPUNodePool.make("after-\(name)", in: Scenario.namespace))
-        _ = try await stage.cluster.expect(
-            GPUNodePool.self, stage.scenario.key("after-\(name)"), to: "be reconciled"
-        ) { $0.status.observedGeneration == $0.metadata.generation }
     }
 }

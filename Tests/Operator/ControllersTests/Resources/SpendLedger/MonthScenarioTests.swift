@@ -15,7 +15,7 @@ struct MonthScenarioTests {
             func pass(days: Int64 = 0, hours: Int64 = 0, _ action: () async throws -> Void = {}) async throws
                 -> SpendLedger
             {
-                stage.time.advance(by: days * 86_400 + hours * 3_600)
+                try await stage.time.advance(by: days * 86_400 + hours * 3_600)
                 return try await stage.withController {
                     let ledger = try await stage.expectCounted()
                     try await action()

@@ -61,13 +61,13 @@ struct RunningScenario: Sendable {
     /// Lets time pass, and waits for the count that follows.
     @discardableResult
     func pass(seconds: Int64, in month: String = "2099-04") async throws -> SpendLedger {
-        stage.time.advance(by: seconds)
+        try await stage.time.advance(by: seconds)
         let name = "guard-\(month)"
         // The reconciler may begin its wait only after a leap.
         return try await withThrowingTaskGroup(of: Void.self) { [clock] group in
             group.addTask {
                 while true {
-                    clock.advance(by: .seconds(61))
+                    clock.advanceWithoutWaiting(by: .seconds(61))
                     try await ContinuousClock().sleep(for: .seconds(1))
                 }
             }

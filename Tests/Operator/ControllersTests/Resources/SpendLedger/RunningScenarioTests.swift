@@ -93,7 +93,7 @@ struct RunningScenarioTests {
                     spec.budget?.maxDaily = Money(400)
                 }
                 try await scenario.stage.expectCounted("guard-2099-04")
-                scenario.stage.time.advance(by: 120)
+                try await scenario.stage.time.advance(by: 120)
                 var pool = scenario.capacity.plainPool(8)
                 (pool.spec.sizeIn, pool.spec.provider.none) = (.gpus, nil)
                 pool.spec.provider.nodePool = NodePoolReference(name: "team")

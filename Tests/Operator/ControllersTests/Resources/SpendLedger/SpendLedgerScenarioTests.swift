@@ -20,7 +20,7 @@ struct SpendLedgerScenarioTests {
             }
             // An hour, two days and a minute without a controller.
             for seconds in [3_600, 172_800, 60] as [Int64] {
-                stage.time.advance(by: seconds)
+                try await stage.time.advance(by: seconds)
                 try await stage.withController {
                     try await stage.expectCounted()
                     try await stage.expectCounted("interlock-all-2026-11")
@@ -54,7 +54,7 @@ struct SpendLedgerScenarioTests {
                     ) { $0.status.hourlyCost == Money(hourly) }
                 }
                 try await expectCost(160)
-                stage.time.advance(by: 3_600)
+                try await stage.time.advance(by: 3_600)
                 // Any reconcile that reads the prices updates all pools.
                 try await stage.scenario.addPool("other")
                 try await expectCost(320)
@@ -69,7 +69,7 @@ struct SpendLedgerScenarioTests {
                 try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
                 try await stage.scenario.addPool("h100")
             }
-            stage.time.advance(by: 600)
+            try await stage.time.advance(by: 600)
             try await stage.withController { _ = try await stage.expectCounted() }
             let before = try #require(try await stage.ledger())
             let access = FaultyAccess(stage.cluster.controller.access)
@@ -100,7 +100,7 @@ struct SpendLedgerScenarioTests {
                     SpendLedger.self, ObjectKey(name: "guard-2026-12"), to: "be there"
                 ) { $0.spec.policy == "guard" }
             }
-            stage.time.advance(by: 2 * 3_600)
+            try await stage.time.advance(by: 2 * 3_600)
             try await stage.withController {
                 try await stage.expectCounted("guard-2026-12")
                 let end = try #require(Timestamp(parsing: "2026-11-30T23:00:00Z"))
@@ -123,7 +123,7 @@ struct SpendLedgerScenarioTests {
                 try await stage.scenario.addPool("h100")
             }
             // 160 an hour.
-            stage.time.advance(by: 12 * 3_600)
+            try await stage.time.advance(by: 12 * 3_600)
             try await stage.withController {
                 let half = try await stage.expectCounted()
                 #expect(half.status.alerts.map(\.percent) == [50])
@@ -149,7 +149,7 @@ struct SpendLedgerScenarioTests {
             }
             // The price rises, and exceeds the budget.
             try await stage.cluster.apply(PriceBook.make(hourly: "40"))
-            stage.time.advance(by: 20 * 3_600)
+            try await stage.time.advance(by: 20 * 3_600)
             try await stage.withController {
                 let ledger = try await stage.expectCounted()
                 #expect(ledger.status.conditions["Exhausted"]?.status == .yes)

@@ -154,7 +154,7 @@ struct AttackFixture: Sendable {
 
     /// Advances the controller's clock, and lets it check the waiting object again.
     func pass(_ duration: Duration) async throws {
-        clock.leap(by: duration)
+        try await clock.leap(by: duration)
         try await touch()
     }
 

@@ -1,3 +1,4 @@
+import InterlockTestKit
 import KubeCore
 import KubeRuntime
 import Synchronization
@@ -16,7 +17,11 @@ final class LeapingClock: Clock, Sendable {
     /// The time of day.
     var time: Timestamp { .systemNow() + ahead.withLock { $0 } }
 
-    func leap(by duration: Duration) { ahead.withLock { $0 += duration } }
+    /// Waits until the running controller has seen all earlier writes, and then moves the clock.
+    func leap(by duration: Duration) async throws {
+        try await ControllerCaches.catchUp()
+        ahead.withLock { $0 += duration }
+    }
 
     func sleep(until deadline: Instant, tolerance: Duration?) async throws {
         try await ContinuousClock().sleep(for: now.duration(to: deadline), tolerance: tolerance)

@@ -89,14 +89,14 @@ struct SpendLife {
         }
         // Delayed writes of this run arrive in the next one.
         while witness.lateWrites > 0, witness.lateWrites > fate.lateWrites { await witness.release() }
-        pass()
+        try await pass()
     }
 
     /// Reconciles everything once more. No stale reservation may remain.
     private mutating func end() async throws {
         for round in 1...2 {
             enter("the end, \(round)")
-            stage.time.advance(by: 61)
+            try await stage.time.advance(by: 61)
             witness.record(mayRise: true) { _ in }
             try await withController(ControllerFate(at: .max, .before)) { [witness] in
                 try await witness.expect("everything to be settled") { $0.isSettled && $0.isCounted }
@@ -109,7 +109,7 @@ struct SpendLife {
     private func enter(_ place: String) { witness.enter("seed \(seed), \(place) at \(stage.time.now)") }
 
     /// Moves the clock, mostly forwards. Leases that should end meanwhile do not end.
-    private mutating func pass() {
+    private mutating func pass() async throws {
         var gap = Self.gaps.randomElement(using: &random) ?? 1
         // Writes that are under way contain the present time.
         if witness.lateWrites > 0 {
@@ -124,7 +124,7 @@ struct SpendLife {
             model.price(at: before + gap) > model.price(at: before)
                 || model.isBeyond || model.pools.values.contains { $0.leases.contains { $0.until < outlived } }
         }
-        stage.time.advance(by: gap)
+        try await stage.time.advance(by: gap)
         witness.record(mayRise: mayRise) { $0.tally.clocksBack += gap < 0 ? 1 : 0 }
     }
 

@@ -61,7 +61,7 @@ struct ReleaseStoryTests {
                 var sessions: [Session] = []
                 for (weight, write) in zip(Self.weights, crashes) {
                     try await release.survive(write, until: weight)
-                    clock.advance(by: .seconds(121))
+                    try await clock.advance(by: .seconds(121))
                     let pointer = try await release.pointer()
                     Self.check(sessions, pointer)
                     let started = clock.time.description
@@ -73,7 +73,7 @@ struct ReleaseStoryTests {
                     let share = added.count { $0.revision == Self.revision(good) }
                     #expect(abs(share - weight * 100) <= 100, "\(share) of 10000 sessions at \(weight)%")
                     sessions += added
-                    clock.advance(by: .seconds(700))
+                    try await clock.advance(by: .seconds(700))
                 }
                 try await release.run {
                     try await scenario.cluster.expectReason("Delivered", of: AgentConfig.self, Self.agent)
@@ -82,7 +82,7 @@ struct ReleaseStoryTests {
 
                 try await scenario.cluster.apply(bad)
                 try await release.survive(1, until: 5)
-                clock.advance(by: .seconds(begin + 5_460 - clock.time.microseconds / 1_000_000))
+                try await clock.advance(by: .seconds(begin + 5_460 - clock.time.microseconds / 1_000_000))
                 try await release.run {
                     let back = try await scenario.cluster.expectReason("RolledBack", of: AgentConfig.self, Self.agent)
                     let rollout = try #require(back.status.rollout)

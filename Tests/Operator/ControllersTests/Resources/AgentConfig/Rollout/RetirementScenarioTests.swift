@@ -20,7 +20,7 @@ struct RetirementScenarioTests {
             try await objects.cluster.edit(AgentConfig.self, agent, ["spec": ["model": "small-3"]])
             let delivered = try await objects.cluster.expectReason("Delivered", of: AgentConfig.self, agent)
             #expect(delivered.status.unused.isEmpty)
-            objects.clock.advance(by: .seconds(3 * 3_600))
+            try await objects.clock.advance(by: .seconds(3 * 3_600))
             try await objects.cluster.expect(AgentConfig.self, agent, to: "name the model") {
                 $0.status.unused.contains { $0.kind == .model && $0.name == "large-1" }
             }

@@ -43,7 +43,7 @@ struct RolloutScenarioTests {
             let canary = try await pointer(checks, agent)
             #expect(canary?["stable"] == first && canary?["weight"] == "20")
             checks.prometheus.answer(.value("0.5"))
-            checks.clock.advance(by: .seconds(200))
+            try await checks.clock.advance(by: .seconds(200))
             let back = try await cluster.expectReason("RolledBack", of: AgentConfig.self, agent)
             #expect(back.status.message?.contains("errors: 0.5 is above 0.01") == true)
             #expect(try await pointer(checks, agent)?["stable"] == first)
@@ -56,7 +56,7 @@ struct RolloutScenarioTests {
             try await cluster.expect(AgentConfig.self, agent, to: "be measured") {
                 $0.status.rollout?.metrics.first?.phase == .pending || $0.status.rollout?.metrics.isEmpty == true
             }
-            checks.clock.advance(by: .seconds(300))
+            try await checks.clock.advance(by: .seconds(300))
             try await cluster.expect(AgentConfig.self, agent, to: "pass") {
                 $0.status.rollout?.metrics.first?.phase == .passing
             }
@@ -84,7 +84,7 @@ struct RolloutScenarioTests {
             checks.prometheus.answer(.empty)
             try await checks.cluster.edit(AgentConfig.self, agent, Self.change("Be careful."))
             try await checks.cluster.expectReason("RolloutPaused", of: AgentConfig.self, agent)
-            checks.clock.advance(by: .seconds(200))
+            try await checks.clock.advance(by: .seconds(200))
             try await checks.cluster.expect(AgentConfig.self, agent, to: "have no data") {
                 $0.status.rollout?.metrics.first?.phase == .unknown
             }

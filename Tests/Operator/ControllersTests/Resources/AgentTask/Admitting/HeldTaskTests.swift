@@ -31,7 +31,7 @@ struct HeldTaskTests {
             let end = try #require(policy.spec.freeze.first?.end)
             #expect(held.status.message?.hasPrefix("held until \(end): policy guard allows no change") == true)
             #expect(held.trueConditions == [ConditionType.reconciling])
-            world.clock.advance(by: .seconds(7_200))
+            try await world.clock.advance(by: .seconds(7_200))
             #expect(try await world.cluster.expectPhase(.succeeded, of: key).status.held == false)
         }
     }

@@ -75,8 +75,10 @@ struct CheckScenario: Sendable {
     /// The controller may just be setting a timer by the earlier time. It would then sleep for a minute, so a change of
     /// the task wakes it.
     func advance(by duration: Duration, of key: ObjectKey) async throws {
+        // Before the read, so that a write during the wait does not count as progress.
+        try await ControllerCaches.catchUp()
         let before = try await cluster.read(AgentTask.self, key)?.metadata.resourceVersion
-        clock.advance(by: duration)
+        clock.advanceWithoutWaiting(by: duration)
         var soon = cluster
         soon.patience = .seconds(1)
         do {

@@ -115,7 +115,7 @@ struct JobLifeTests {
             ]) { ($0.spec.onFailure, $0.spec.deadline) = (.rollback, .hours(1)) }
             let name = try await running(objects, key, generation: 1)
             try await objects.open(.job, .configMap) { $0.halt = true }
-            objects.clock.advance(by: .seconds(3_601))
+            try await objects.clock.advance(by: .seconds(3_601))
             let held = try await objects.cluster.expect(AgentTask.self, key, to: "have a rollback that is held") {
                 $0.status.phase == .rollingBack && $0.status.message?.contains("held: ") == true
             }

@@ -127,7 +127,7 @@ struct JobScenarioTests {
             try await objects.cluster.expect(AgentTask.self, key, to: "have started the Job") {
                 $0.status.steps.last?.startedAt != nil
             }
-            objects.clock.advance(by: .seconds(18_001))
+            try await objects.clock.advance(by: .seconds(18_001))
             let task = try await objects.cluster.expectPhase(.failed, of: key)
             #expect(
                 task.status.message?.contains("had no result within 5h, so the changes stay until a person decides")

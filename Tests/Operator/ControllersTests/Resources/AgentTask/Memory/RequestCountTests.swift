@@ -107,7 +107,7 @@ struct RequestCountTests {
             try await cluster.withController { try await scenario.setUp() }
             let access = requests.access(to: cluster.controller.access) { moment, call in
                 if moment == .after, case .merge(let object, _) = call, object.kind == AgentTask.kind {
-                    clock.advance(by: .moment)
+                    clock.advanceWithoutWaiting(by: .moment)
                 }
             }
             try await cluster.withController(access: access, now: { clock.time }) {
@@ -184,7 +184,7 @@ struct RequestCountTests {
                 return try await cluster.expectPhase(.awaitingApproval, of: key)
             }
             // A new controller plans each task again, and remembers nothing.
-            clock.advance(by: .seconds(120))
+            try await clock.advance(by: .seconds(120))
             let dryRuns = AsyncStream<Void>.makeStream()
             let access = requests.access(to: cluster.controller.access) { moment, call in
                 if moment == .after, call.key == scenario.pool, !call.isWrite { dryRuns.continuation.yield() }

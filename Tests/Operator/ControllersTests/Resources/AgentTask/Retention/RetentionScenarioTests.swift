@@ -5,7 +5,6 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Providers
-import Synchronization
 import Testing
 
 @Suite("Ended tasks that a policy deletes")
@@ -14,8 +13,8 @@ struct RetentionScenarioTests {
 
     private final class Stage: Sendable {
         let scenario: Scenario
-        // A mutex: the test moves the time that the controller reads.
-        let ahead: Mutex<Duration> = Mutex(.zero)
+        /// Only for the time of day; delays use the real clock.
+        let clock: LeapingClock = LeapingClock()
 
         init(_ scenario: Scenario) { self.scenario = scenario }
 
@@ -26,7 +25,7 @@ struct RetentionScenarioTests {
             var configuration = InterlockController.Configuration(trustsUnverifiedApprovals: true)
             configuration.workers = 1
             try await cluster.withController(
-                access: access, configuration: configuration, now: { .systemNow() + self.ahead.withLock { $0 } }
+                access: access, configuration: configuration, now: { self.clock.time }
             ) {
                 try await scenario.setUp()
                 try await body()
@@ -40,7 +39,7 @@ struct RetentionScenarioTests {
 
         /// Lets ten minutes pass, and then keeps ended tasks for five.
         func expire() async throws {
-            ahead.withLock { $0 += .seconds(600) }
+            try await clock.advance(by: .seconds(600))
             try await scenario.policy { spec in
                 spec.retention = Retention()
                 spec.retention?.endedTasks = .minutes(5)

@@ -62,7 +62,7 @@ struct SandboxScenarioTests {
             try await objects.cluster.expect(AgentTask.self, key, to: "have seen the claim") {
                 $0.status.message?.contains("WarmPoolNotFound") == true
             }
-            objects.clock.advance(by: .seconds(18_001))
+            try await objects.clock.advance(by: .seconds(18_001))
             // A delay that begins after the leap would last five hours more.
             _ = try await objects.cluster.access.merge(
                 objects.reference(AgentTask.kind, key.name),

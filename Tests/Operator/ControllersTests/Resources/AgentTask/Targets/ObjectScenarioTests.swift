@@ -117,7 +117,7 @@ struct ObjectScenarioTests {
             }
             try await objects.cluster.expectPhase(.verifying, of: key)
             try await objects.write(.configMap, "settings", ["data": ["stage": "mine"]], as: "alice")
-            objects.clock.advance(by: .seconds(3_700))
+            try await objects.clock.advance(by: .seconds(3_700))
             let task = try await objects.cluster.expectPhase(.failed, of: key)
             #expect(task.status.message?.hasSuffix("ConfigMap settings was changed since") == true)
             #expect(try await objects.read(.configMap, "settings")?[path: "data", "stage"] == "mine")

@@ -44,7 +44,7 @@ struct TaskSequenceTests {
                 ) {
                     if term == 0 { try await life.setUp() }
                     // Checks and deadlines end, so that rollbacks and the ends of Jobs are due.
-                    clock.advance(by: .seconds(isHalted ? 700 : 1))
+                    try await clock.advance(by: .seconds(isHalted ? 700 : 1))
                     for step in 0..<4 { try await life.act(named: "t\(term)-\(step)", creates: step < 2) }
                     try await life.settle(isHalted: isHalted)
                 }

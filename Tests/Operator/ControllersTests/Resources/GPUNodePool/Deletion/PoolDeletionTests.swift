@@ -110,7 +110,7 @@ struct PoolDeletionTests {
             try await scenario.expectReady(8)
             try await scenario.deletePool()
             try await scenario.cluster.expectReason("AwaitingApproval", of: GPUNodePool.self, scenario.pool)
-            scenario.skip(.seconds(36_000))
+            try await scenario.skip(.seconds(36_000))
             let pool = try await scenario.expect("be back to two nodes") {
                 $0.status.activeLeases.isEmpty && $0.status.admitted?.desiredReplicas == 2 && $0.status.nodes == 2
             }
@@ -155,7 +155,7 @@ struct PoolDeletionTests {
                 }
                 try await scenario.deletePool()
                 try await scenario.cluster.expectReason("AwaitingApproval", of: GPUNodePool.self, scenario.pool)
-                scenario.skip(.seconds(36_000))
+                try await scenario.skip(.seconds(36_000))
                 let pool = try await scenario.expect("be taken back to what is there") { !$0.status.scaleDowns.isEmpty }
                 #expect(pool.status.scaleDowns.first?.reason == .noCapacity)
                 #expect(pool.status.admitted?.desiredReplicas == 1)

@@ -59,11 +59,11 @@ struct ReferenceTaskTests {
             #expect(task.status.plan?.changes.first?.effect == "4 → 16 GPUs")
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
             try await Self.expectLimit(16, bill)
-            bill.scenario.skip(.seconds(3_500))
+            try await bill.scenario.skip(.seconds(3_500))
             let status = try await bill.expect("warn") { $0.conditions[ConditionType.leaseEnding] != nil }
             let warning = status.conditions[ConditionType.leaseEnding]?.message ?? ""
             #expect(warning.contains("for 16 GPUs ends") && warning.contains("4 GPUs are admitted"), "\(warning)")
-            bill.scenario.skip(.seconds(200))
+            try await bill.scenario.skip(.seconds(200))
             try await Self.expectLimit(4, bill)
         }
     }

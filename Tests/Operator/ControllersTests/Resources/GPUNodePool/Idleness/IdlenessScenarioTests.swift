@@ -40,7 +40,7 @@ struct IdlenessScenarioTests {
                     throw UnmetExpectation(
                         description: "the pool is not \(what) after \(limit): \(now.status.json)")
                 }
-                await look()
+                try await look()
             }
         }
 
@@ -48,8 +48,9 @@ struct IdlenessScenarioTests {
         ///
         /// The ledger is kept once a minute, too. So two that wait, and no question, are a look that had begun before the
         /// leap, whose minute counts from after it; or the pool is at its floor, and is not asked about.
-        private func look() async {
-            var (newest, isDue, hasAsked) = (leap(), false, false)
+        private func look() async throws {
+            var newest = try await leap()
+            var (isDue, hasAsked) = (false, false)
             var (rests, leaps) = (0, 1)
             for await beat in beats {
                 switch beat {
@@ -60,16 +61,19 @@ struct IdlenessScenarioTests {
                     rests += 1
                     guard rests == 2 else { continue }
                     guard leaps < 3 else { return }
-                    (newest, isDue, rests, leaps) = (leap(), false, 0, leaps + 1)
+                    newest = try await leap()
+                    (isDue, rests, leaps) = (false, 0, leaps + 1)
                 case .rest: continue
                 }
             }
         }
 
-        private func leap() -> Timestamp {
+        private func leap() async throws -> Timestamp {
+            // Before the beat, because every beat after it counts as a result of the leap.
+            try await ControllerCaches.catchUp()
             let time = clock.time
             beat.yield(.leap(time))
-            clock.advance(by: .seconds(60))
+            clock.advanceWithoutWaiting(by: .seconds(60))
             return time
         }
     }

@@ -29,7 +29,7 @@ struct LeaseLengthTests {
                 ResourceReference(kind: GPUNodePool.kind, key: leases.pool),
                 ["spec": ["replicas": 3, "lease": .string(length)]], into: .object)
             try await leases.expectNodes(3)
-            leases.clock.advance(by: .seconds(86_400))
+            try await leases.clock.advance(by: .seconds(86_400))
             try await leases.cluster.expectPhase(.succeeded, of: leases.lease(5, as: "burst"))
             try await leases.expectNodes(5)
         }

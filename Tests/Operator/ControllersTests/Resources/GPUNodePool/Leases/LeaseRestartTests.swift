@@ -23,7 +23,7 @@ struct LeaseRestartTests {
             try await leases.withController(access: crash.access) {
                 await crash.orEnd {
                     guard (try? await leases.cluster.expectPhase(.succeeded, of: key)) != nil else { return }
-                    leases.clock.advance(by: .seconds(3600))
+                    guard (try? await leases.clock.advance(by: .seconds(3600))) != nil else { return }
                     _ = try? await leases.expectNodes(2)
                 }
             }
@@ -33,7 +33,7 @@ struct LeaseRestartTests {
                 let until = try #require(task.status.lease?.until)
                 if leases.clock.time < until {
                     try await leases.expectNodes(6)
-                    leases.clock.advance(by: .seconds(3600))
+                    try await leases.clock.advance(by: .seconds(3600))
                 }
                 try await leases.cluster.expect(AgentTask.self, key, to: "have ended") {
                     $0.status.lease?.endedAt != nil

@@ -27,7 +27,7 @@ struct LeaseScenarioTests {
             #expect(activeLease.from == task.status.lease?.from)
             #expect(activeLease.until == task.status.lease?.until)
             #expect(pool.status.scaling.first?.to == 6)
-            leases.clock.advance(by: .seconds(6 * 3600 - 800))
+            try await leases.clock.advance(by: .seconds(6 * 3600 - 800))
             let warned = try await leases.cluster.expect(GPUNodePool.self, leases.pool, to: "warn of the end") {
                 $0.status.conditions[ConditionType.leaseEnding] != nil
             }
@@ -36,7 +36,7 @@ struct LeaseScenarioTests {
             try await leases.cluster.expect(AgentTask.self, key, to: "warn of the end") {
                 $0.status.conditions[ConditionType.leaseEnding] != nil
             }
-            leases.clock.advance(by: .seconds(900))
+            try await leases.clock.advance(by: .seconds(900))
             let returned = try await leases.expectNodes(2)
             #expect(returned.status.activeLeases.isEmpty)
             #expect(returned.status.base == nil)
@@ -56,9 +56,9 @@ struct LeaseScenarioTests {
             try await leases.cluster.expectPhase(.succeeded, of: leases.lease(5, for: .hours(4), as: "long"))
             try await leases.cluster.expectPhase(.succeeded, of: leases.lease(9, for: .hours(1), as: "short"))
             try await leases.expectNodes(9)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(5)
-            leases.clock.advance(by: .seconds(3 * 3600))
+            try await leases.clock.advance(by: .seconds(3 * 3600))
             try await leases.expectNodes(2)
         }
     }
@@ -69,13 +69,13 @@ struct LeaseScenarioTests {
             let key = try await leases.lease(6)
             for _ in 0..<5 {
                 try await leases.sync(replicas: 2)
-                leases.clock.advance(by: .seconds(5))
+                try await leases.clock.advance(by: .seconds(5))
             }
             try await leases.cluster.expectPhase(.succeeded, of: key)
             let pool = try await leases.expectNodes(6)
             for _ in 0..<20 {
                 try await leases.sync(replicas: 2)
-                leases.clock.advance(by: .seconds(5))
+                try await leases.clock.advance(by: .seconds(5))
             }
             let after = try await leases.expectNodes(6)
             #expect(after.metadata.generation == pool.metadata.generation)
@@ -97,7 +97,7 @@ struct LeaseScenarioTests {
             // A lower ceiling also limits the lease.
             try await leases.sync(replicas: 4, ceiling: 5)
             try await leases.expectNodes(5)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(4)
         }
     }
@@ -148,7 +148,7 @@ struct LeaseScenarioTests {
             let key = try await leases.lease(6, for: .hours(1))
             let first = try await leases.cluster.expectPhase(.succeeded, of: key)
             try await leases.scenario.policy { $0.approvals = [.make(quorum: 1, when: "true")] }
-            leases.clock.advance(by: .seconds(1800))
+            try await leases.clock.advance(by: .seconds(1800))
             try await leases.lease(6, for: .hours(2))
             let waiting = try await leases.cluster.expectPhase(.awaitingApproval, of: key)
             #expect(waiting.status.plan?.cost?.hourlyDelta == Money(320))
@@ -162,9 +162,9 @@ struct LeaseScenarioTests {
                 $0.status.activeLeases.map(\.until) == [renewed.status.lease?.until]
             }
             #expect(after.status.admitted?.desiredReplicas == 6)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(6)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(2)
         }
     }

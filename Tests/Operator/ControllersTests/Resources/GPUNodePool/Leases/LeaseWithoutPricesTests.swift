@@ -21,7 +21,7 @@ struct LeaseWithoutPricesTests {
             try await leases.cluster.expect(AgentTask.self, more, to: "wait for a price") {
                 $0.status.phase == .planning && $0.status.message?.contains("no price is known") == true
             }
-            leases.clock.advance(by: .seconds(3_700))
+            try await leases.clock.advance(by: .seconds(3_700))
             try await leases.expectNodes(2)
         }
     }

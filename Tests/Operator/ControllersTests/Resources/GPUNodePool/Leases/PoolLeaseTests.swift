@@ -13,12 +13,12 @@ struct PoolLeaseTests {
         try await LeaseScenario.run { leases in
             try await leases.sync(replicas: 5) { $0.spec.lease = .hours(2) }
             try await leases.expectNodes(5)
-            leases.clock.advance(by: .seconds(7200 - 600))
+            try await leases.clock.advance(by: .seconds(7200 - 600))
             let warned = try await leases.cluster.expect(GPUNodePool.self, leases.pool, to: "warn of the end") {
                 $0.status.conditions[ConditionType.leaseEnding]?.message.contains("floor of 1") == true
             }
             #expect(warned.status.admitted?.desiredReplicas == 5)
-            leases.clock.advance(by: .seconds(700))
+            try await leases.clock.advance(by: .seconds(700))
             let ended = try await leases.expectNodes(1)
             #expect(ended.status.scaleDowns.map(\.reason) == [.leaseEnded])
             #expect(ended.status.scaleDowns.first?.digest.hasPrefix("sha256:") == true)
@@ -27,7 +27,7 @@ struct PoolLeaseTests {
             // Applying the same spec again changes nothing.
             for _ in 0..<5 {
                 try await leases.sync(replicas: 5) { $0.spec.lease = .hours(2) }
-                leases.clock.advance(by: .seconds(5))
+                try await leases.clock.advance(by: .seconds(5))
             }
             try await leases.expectNodes(1)
             try await leases.sync(replicas: 4) { $0.spec.lease = .hours(2) }
@@ -41,7 +41,7 @@ struct PoolLeaseTests {
         try await LeaseScenario.run { leases in
             try await leases.sync(replicas: 5) { $0.spec.lease = .hours(1) }
             try await leases.expectNodes(5)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(1)
             let key = try await leases.scenario.submit([.scale("h100", to: 5)]) {
                 $0.spec.changes[0].timeout = .minutes(5)
@@ -58,13 +58,13 @@ struct PoolLeaseTests {
         try await LeaseScenario.run { leases in
             try await leases.sync(replicas: 5) { $0.spec.lease = .hours(1) }
             try await leases.expectNodes(5)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(1)
-            leases.clock.advance(by: .seconds(5))
+            try await leases.clock.advance(by: .seconds(5))
             let task = try await leases.cluster.expectPhase(.succeeded, of: leases.lease(3, for: .hours(1)))
             #expect(task.status.plan?.cost?.hourlyDelta == Money(160))
             try await leases.expectNodes(3)
-            leases.clock.advance(by: .seconds(3600))
+            try await leases.clock.advance(by: .seconds(3600))
             try await leases.expectNodes(1)
         }
     }
@@ -74,7 +74,7 @@ struct PoolLeaseTests {
         try await LeaseScenario.run { leases in
             try await leases.sync(replicas: 1) { $0.spec.lease = .hours(1) }
             try await leases.expectNodes(1)
-            leases.clock.advance(by: .seconds(3700))
+            try await leases.clock.advance(by: .seconds(3700))
             try await leases.cluster.expectPhase(.succeeded, of: leases.lease(3, for: .hours(1)))
             let pool = try await leases.expectNodes(3)
             #expect(pool.status.scaleDowns.isEmpty)

@@ -19,7 +19,7 @@ struct BillTests {
             #expect(task.status.plan?.cost?.worstCase == .whole(108))
             #expect(try await bill.expectNodes(3).hourlyCost == .whole(216))
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
-            bill.scenario.skip(.seconds(1_501))
+            try await bill.scenario.skip(.seconds(1_501))
             #expect(try await bill.expectNodes(0).hourlyCost == .zero)
             #expect(try await bill.machines().isEmpty)
         }

@@ -192,7 +192,7 @@ struct KarpenterPoolTests {
                     "ProviderRefused", of: GPUNodePool.self, scenario.pool)
                 #expect(refused.status.message?.contains("exceeded quota: nodepools") == true)
                 #expect(refused.status.provider?.waitingSince != nil)
-                scenario.skip(.seconds(36_000))
+                try await scenario.skip(.seconds(36_000))
                 let pool = try await scenario.expect("be given up") { $0.status.admitted?.desiredReplicas == 0 }
                 #expect(pool.status.scaleDowns.first?.reason == .noCapacity)
                 #expect(pool.status.scaleDowns.first?.message.contains("exceeded quota") == true)
@@ -210,7 +210,7 @@ struct KarpenterPoolTests {
                         && $0.status.provider?.message?.contains("no capacity of this type") == true
                 }
                 #expect(waiting.status.scaleDowns.isEmpty)
-                scenario.skip(.seconds(36_000))
+                try await scenario.skip(.seconds(36_000))
                 let pool = try await scenario.expect("be taken back to what is there") { !$0.status.scaleDowns.isEmpty }
                 let scaleDown = try #require(pool.status.scaleDowns.first)
                 #expect(scaleDown.reason == .noCapacity)

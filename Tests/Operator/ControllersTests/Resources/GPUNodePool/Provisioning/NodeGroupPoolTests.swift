@@ -112,7 +112,7 @@ struct NodeGroupPoolTests {
         try await GroupScenario.run(.aks) { group in
             try await group.apply(group.size(1))
             try await group.nodes(1)
-            group.scenario.skip(.seconds(300))
+            try await group.scenario.skip(.seconds(300))
             _ = try await group.scenario.cluster.expectAny(.event, "an event about the group") {
                 $0[path: "regarding", "name"] == "workers"
                     && $0["note"]?.stringValue?.contains("spec.provider.nodeGroup") == true

@@ -91,7 +91,7 @@ struct NodeRemovalTests {
             let leaving = try #require(try await bill.expect("give notice") { !$0.leaving.isEmpty }.leaving.first)
             #expect(leaving.drainAt.map { $0 - leaving.since } == .seconds(1_200))
             #expect(try await bill.machines().map(\.isLeaving) == [false])
-            bill.scenario.skip(.seconds(1_201))
+            try await bill.scenario.skip(.seconds(1_201))
             try await bill.expectNodes(0)
         }
     }
@@ -110,7 +110,7 @@ struct NodeRemovalTests {
             _ = try await bill.cluster.expect(AgentTask.self, task.key, to: "wait for the notice") {
                 $0.status.message?.contains("the drain begins at 20") == true
             }
-            bill.scenario.skip(.seconds(1_801))
+            try await bill.scenario.skip(.seconds(1_801))
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
             #expect(
                 try await bill.expect("be held") { $0.conditions[ConditionType.nodesHeld] != nil }.hourlyCost
@@ -138,7 +138,7 @@ struct NodeRemovalTests {
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
             let node = try #require(try await bill.machines().first).name
             try await bill.addPod("trainer", on: node)
-            bill.scenario.skip(.seconds(601))
+            try await bill.scenario.skip(.seconds(601))
             let status = try await bill.expectNodes(1)
             #expect(
                 status.leaving.map(\.heldBy) == [
@@ -146,14 +146,14 @@ struct NodeRemovalTests {
                 ])
             #expect(try await bill.machines().map(\.name) == [node])
             // Also after the time in which a provider should have removed it, nobody has changed anything.
-            bill.scenario.skip(.seconds(4_000))
+            try await bill.scenario.skip(.seconds(4_000))
             try await bill.cluster.edit(GPUNodePool.self, bill.key("gpus"), ["spec": ["ceiling": 9]])
             let later = try await bill.expect("have the ceiling") {
                 $0.admitted?.ceiling == 9 && $0.conditions[ConditionType.ready]?.reason == "Draining"
             }
             #expect(later.conditions[ConditionType.drift] == nil)
             try await bill.delete(.pod, "trainer")
-            bill.scenario.skip(.seconds(11))
+            try await bill.scenario.skip(.seconds(11))
             try await bill.expectNodes(0)
         }
     }
@@ -191,10 +191,10 @@ struct NodeRemovalTests {
             try await bill.addPool(of: Bill.large)
             try await bill.cluster.expectPhase(.succeeded, of: try await bill.ask("grow", for: ["replicas": 2]).key)
             try await bill.expectNodes(2)
-            bill.scenario.skip(.seconds(120))
+            try await bill.scenario.skip(.seconds(120))
             let budget: JSONValue = ["budget": ["maxDaily": "0.10", "onExhausted": "ScaleToFloor"]]
             try await bill.cluster.edit(GuardPolicy.self, ObjectKey(name: "guard"), ["spec": budget])
-            bill.scenario.skip(.seconds(120))
+            try await bill.scenario.skip(.seconds(120))
             #expect(try await bill.expectNodes(0).scaleDowns.map(\.reason) == [.budgetExhausted])
             #expect(try await bill.machines().isEmpty)
         }
@@ -220,7 +220,7 @@ struct NodeRemovalTests {
             try await bill.addPool(of: Bill.large, floor: 30)
             let status = try await bill.expectNodes(0)
             #expect(status.hourlyCost == .zero && status.admittedHourlyCost == .whole(2_160))
-            bill.scenario.skip(.seconds(400))
+            try await bill.scenario.skip(.seconds(400))
             let after = try #require(status.admittedBy?.at) + .seconds(300)
             let ledger = try await bill.cluster.expectAny(SpendLedger.kind, "a count") {
                 $0[path: "spec", "policy"] == "guard"
@@ -268,7 +268,7 @@ struct NodeRemovalTests {
                 "NoCompatibleInstanceTypes", of: GPUNodePool.self, bill.key("gpus"))
             #expect(pool.status.message?.contains("finds no on-demand big.1 in eu-west-1q") == true)
             #expect(pool.status.message?.contains("call this number") == false)
-            bill.scenario.skip(.seconds(20))
+            try await bill.scenario.skip(.seconds(20))
             try await bill.cluster.edit(GPUNodePool.self, bill.key("gpus"), ["spec": ["zones": ["eu-west-1a"]]])
             try await bill.cluster.expectReason("Ready", of: GPUNodePool.self, bill.key("gpus"))
         }

@@ -42,7 +42,7 @@ struct UnmanagedCapacityTests {
                 // One machine: of several, the event names how many ran when the first was seen.
                 try await scenario.applyDeployment({ $0["replicas"] = 1 }, named: "shadow")
                 try await scenario.expectReady(1)
-                scenario.skip(.seconds(300))
+                try await scenario.skip(.seconds(300))
                 let story = try await scenario.story(of: "shadow", "(1 runs)")
                 #expect(story.contains("create a GPUNodePool that names it in spec.provider.clusterAPI"))
                 #expect(await scenario.namesWithEvents(of: .machineDeployment) == ["shadow"])
