@@ -18,7 +18,7 @@ struct ClosableAmounts: Sendable {
             let removal = specs.compactMap(\.removalTime).max()
         else { return nil }
         self.whole = whole
-        floor = PoolAmounts(of: pool.atFloor, running: 0, value: value)
+        floor = PoolAmounts(of: pool.atFloor, value: value)
         // No window is longer, and sums of pools stay in range.
         seconds = BudgetClosings.reactionSeconds + min(removal.milliseconds / 1_000, 32 * 86_400)
     }

@@ -24,7 +24,7 @@ extension Commitments {
             laterCosts = timeline.dropFirst().map { PoolCost(of: pool, prices: $0) }
             wholeCost = CostForecast([cost.amounts.hourly()] + laterCosts.map { $0.amounts.hourly() }, from: dates)
             counts = PoolCount.allCases.map { count in
-                let amounts = PoolAmounts(of: pool, running: count.running(in: pool), value: count.value)
+                let amounts = PoolAmounts(of: pool, value: count.value)
                 return (count, amounts, CostForecast([amounts.hourly()], from: dates))
             }
         }

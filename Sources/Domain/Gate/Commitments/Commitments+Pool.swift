@@ -24,10 +24,6 @@ extension Commitments {
         public var claims: [Claim] = []
         /// The nodes that exist, also those that drain or were never admitted.
         public var machines: [MachineGroup] = []
-        /// The hourly cost of running nodes, for callers that do not know their `machines`.
-        public var running: Money = .zero
-        /// The GPUs of those nodes.
-        public var runningGPUs = 0
         /// The admitted spec of the last status, which a request leaves as it is.
         var followed: GPUNodePoolSpec?
         /// The provider whose object has an autoscaler; nil where no status says so.

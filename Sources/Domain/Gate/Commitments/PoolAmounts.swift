@@ -25,13 +25,11 @@ struct PoolAmounts: Sendable, Hashable {
     /// What is admitted or runs beyond all of that.
     private var excess: Int128 = 0
 
-    /// - Parameters:
-    ///   - running: the amount that runs now, where the pool's machines are not known.
-    ///   - value: the amount of one spec.
-    init(of pool: Commitments.Pool, running: Int128, value: (GPUNodePoolSpec) -> Int128) {
+    /// - Parameter value: the amount of one spec.
+    init(of pool: Commitments.Pool, value: (GPUNodePoolSpec) -> Int128) {
         namespace = pool.key.namespace
         let machines = RunningAmount(of: pool, value: value)
-        let running = max(running, machines.places)
+        let running = machines.places
         base = Share(amount: 0, isBase: true, agent: pool.agent, task: pool.task)
         let admitted = pool.admitted.map(value) ?? 0
         let ownAmount = pool.base.map(value) ?? admitted

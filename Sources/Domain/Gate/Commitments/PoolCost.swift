@@ -30,7 +30,7 @@ struct PoolCost: Sendable {
         }
         let admitted = pool.admitted.map(cost) ?? 0
         isAdmittedPriced = problems.isEmpty
-        amounts = PoolAmounts(of: pool, running: Int128(pool.running.millionths)) { spec in
+        amounts = PoolAmounts(of: pool) { spec in
             spec == pool.admitted ? admitted : cost(of: spec)
         }
         closable = ClosableAmounts(of: pool, amounts, value: cost)

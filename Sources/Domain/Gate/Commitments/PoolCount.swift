@@ -18,11 +18,4 @@ enum PoolCount: Hashable, Sendable, CaseIterable {
         case .gpus: min(size * Int128(spec.gpusPerUnit), Int128(Int64.max))
         }
     }
-
-    /// The number that runs now, also beyond what is admitted.
-    func running(in pool: Commitments.Pool) -> Int128 {
-        switch self {
-        case .gpus: Int128(pool.runningGPUs)
-        }
-    }
 }

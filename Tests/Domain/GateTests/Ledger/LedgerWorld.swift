@@ -142,9 +142,11 @@ struct LedgerWorld {
         pools.map { key, status in
             var object = GPUNodePool(metadata: ObjectMeta(name: key.name, namespace: key.namespace), spec: Self.pool(0))
             object.status = status
+            if let nodes = running[key], nodes > 0 {
+                object.status.machines = [MachineGroup(nodes: nodes, like: Self.pool(nodes))]
+            }
             var pool = Commitments.Pool(object, namespaceLabels: ["env": "prod"])
             pool.claims = pending.filter { $0.pool == key }.map(\.claim)
-            pool.running = hourly * (running[key] ?? 0)
             return pool
         }
     }

@@ -161,7 +161,7 @@ struct WindowBudgetTests {
         let ledgers = [Self.ledger(Self.spent)]
         #expect(Self.assess(Self.policy(hourly: 240), to: 3, ledgers: ledgers, commitments: [pool]).ruleNames == [])
         var other = Fixture.committed("other", Fixture.pool(replicas: 0))
-        other.running = Money(80)
+        other.machines = [MachineGroup(nodes: 1, like: Fixture.pool())]
         #expect(
             Self.assess(Self.policy(hourly: 240), to: 3, ledgers: ledgers, commitments: [pool, other]).ruleNames
                 == ["guard/budget.maxHourly"])
