@@ -53,7 +53,9 @@ import Testing
         for first in [0xEB, 0xEA] as [UInt8] {
             let bytes = [first] + [UInt8](repeating: 0xFF, count: 30) + [0x7F]
             let blob = Wire.string("ssh-ed25519") + Wire.string(bytes)
-            _ = try PublicKey(openSSH: "ssh-ed25519 \(Wire.base64(blob))")
+            let line = "ssh-ed25519 \(Wire.base64(blob))"
+            let key = try PublicKey(openSSH: line)
+            #expect(key.kind == .ed25519 && key.openSSH == line)
         }
     }
 }

@@ -220,9 +220,12 @@ struct LiveServerTests {
     func watchEnd() async throws {
         try await withNamespace { client, namespace in
             let options = WatchOptions(resourceVersion: "0", timeout: .seconds(1))
+            let start = ContinuousClock.now
             for try await event in try await client.watch(.lease, namespace: namespace, options: options) {
                 guard case .bookmark = event else { throw Unexpected(event: event) }
             }
+            let elapsed = ContinuousClock.now - start
+            #expect(elapsed >= Duration.seconds(1), "the watch ended before its time limit")
         }
     }
 

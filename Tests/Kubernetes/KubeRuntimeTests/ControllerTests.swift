@@ -162,9 +162,11 @@ struct ControllerTests {
     @Test("a reconcile that does not end within the limit is cancelled")
     func shutdownLimit() async throws {
         let clock = ManualClock()
+        let (ends, ended) = AsyncStream.makeStream(of: Bool.self)
         let reconciler = ScriptedReconciler { _, _ in
             let (never, _) = AsyncStream.makeStream(of: Void.self)
             for await _ in never {}
+            ended.yield(Task.isCancelled)
             throw CancellationError()
         }
         let controller = Controller(
@@ -180,6 +182,8 @@ struct ControllerTests {
         await clock.sleepers()
         clock.advance(by: .seconds(20))
         try await task.value
+        let wasCancelled = await ends.first { _ in true }
+        #expect(wasCancelled == true)
     }
 
     @Test("a reconcile that takes too long is cancelled, counted and tried again, and its worker goes on")

@@ -11,6 +11,16 @@ private func context(_ controller: String, _ name: String) -> ReconcileContext {
     ReconcileContext(controller: controller, key: ObjectKey(namespace: "ns", name: name))
 }
 
+/// The number of requests that have passed through a limiter's buckets.
+private func limitedRequests(in registry: PrometheusRegistry) -> Int {
+    var count = 0
+    for line in registry.exposition().split(separator: "\n")
+    where line.hasPrefix("rest_client_rate_limiter_duration_seconds_count") {
+        if let last = line.split(separator: " ").last, let value = Int(last) { count += value }
+    }
+    return count
+}
+
 private let second: Int64 = 1_000_000_000
 
 /// The machine as a reference, so that expectations can call its mutating functions.
@@ -178,24 +188,32 @@ struct FairRateLimiterTests {
 
     @Test("watches and leases never wait, nor do requests without a limit")
     func exempt() async throws {
-        let limiter = FairRateLimiter(.init(rate: 1e-3, burst: 1), perController: ["free": .none], clock: ManualClock())
+        let registry = PrometheusRegistry()
+        let limiter = FairRateLimiter(
+            .init(rate: 1e-3, burst: 1), perController: ["free": .none], clock: ManualClock(), metrics: registry)
         try await limiter.admit(get)
         for _ in 0..<5 {
             try await limiter.admit(APIOperation(verb: "watch", resource: "pods"))
             try await limiter.admit(APIOperation(verb: "update", resource: "leases.coordination.k8s.io", name: "l"))
             try await ReconcileContext.$current.withValue(context("free", "a")) { try await limiter.admit(get) }
         }
-        let off = FairRateLimiter(.none)
+        #expect(limitedRequests(in: registry) == 1, "only the first request is subject to the limit")
+        let unused = PrometheusRegistry()
+        let off = FairRateLimiter(.none, metrics: unused)
         for _ in 0..<5 { try await off.admit(get) }
+        #expect(limitedRequests(in: unused) == 0)
     }
 
     @Test("each controller has its own bucket, and requests outside of reconciles have another")
     func buckets() async throws {
-        let limiter = FairRateLimiter(.init(rate: 1e-3, burst: 1), clock: ManualClock())
+        let registry = PrometheusRegistry()
+        let limiter = FairRateLimiter(.init(rate: 1e-3, burst: 1), clock: ManualClock(), metrics: registry)
         try await limiter.admit(get)
         for controller in ["tasks", "pools"] {
             try await ReconcileContext.$current.withValue(context(controller, "a")) { try await limiter.admit(get) }
         }
+        // The clock has not moved and a bucket has one token, so three requests need three buckets.
+        #expect(limitedRequests(in: registry) == 3)
     }
 
     @Test("a request that is cancelled while it waits gets an error at once, and others move up")

@@ -145,8 +145,9 @@ struct ClusterAPIProviderTests {
     func notManaged() throws {
         let pool = CapacityFixture.clusterAPI()
         let target = Self.target(annotations: #", "cluster.x-k8s.io/replicas-managed-by": "false""#)
-        _ = try CapacityFixture.manifest(
+        let manifest = try CapacityFixture.manifest(
             of: CapacityFixture.provider(of: pool).desired(for: pool, observed: observed(target)))
+        #expect(manifest["spec"] == ["replicas": 3])
     }
 
     @Test("a removal scales down to zero, waits, and then leaves the object to its author")

@@ -38,9 +38,12 @@ extension ContractSuite {
         @Test("a dry run deletes nothing")
         func dryRun() async throws {
             try await Sandbox.open { sandbox in
-                _ = try await sandbox.client.create(.configMap, namespace: sandbox.namespace, object: configMap("one"))
+                let made = try await sandbox.client.create(
+                    .configMap, namespace: sandbox.namespace, object: configMap("one"))
                 try await sandbox.client.delete(.configMap, namespace: sandbox.namespace, name: "one", dryRun: true)
-                _ = try await sandbox.client.get(.configMap, namespace: sandbox.namespace, name: "one")
+                let kept = try await sandbox.client.get(.configMap, namespace: sandbox.namespace, name: "one")
+                #expect(kept[path: "metadata", "resourceVersion"] == made[path: "metadata", "resourceVersion"])
+                #expect(kept[path: "metadata", "deletionTimestamp"] == nil)
             }
         }
 

@@ -303,6 +303,8 @@ struct ApprovingLiveTests {
             await wait(for: "second")
             try await set(["status": ["phase": "Succeeded"]], of: "first", people)
             await wait(for: "AgentTask shop/first no longer waits")
+            let ended = output.text.split(separator: "\n").filter { $0.contains("no longer waits") }
+            #expect(ended.count == 1, "the second task still waits")
         }
     }
 

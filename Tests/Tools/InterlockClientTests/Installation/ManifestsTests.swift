@@ -1,4 +1,5 @@
 import JSON
+import KubeCore
 import Testing
 
 @testable import InterlockClient
@@ -17,7 +18,13 @@ struct ManifestsTests {
 
     @Test("every carried manifest is of a kind that install can apply")
     func known() throws {
-        for object in try Manifests.all() { _ = try ManifestKind.kind(of: object) }
+        let objects = try Manifests.all()
+        #expect(!objects.isEmpty)
+        for object in objects {
+            let kind = try ManifestKind.kind(of: object)
+            #expect(kind.kind == object["kind"]?.stringValue)
+            #expect(kind.apiVersion == object["apiVersion"]?.stringValue)
+        }
     }
 
     @Test("the admission policies are after the kinds and before the controller, which needs them")
