@@ -101,7 +101,7 @@ public struct GPUNodePoolSpec: SchemaObject {
             "The pool scales down to its floor after its GPUs were idle for this time. GPUs without metrics are not idle."
         ),
         .optional(
-            "removal", \.removal, "How nodes go that are no longer admitted. Default: they are drained at once."),
+            "removal", \.removal, "How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice."),
         .required("provider", \.provider, "Provider that makes the nodes. Set exactly one member."),
     ]
 

@@ -19,6 +19,15 @@ public struct LeavingNode: SchemaObject {
     /// Nil if Interlock does not remove it now.
     public var drainAt: Timestamp?
     public var heldBy: String?
+    public var cause: String?
+    public var admittedUntil: Timestamp?
+    public var noticeUntil: Timestamp?
+    public var pods: [String] = []
+    public var podCount: Int?
+    public var hourlyCost: Money?
+
+    /// The most pods that are named for one node.
+    package static let maximumPods: Int = 8
 
     public init() {}
 
@@ -30,5 +39,13 @@ public struct LeavingNode: SchemaObject {
         .optional(
             "drainAt", \.drainAt, "When Interlock has it drained. Empty if it waits for pods or for the provider."),
         .optional("heldBy", \.heldBy, "What keeps it, such as a pod that cannot be evicted."),
+        .optional("cause", \.cause, "Why Interlock removes it, and how to keep it."),
+        .optional(
+            "admittedUntil", \.admittedUntil,
+            "Set while the node is still admitted: when its lease ends, or when its budget expects to close the pool."),
+        .optional("noticeUntil", \.noticeUntil, "When the notice that its pods received ends."),
+        .collection("pods", \.pods, "Pods that a drain evicts, as namespace/name. At most 8 are listed.", .atomicItems),
+        .optional("podCount", \.podCount, "Number of all these pods. Empty if there are none, or they are unknown."),
+        .optional("hourlyCost", \.hourlyCost, "Hourly cost of the node."),
     ]
 }

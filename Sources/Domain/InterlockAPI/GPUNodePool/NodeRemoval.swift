@@ -12,6 +12,7 @@ public enum BusyNodes: String, SchemaEnum {
 public struct NodeRemoval: SchemaObject {
     public var busyNodes: BusyNodes = .drain
     public var notice: DurationString?
+    public var deadline: DurationString?
 
     public init() {}
 
@@ -22,6 +23,11 @@ public struct NodeRemoval: SchemaObject {
         ),
         .optional(
             "notice", \.notice,
-            "How long pods keep running after the event NodeLeaving, before their node is drained. Default: no time."),
+            "How long pods keep running after the event NodeLeaving, before their node is drained. Default: 15m, or none for a node that an approved plan listed."
+        ),
+        .optional(
+            "deadline", \.deadline,
+            "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
+        ),
     ]
 }

@@ -5,6 +5,7 @@ public struct ScaleRecord: SchemaObject {
     public var at: Timestamp?
     public var from = 0
     public var to = 0
+    public var leasedSince: Timestamp?
 
     public init() {}
 
@@ -12,5 +13,6 @@ public struct ScaleRecord: SchemaObject {
         .optional("at", \.at, "When the number changed."),
         .required("from", \.from, "Size before the change."),
         .required("to", \.to, "Size after the change."),
+        .optional("leasedSince", \.leasedSince, "If the end of a lease lowered the size: when that lease started."),
     ]
 }

@@ -12,6 +12,7 @@ public struct AdmittedBy: SchemaObject {
     public var change: String?
     public var requester: String?
     public var isApproved: Bool?
+    public var drains: [String] = []
     public var generation = 0
 
     public init() {}
@@ -26,6 +27,10 @@ public struct AdmittedBy: SchemaObject {
         .optional("change", \.change, "Name of the change in the task."),
         .optional("requester", \.requester, "User who requested the change."),
         .optional("approved", \.isApproved, "True if a person approved the plan."),
+        .collection(
+            "drains", \.drains,
+            "For a pool: busy nodes that the approved plan listed. They are drained without the default notice.",
+            .atomicItems),
         .observed("generation", \.generation, "Generation of the admitted spec."),
     ]
 }

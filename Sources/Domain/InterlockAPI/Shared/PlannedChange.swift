@@ -66,6 +66,7 @@ public struct PlannedChange: SchemaObject {
     public var effect: String?
     public var gpusBefore: Int?
     public var gpusAfter: Int?
+    public var evictions: PlannedEvictions?
     public var unlisted: [String] = []
     public var sum: String?
     public var differences: [FieldDifference] = []
@@ -91,6 +92,7 @@ public struct PlannedChange: SchemaObject {
         .optional(
             "gpusBefore", \.gpusBefore, "For a workload with GPUs: their number before the change, if it is known."),
         .optional("gpusAfter", \.gpusAfter, "For a workload with GPUs: their number after the change, if it is known."),
+        .optional("evictions", \.evictions, "For a pool: the busy nodes that the change drains, and their pods."),
         .collection(
             "unlisted", \.unlisted, "Fields that make the impact High, because they are not known to be harmless.",
             .atomicItems),
