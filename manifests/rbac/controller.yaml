@@ -81,10 +81,11 @@ rules:
 - apiGroups: [cluster.x-k8s.io]
   resources: [machines]
   verbs: [get, list, watch]
+# It taints the nodes that leave its pools; the admission policy interlock-controller-nodes refuses all other changes.
 - apiGroups: [""]
   resources: [nodes]
-  verbs: [get, list, watch]
-# To remove the emptiest node first, and to name the pod that keeps a node.
+  verbs: [get, list, watch, patch]
+# To list in a plan the pods that it evicts, to choose the node that loses the least work, and to name a pod that blocks a drain.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]

@@ -37,7 +37,7 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 19)
+        #expect(policies.count == 20)
         for policy in policies {
             #expect(policy[path: "spec", "failurePolicy"] == "Fail")
             let name = policy[path: "metadata", "name"]
@@ -59,7 +59,7 @@ struct AdmissionManifestsTests {
         let texts = rendered.flatMap(texts)
         #expect(!texts.contains { $0.contains("'ai-agents'") || $0.contains("interlock-system") })
         #expect(texts.count { $0.contains(#"['bots', 'it\'s \\ \n']"#) } == 8)
-        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 12)
+        #expect(texts.count { $0.contains(#"'system:serviceaccount:guard:il\'k'"#) } == 13)
         #expect(texts.contains("guard"))
         #expect(texts.contains("agents may not write in the namespace guard"))
     }
@@ -75,7 +75,7 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 34)
+        #expect(without.count == 36)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 

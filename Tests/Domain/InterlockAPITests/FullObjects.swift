@@ -38,6 +38,8 @@ enum FullObjects {
               effect: 2 → 6 nodes
               gpusBefore: 2
               gpusAfter: 6
+              evictions: {nodes: 1, gpus: 8, nodeNames: [node], namespaces: [ml], omittedPods: 1, providerChooses: true, unknown: u,
+                pods: [{namespace: ml, name: train, node: node, gpus: 8, startedAt: "2026-11-21T10:08:59Z"}]}
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval
               fields:
@@ -377,7 +379,7 @@ enum FullObjects {
             gpuClasses: [nvidia-l4], instanceTypes: [g6.xlarge], sizeIn: GPUs, capacityTypes: [Spot, OnDemand],
             capacityType: Spot, region: eu-west-1, zones: [eu-west-1a], encryption: {atRest: true}, labels: {workload: i},
             taints: [{key: nvidia.com/gpu, value: "yes", effect: NoExecute}], lease: 24h, retireAfterIdle: 20m,
-            removal: {busyNodes: Wait, notice: 2m},
+            removal: {busyNodes: Wait, notice: 2m, deadline: 1h},
             provider: {none: {a: 1}, clusterAPI: {kind: MachinePool, name: mp},
             nodePool: {name: gpu, notSold: [g6.48xlarge]}, nodeGroup: {kind: ContainerNodePool, name: gpu}, karpenter: {
             nodeClassRef: {group: karpenter.k8s.aws, kind: EC2NodeClass, name: gpu}, sizing: Limits,
@@ -389,7 +391,7 @@ enum FullObjects {
         """
 
     private static let admittedBy = """
-        digest: "\(digest)", at: "2026-11-21T10:08:59Z", since: "2026-11-20T10:08:59Z", task: checkout-prod/t, taskUID: u, agent: a, change: more-h100,
+        digest: "\(digest)", at: "2026-11-21T10:08:59Z", since: "2026-11-20T10:08:59Z", task: checkout-prod/t, taskUID: u, agent: a, change: more-h100, drains: [node],
             requester: agent-bot, approved: true, generation: 4
         """
 
@@ -414,14 +416,16 @@ enum FullObjects {
           restraints:
           - {reason: BudgetExhausted, replicas: 2, at: "2026-11-21T10:08:59Z", digest: "\(digest)", message: m, policy: p,
              agent: a, task: checkout-prod/t, until: "2026-12-01T00:00:00Z"}
-          scaling: [{at: "2026-11-21T10:08:59Z", from: 2, to: 6}]
+          scaling: [{at: "2026-11-21T10:08:59Z", from: 2, to: 6, leasedSince: "2026-11-21T09:08:59Z"}]
           unapproved: [{at: "2026-11-21T10:08:59Z", replicas: 2, floor: 1}]
           provider: {kind: NodePool, name: np, uid: u, replicas: 6, waitingSince: "2026-11-21T10:08:59Z", joined: 2, message: m,
             autoscaled: true, referenced: true}
           machines:
           - {nodes: 2, instanceType: t, gpuClass: c, gpusPerNode: 8, capacityType: Spot, region: r, zone: z, draining: true}
           leaving:
-          - {name: node, uid: u, reason: Outdated, since: "2026-11-21T10:08:59Z", drainAt: "2026-11-21T10:09:59Z", heldBy: h}
+          - {name: node, uid: u, reason: Outdated, since: "2026-11-21T10:08:59Z", drainAt: "2026-11-21T10:09:59Z", heldBy: h,
+             cause: c, admittedUntil: "2026-11-21T10:09:59Z", noticeUntil: "2026-11-21T10:09:59Z", pods: [ml/train], podCount: 1,
+             hourlyCost: "98.32"}
           admittedHourlyCost: "589.92"
           idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m}
           hourlyCost: "196.64"

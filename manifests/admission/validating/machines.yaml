@@ -141,3 +141,67 @@ metadata:
 spec:
   policyName: interlock-controller-machines
   validationActions: [Deny]
+---
+# The controller may taint a node that leaves one of its pools, and remove that taint from any node. It may change nothing else
+# of a Node.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-controller-nodes
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: [""]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [nodes]
+      scope: "*"
+  matchConditions:
+  - name: the-controller
+    expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock'
+  variables:
+  - name: before
+    expression: dyn(oldObject).?spec.orValue({})
+  - name: after
+    expression: dyn(object).?spec.orValue({})
+  - name: own
+    expression: variables.after.?taints.orValue([]).filter(t, t.key == 'interlock.dev/leaving')
+  - name: labels
+    expression: oldObject.metadata.?labels.orValue({})
+  - name: nodePool
+    expression: variables.labels[?'karpenter.sh/nodepool'].orValue('')
+  validations:
+  - expression: |-
+      variables.before.all(k, k == 'taints' || variables.after[?k] == variables.before[?k])
+      && variables.after.all(k, k == 'taints' || k in variables.before)
+      && variables.after.?taints.orValue([]).filter(t, t.key != 'interlock.dev/leaving')
+        == variables.before.?taints.orValue([]).filter(t, t.key != 'interlock.dev/leaving')
+      && variables.own.all(t, t.effect == 'NoSchedule')
+      && ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(k, dyn(object.metadata)[?k] == dyn(oldObject.metadata)[?k])
+    message: the controller may change only the NoSchedule taint interlock.dev/leaving of a Node
+    reason: Forbidden
+  - expression: |-
+      size(variables.own) == 0
+      || ['interlock.dev/pool', 'interlock.dev/pool-namespace'].all(key, key in variables.labels)
+      || (variables.nodePool != ''
+        && authorizer.group('karpenter.sh').resource('nodepools').name(variables.nodePool).check('govern').allowed())
+    message: the controller may taint only the nodes of GPUNodePools
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-controller-nodes
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-controller-nodes
+  validationActions: [Deny]

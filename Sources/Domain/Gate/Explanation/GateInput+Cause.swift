@@ -37,6 +37,9 @@ extension DecodedChange {
             return "creates \(kindWithArticle)"
         case .size(let step): return words(for: step, from: poolBefore)
         case .sum(let step): return words(for: step, from: sum?.start) + ", with the recent steps that nobody approved"
+        case .drain:
+            let gpus = NumberText.count(change.evictions?.gpus ?? 0, "GPU")
+            return change.evictions?.unknown == nil ? "evicts pods with up to \(gpus)" : "may evict pods with \(gpus)"
         case .replacement: return replacement?.summary ?? "replaces nodes"
         case .release: return "lets go of \(released ?? "what the pool governs")"
         case .hardware: return "changes which nodes the pool has, or how they go"

@@ -13,10 +13,24 @@ extension GPUNodePoolSpec {
         provider.karpenter?.terminationGracePeriod.flatMap(DurationString.init(parsing:))
     }
 
-    /// How long a node costs after it is no longer admitted; nil if nothing limits that.
+    /// The notice before a drain that no approver has seen, unless the pool states its own.
+    package static let defaultNotice: Duration = .seconds(900)
+
+    /// How long after its notice a node with a pod that cannot be evicted is deleted anyway; nil if it never is.
+    package var evictionDeadline: DurationString? { removal?.deadline ?? enforcedDrainTime }
+
+    /// Whether the provider replaces the nodes of `before` if this spec is admitted.
+    package func replacesNodes(of before: GPUNodePoolSpec) -> Bool {
+        let change = TargetChange(name: "", kind: .gpuNodePool, target: "", before: nil, after: nil)
+        return NodeReplacement(from: before, to: self, of: change) != nil
+    }
+
+    /// How long a node costs after it is no longer admitted; nil if nothing limits that. The default notice is not part of it,
+    /// because it runs before the end of a lease or a budget.
     public var removalTime: DurationString? {
         guard hasMachines else { return .seconds(0) }
         if waitsForPods { return nil }
-        return DurationString(milliseconds: (removal?.notice?.milliseconds ?? 0) + drainTime.milliseconds)
+        let waits = [removal?.notice, evictionDeadline].reduce(0) { $0 + ($1?.milliseconds ?? 0) }
+        return DurationString(milliseconds: waits + drainTime.milliseconds)
     }
 }

@@ -52,7 +52,9 @@ extension GPUNodePoolStatus {
         let ended = activeLeases.filter { !$0.isRunning(at: now) || tasks.contains($0.taskUID) }
         guard !ended.isEmpty, let base = admittedBase else { return [] }
         activeLeases.removeAll { activeLease in ended.contains { $0.taskUID == activeLease.taskUID } }
+        let before = admitted
         setBase(base, at: now)
+        if admitted != before, !scaling.isEmpty { scaling[0].leasedSince = ended.compactMap(\.from).min() }
         return ended
     }
 

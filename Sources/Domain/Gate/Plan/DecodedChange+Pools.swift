@@ -33,6 +33,7 @@ extension DecodedChange {
         let sizes = (old: old?.desiredReplicas ?? 0, new: after?.desiredReplicas ?? 0)
         var parts = [
             sizes.old == sizes.new ? nil : "\(sizes.old) → \(sizes.new) \(spec.sizeUnit)", replacement?.summary,
+            change.evictions?.summary,
         ]
         if let object = after?.referenceTitle, object != before?.referenceTitle {
             parts = ["governs \(object) with up to \(spec.sizeText(sizes.new))"]

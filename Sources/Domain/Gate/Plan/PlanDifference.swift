@@ -54,6 +54,9 @@ public enum PlanDifference {
         } else if old.uid == nil, new.uid != nil {
             parts.append("\(title) was created by another user")
         }
+        if let busy = new.evictions, busy.nodes != old.evictions?.nodes {
+            parts.append("the change of \(title) \(busy.summary) instead of \(old.evictions?.nodes ?? 0)")
+        }
         let paths = (old.differences + new.differences).map(\.path).withoutRepetition
         for path in paths {
             let left = old.differences.first { $0.path == path }

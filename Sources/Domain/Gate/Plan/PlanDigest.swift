@@ -39,6 +39,7 @@ enum PlanDigest {
         // Missing where they do not exist, so that the digests of earlier plans stay the same.
         object["apiVersion"] = change.apiVersion.map(JSONValue.string)
         object["pool"] = change.pool.map(JSONValue.string)
+        object["busyNodes"] = change.evictions?.nodes.json
         return .object(object)
     }
 

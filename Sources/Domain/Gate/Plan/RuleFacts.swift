@@ -45,9 +45,15 @@ final class RuleFacts: Sendable {
                 "operation": .string(change.operation.rawValue), "impact": .string(impact.rawValue),
             ]
         }
+        let evictions = request.changes.compactMap(\.evictions)
+        let evicted: JSONValue = [
+            "nodes": evictions.reduce(0) { $0 + $1.nodes }.json, "gpus": evictions.reduce(0) { $0 + $1.gpus }.json,
+            "namespaces": Set(evictions.flatMap(\.namespaces)).sorted().json,
+        ]
         plan = Value([
             "impact": .string(impact.rawValue),
             "changes": .array(planned),
+            "evictions": evicted,
         ])
         task = Value(request.task ?? .null)
         agent = Value(Self.document(of: request.agent))
@@ -137,6 +143,13 @@ final class RuleFacts: Sendable {
     private static func gaps(of request: ChangeRequest, _ estimate: CostEstimate) -> [Gap] {
         var gaps: [Gap] = []
         if !estimate.isKnown { gaps.append(Gap(attribute: Attribute("cost"), reason: "the cost is not known")) }
+        let evictions = request.changes.compactMap(\.evictions)
+        if evictions.contains(where: { $0.unknown != nil || $0.namespaces.count >= PlannedEvictions.maximumNames }) {
+            gaps.append(
+                Gap(
+                    attribute: Attribute("plan", [.field("evictions"), .field("namespaces")]),
+                    reason: "the pods that the change evicts are not all known"))
+        }
         if request.requester == nil {
             gaps.append(
                 Gap(

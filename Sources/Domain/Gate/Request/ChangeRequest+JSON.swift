@@ -73,6 +73,7 @@ extension TargetChange {
         if !unapproved.isEmpty { members["unapproved"] = unapproved.json }
         members["through"] = through?.json
         members["nodes"] = nodes?.json
+        members["evictions"] = evictions?.json
         members["apiVersion"] = apiVersion?.json
         members["pool"] = pool?.json
         if !claims.isEmpty {
@@ -91,6 +92,7 @@ extension TargetChange {
             scaling: try members.decode("scaling", default: []), nodes: try members.decodeIfPresent("nodes"))
         apiVersion = try members.decodeIfPresent("apiVersion")
         unapproved = try members.decode("unapproved", default: [])
+        evictions = try members.decodeIfPresent("evictions")
         through = try members.decodeIfPresent("through")
         pool = try members.decodeIfPresent("pool")
         for (title, requests) in members["claims"]?.objectValue ?? [:] { claims[title] = requests }

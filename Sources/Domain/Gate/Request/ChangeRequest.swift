@@ -140,6 +140,8 @@ public struct TargetChange: Sendable, Hashable {
     public var nodes: Int?
     /// For a pool: the same nodes by their type and place. Not part of the digest.
     public var machines: [MachineGroup] = []
+    /// For a pool: the running work that the change stops. Of this, only the number of nodes is part of the digest.
+    package var evictions: PlannedEvictions?
     /// Nil for Interlock's own kinds.
     public var apiVersion: String?
     /// For a Job: the pool whose nodes run it.

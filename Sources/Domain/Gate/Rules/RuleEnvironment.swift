@@ -29,11 +29,13 @@ enum RuleEnvironment {
 /// The structures with fixed fields.
 struct RuleTypes: TypeProvider {
     static let plan = "interlock.Plan"
+    static let evictions: String = "interlock.Evictions"
     static let cost = "interlock.Cost"
     static let requester = "interlock.Requester"
 
     private static let fields: [String: [String: ValueType]] = [
-        plan: ["impact": .string, "changes": .list(.dynamic)],
+        plan: ["impact": .string, "changes": .list(.dynamic), "evictions": .structure(evictions)],
+        evictions: ["nodes": .int, "gpus": .int, "namespaces": .list(.string)],
         cost: [
             "currency": .string, "hourlyBefore": .double, "hourlyAfter": .double, "hourlyDelta": .double,
             "worstCase": .double,

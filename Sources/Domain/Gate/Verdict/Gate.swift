@@ -77,6 +77,7 @@ public enum Gate {
         planned.operation = change.change.operation
         planned.impact = impact
         planned.effect = change.effect
+        planned.evictions = change.change.evictions
         planned.unlisted = FieldSummary.named(change.unlisted)
         planned.sum =
             change.sum?.summary(at: input.context.prices) ?? change.workload?.sum(in: input.context.prices.currency)

@@ -38,6 +38,8 @@ package enum ConditionReason {
     package static let replacing = "Replacing"
     /// More nodes exist than are admitted, and the surplus is being removed.
     package static let draining = "Draining"
+    /// A budget that charges what runs has lowered the pool to its floor, until the day or month ends or the amount is raised.
+    package static let closedByBudget: String = "ClosedByBudget"
     /// The pool gives an existing object back to its author, and removes no node.
     package static let lettingGo = "LettingGo"
     /// The cloud has no such machines now.

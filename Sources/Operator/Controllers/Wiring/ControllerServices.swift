@@ -69,6 +69,7 @@ extension ControllerServices {
         agentGroups = configuration.expectedAdmission?.agentGroups ?? []
         isStarting = { monitor?.isStarting ?? false }
         self.capacity = capacity
+        self.context.fleets = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)
         history = PoolHistory(cluster, now: context.now)
         cluster.pools.onChange { [steadyUsage] change in steadyUsage.forget(change.key) }

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -24,6 +25,16 @@ extension Controllers {
         pools.watch(capacity.nodes) { [weak capacity] change in
             guard NodeChange.isRelevant(change), let node = change.object.value else { return [] }
             return capacity?.targets(ofMachine: node).flatMap(cluster.pools(at:)) ?? []
+        }
+        // The notice before a closing starts, moves and ends with the ledger's estimate.
+        pools.watch(cluster.ledgers) { change in
+            var versions = [change.object]
+            if case .updated(let old, _) = change { versions.append(old) }
+            let closings = versions.flatMap { $0.document["status"]?["closings"]?.elements ?? [] }
+            guard closings.contains(where: { $0.string(at: "warnedAt") != nil }),
+                let policy = change.object.document.string(at: "spec", "policy").flatMap(cluster.compiledPolicy)
+            else { return [] }
+            return cluster.pools(inNamespacesOf: policy).filter(\.status.isClosable).map(\.key)
         }
         capacity.onChange { [pools] in
             for pool in cluster.pools.store.objects where pool.hasProvider { pools.enqueue(pool.key) }
@@ -80,7 +91,7 @@ enum NodeChange {
         let ready = node.condition("Ready")?.status
         return [
             node[path: "metadata", "labels"], node[path: "metadata", "deletionTimestamp"], ready?.rawValue.json,
-            node[path: "status", "capacity"],
+            node[path: "status", "capacity"], node[path: "spec", "taints"],
         ]
     }
 }

@@ -51,7 +51,7 @@ extension BudgetClosings {
 }
 
 extension ScaleDown {
-    fileprivate init(closing scope: SpendScope, in namespace: String) {
+    init(closing scope: SpendScope, in namespace: String) {
         self.init()
         reason = .budgetExhausted
         if case .agent(_, let name?) = scope { agent = name }

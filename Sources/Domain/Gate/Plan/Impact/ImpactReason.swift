@@ -11,6 +11,8 @@ enum ImpactReason: Sendable, Hashable {
     case size(Step)
     /// With the recent steps that nobody approved.
     case sum(Step)
+    /// Pods that request GPUs are evicted, or may be.
+    case drain
     case replacement, release, hardware, eviction, term
     case encryption(isOn: Bool)
     case enabling, reach, behaviour, steepWorkload, harmless, other

@@ -2,21 +2,25 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// Decides which nodes of a pool go, when, and what keeps them.
+/// Decides which nodes of a pool are removed, when, and what blocks that.
 ///
-/// The surplus goes, the emptiest node first. Nodes of an earlier instance type go one after the other, so that their pods
-/// have somewhere to run. A choice stays, because the pods of that node have had their notice.
-public struct Departures: Sendable {
+/// A busy node is drained only after an approval that listed it, or after a notice. Until then the choice can be cancelled,
+/// because it is made again from the admitted size each time. Nodes of an earlier instance type are replaced one after the
+/// other, so that their pods have somewhere to run.
+package struct Departures: Sendable {
     /// The most nodes that are chosen at once, so that a status stays small. The next ones follow when these drain.
-    static let maximumChosen = 200
+    static let maximumChosen: Int = 200
     /// The most other nodes whose pods are read.
-    static let maximumWatched = 16
+    static let maximumWatched: Int = 16
 
-    /// The time that the provider gets to report a failure, before the next node of an earlier type goes.
-    private static let pause = Duration.seconds(30)
+    /// The time that the provider gets to report a failure, before the next node of an earlier type is drained.
+    private static let pause: Duration = .seconds(30)
+    /// A surplus that appears later than this after an approval is not the one that the approver saw.
+    private static let approvalLife: Duration = .seconds(600)
 
     private let fleet: Fleet
     private let spec: GPUNodePoolSpec
+    private let terms: RemovalTerms
     private let isTemplateWritten: Bool
     private let earlier: [String: LeavingNode]
     private let now: Timestamp
@@ -24,44 +28,42 @@ public struct Departures: Sendable {
     /// - Parameters:
     ///   - isTemplateWritten: whether a node that replaces another one would be of the admitted type.
     ///   - earlier: the result of the previous time.
-    public init(
-        of fleet: Fleet, admitted spec: GPUNodePoolSpec, isTemplateWritten: Bool, after earlier: [LeavingNode],
-        at now: Timestamp
+    package init(
+        of fleet: Fleet, admitted spec: GPUNodePoolSpec, terms: RemovalTerms, isTemplateWritten: Bool,
+        after earlier: [LeavingNode], at now: Timestamp
     ) {
         self.fleet = fleet
         self.spec = spec
+        self.terms = terms
         self.isTemplateWritten = isTemplateWritten
         self.earlier = Dictionary(earlier.map { ($0.uid, $0) }) { first, _ in first }
         self.now = now
     }
 
     /// The nodes whose pods `leaving(with:)` needs.
-    public var nodesToRead: Set<String> {
-        let decided = Self.size(of: staying.filter(wasChosen))
-        let candidates = surplus > decided ? staying : staying.filter(wasChosen)
+    package var nodesToRead: Set<String> {
+        let isDecided = staying.filter { isSettled($0) || isRetiring($0) }.size >= surplus
+        let candidates = isDecided ? staying.filter { wasChosen($0) || isRetiring($0) } : staying
         return Set((candidates + watched).compactMap(\.node))
     }
 
-    /// The nodes that should go. Those with a `drainAt` that has passed must be deleted.
-    public func leaving(with pods: [String: NodePods]) -> [LeavingNode] {
-        func podsOf(_ machine: Fleet.Machine) -> NodePods {
-            machine.node.map { pods[$0] ?? .unknown("they were not read") } ?? .known([])
-        }
-        let ranked = staying.map { (rank: rank(of: $0, podsOf($0)), machine: $0) }
-            .sorted {
-                $0.rank.lexicographicallyPrecedes($1.rank) || $0.rank == $1.rank && $0.machine.name < $1.machine.name
-            }
-            .map(\.machine)
-        let chosen = coveringSurplus(ranked).prefix(Self.maximumChosen)
-        var leaving = chosen.map { removed($0, .surplus, podsOf($0)) }
-        var isNext = chosen.isEmpty && isCalm
-        let others = Set(watched.map(\.uid)).subtracting(chosen.map(\.uid))
+    /// The nodes that should leave. Those with a `drainAt` that has passed must be deleted.
+    package func leaving(with pods: [String: NodePods]) -> [LeavingNode] {
+        let lease = terms.leasedSince.map { (since: $0, sizeAfter: lowestSize) }
+        let ranked = RemovalOrder(staying, admitted: spec.desiredReplicas, history: terms.history, lease: lease, at: now)
+            .sorted(
+                with: pods, settled: Set(staying.filter(isSettled).map(\.uid)),
+                preferred: Set(staying.filter(wasChosen).map(\.uid)))
+        var leaving = Array(chosen(among: ranked, pods).prefix(Self.maximumChosen))
+        var isNext = leaving.isEmpty && isCalm
+        let others = Set(watched.map(\.uid)).subtracting(leaving.map(\.uid))
         for machine in ranked + fleet.machines.filter({ !isStaying($0) }) where others.contains(machine.uid) {
-            let pods = podsOf(machine)
+            let pods = machine.pods(in: pods)
             // Where the new type cannot be had, the other old nodes keep their pods running.
             let mayGo = pods.isEmpty || !fleet.isFailing && (wasChosen(machine) || isNext && isEvictable(pods))
             if machine.state == .ofEarlierType, fleet.removesSurplus, isTemplateWritten, mayGo {
-                leaving.append(removed(machine, .outdated, pods))
+                let cause = "the pool has another instance type; to keep the node, restore the earlier type"
+                leaving.append(removed(machine, .outdated, pods, cause: cause))
                 isNext = false
             } else {
                 leaving.append(followed(machine, pods))
@@ -83,24 +85,29 @@ public struct Departures: Sendable {
         }
     }
 
-    private var surplus: Int {
-        fleet.removesSurplus ? max(0, Self.size(of: staying) - max(0, spec.desiredReplicas)) : 0
-    }
+    private func isRetiring(_ machine: Fleet.Machine) -> Bool { terms.retiring.contains(machine.uid) }
 
-    private static func size(of machines: [Fleet.Machine]) -> Int { machines.reduce(0) { $0 + $1.size } }
+    private var lowestSize: Int { max(0, min(spec.desiredReplicas, terms.foreseen?.size ?? .max)) }
 
-    /// The first machines that together have the surplus, without those that a later, larger one makes needless.
-    private func coveringSurplus(_ ranked: [Fleet.Machine]) -> [Fleet.Machine] {
-        var chosen: [Fleet.Machine] = []
-        var missing = surplus
-        for machine in ranked where missing > 0 {
-            chosen.append(machine)
-            missing -= machine.size
+    private var surplus: Int { fleet.removesSurplus ? max(0, staying.size - lowestSize) : 0 }
+
+    private func chosen(among ranked: [Fleet.Machine], _ pods: [String: NodePods]) -> [LeavingNode] {
+        guard fleet.removesSurplus else {
+            // A write of the limit can fail for a moment. The notices that are running continue meanwhile.
+            guard staying.size > lowestSize else { return [] }
+            return ranked.compactMap { earlier[$0.uid] }.filter { $0.reason == .surplus }
         }
-        for index in chosen.indices.reversed() where chosen[index].size <= -missing {
-            missing += chosen.remove(at: index).size
+        var rest = ranked.filter { !isRetiring($0) }
+        let idle = "the pool's GPUs are idle; to keep the node, use them"
+        var chosen = ranked.filter(isRetiring).map { removed($0, .surplus, $0.pods(in: pods), cause: idle) }
+        chosen += rest.removeSurplus(over: spec.desiredReplicas).map {
+            removed($0, .surplus, $0.pods(in: pods), cause: terms.cause)
         }
+        guard let end = terms.foreseen else { return chosen }
         return chosen
+            + rest.removeSurplus(over: end.size).map {
+                removed($0, .surplus, $0.pods(in: pods), cause: end.cause, before: end)
+            }
     }
 
     /// Those that were listed before come first, so that none is forgotten while it exists.
@@ -115,58 +122,91 @@ public struct Departures: Sendable {
         fleet.machines.allSatisfy { isStaying($0) && ($0.isReady || $0.state != .current) }
     }
 
-    private func wasChosen(_ machine: Fleet.Machine) -> Bool { earlier[machine.uid]?.drainAt != nil }
+    private func wasChosen(_ machine: Fleet.Machine) -> Bool { earlier[machine.uid]?.isChosen == true }
+
+    /// Whether the choice needs no second look. When a notice ends, a node that has become empty can still take its place.
+    private func isSettled(_ machine: Fleet.Machine) -> Bool {
+        guard let node = earlier[machine.uid], let drainAt = node.drainAt, node.heldBy == nil else { return false }
+        return drainAt > now || node.noticeUntil == nil
+    }
 
     /// Whether a drain would end. Otherwise the old node would cost beside its replacement without an end.
-    private func isEvictable(_ pods: NodePods) -> Bool {
-        pods.obstacle == nil || spec.provider.karpenter?.terminationGracePeriod != nil
-    }
-
-    /// The lowest goes first: chosen before, evictable, with the fewest pods, outdated, smallest, youngest.
-    private func rank(of machine: Fleet.Machine, _ pods: NodePods) -> [Int] {
-        let count = if case .known(let pods) = pods { pods.count } else { Int.max }
-        return [
-            wasChosen(machine) ? 0 : 1, pods.obstacle == nil ? 0 : 1, count, machine.state == .current ? 1 : 0,
-            machine.size, Int(clamping: (now - machine.created).components.seconds),
-        ]
-    }
+    private func isEvictable(_ pods: NodePods) -> Bool { pods.obstacle == nil || spec.evictionDeadline != nil }
 
     // MARK: Describing
 
-    private func entry(_ machine: Fleet.Machine, _ reason: LeavingReason) -> LeavingNode {
+    private func entry(_ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods) -> LeavingNode {
         var node = LeavingNode()
         node.name = machine.name
         node.uid = machine.uid
         node.reason = reason
         node.since = earlier[machine.uid]?.since ?? now
+        node.pods = pods.pods.map(\.key.description).sorted().prefix(LeavingNode.maximumPods).map(\.self)
+        node.podCount = pods.pods.isEmpty ? nil : pods.pods.count
         return node
     }
 
     /// A node that Interlock removes.
-    private func removed(_ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods) -> LeavingNode {
-        var node = entry(machine, reason)
-        let planned = earlier[machine.uid]?.drainAt
+    ///
+    /// - Parameter end: set if the node is still admitted.
+    private func removed(
+        _ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods, cause: String,
+        before end: ForeseenEnd? = nil
+    ) -> LeavingNode {
+        var node = entry(machine, reason, pods)
+        node.cause = cause
+        node.admittedUntil = end?.at
+        // An end that is overdue has not happened, so the node must not be due either.
+        let earliest = end.map { max($0.at, now + .seconds(1)) }
         if pods.isEmpty {
-            node.drainAt = min(planned ?? now, now)
-        } else if spec.waitsForPods {
-            node.heldBy = Self.remainder(of: pods).map { "\($0), and the pool waits for its pods" }
-        } else {
-            let hasWaited = reason == .outdated && earlier[machine.uid] != nil
-            node.drainAt = planned ?? now + max(spec.removal?.notice?.duration ?? .zero, hasWaited ? Self.pause : .zero)
+            node.drainAt = earliest ?? min(earlier[machine.uid]?.drainAt ?? now, now)
+            return node
+        }
+        if let hold = hold(on: pods) {
+            // The notice starts when this ends. A notice without a drain after it would warn of nothing.
+            node.heldBy = end == nil ? hold : nil
+            return node
+        }
+        let noticeUntil = earlier[machine.uid]?.noticeUntil ?? now + notice(for: machine, reason, before: end)
+        let due = max(noticeUntil, earliest ?? noticeUntil)
+        node.noticeUntil = noticeUntil
+        node.drainAt = due
+        if due <= now, let obstacle = pods.obstacle {
+            // Deleting the machine could not be undone, and would not move the pod.
+            node.heldBy = obstacle
+            node.drainAt = spec.evictionDeadline.map { due + $0.duration }
         }
         return node
     }
 
-    /// A node that goes without Interlock, or whose turn has not come.
+    /// Why a busy node is not drained, whatever notice its pods had.
+    private func hold(on pods: NodePods) -> String? {
+        if spec.waitsForPods { return Self.remainder(of: pods).map { "\($0), and the pool waits for its pods" } }
+        if case .unknown = pods { return Self.remainder(of: pods) }
+        return terms.halt
+    }
+
+    private func notice(for machine: Fleet.Machine, _ reason: LeavingReason, before end: ForeseenEnd?) -> Duration {
+        let pause = reason == .outdated && earlier[machine.uid] != nil ? Self.pause : .zero
+        if let stated = spec.removal?.notice { return max(stated.duration, pause) }
+        let isRecent = terms.approvedAt.map { now - $0 <= Self.approvalLife } ?? false
+        if end == nil, terms.approved.contains(machine.name), isRecent || reason == .outdated { return pause }
+        // A short lease has a short notice, but it must not shorten that of a node which ran before it.
+        if let end, let since = end.leasedSince, machine.isCreated(since: since) { return end.notice }
+        return GPUNodePoolSpec.defaultNotice
+    }
+
+    /// A node that leaves without Interlock, or whose turn has not come.
     private func followed(_ machine: Fleet.Machine, _ pods: NodePods) -> LeavingNode {
         guard case .draining(let since) = machine.state else {
-            var node = entry(machine, .outdated)
+            var node = entry(machine, .outdated, pods)
             let isStopped = fleet.isFailing && machine.state != .beingReplaced
             node.heldBy = pods.obstacle ?? (isStopped ? "the provider cannot make its replacement" : nil)
             return node
         }
-        var node = entry(machine, earlier[machine.uid]?.reason ?? .draining)
+        var node = entry(machine, earlier[machine.uid]?.reason ?? .draining, pods)
         node.since = min(node.since, since)
+        node.cause = earlier[machine.uid]?.cause.map { String($0.prefix { $0 != ";" }) }
         node.drainAt = since
         node.heldBy = pods.obstacle
         if node.heldBy == nil, now - since > spec.drainTime.duration {
@@ -183,7 +223,12 @@ public struct Departures: Sendable {
     }
 }
 
+extension LeavingNode {
+    /// Whether Interlock has chosen the node, and does not only report what its provider does.
+    package var isChosen: Bool { cause != nil }
+}
+
 extension NodeRemoval {
     /// Whether it asks for no more than a provider does by itself.
-    var isDefault: Bool { busyNodes == .drain && (notice?.milliseconds ?? 0) == 0 }
+    var isDefault: Bool { busyNodes == .drain && (notice?.milliseconds ?? 0) == 0 && deadline == nil }
 }

@@ -28,6 +28,8 @@ public struct Fleet: Sendable, Hashable {
         public var size: Int = 1
 
         public var name: String { node ?? reference.key.name }
+
+        package var isDraining: Bool { if case .draining = state { true } else { false } }
     }
 
     public var machines: [Machine]
@@ -39,5 +41,14 @@ public struct Fleet: Sendable, Hashable {
     public init(machines: [Machine], removesSurplus: Bool = false) {
         self.machines = machines
         self.removesSurplus = removesSurplus
+    }
+}
+
+extension Fleet.Machine {
+    /// A machine that only its provider removes. It has no object of its own, so `target` stands in for that.
+    package init(_ machine: PoolMachine, of target: ResourceReference) {
+        self.init(
+            reference: target, uid: machine.uid, node: machine.name, created: machine.created, isReady: machine.isReady,
+            state: machine.isDraining ? .draining(since: machine.created) : .current, size: machine.size)
     }
 }

@@ -1,3 +1,4 @@
+import Gate
 import JSON
 import KubeCore
 
@@ -7,11 +8,17 @@ public struct NodePod: Sendable, Hashable {
     public let uid: String
     /// Why it cannot be evicted now; nil if it can.
     public let obstacle: String?
+    /// The accelerators that it requests, rounded up. A device that is not known to be something else counts as one.
+    let gpus: Int
+    let priority: Int
+    let started: Timestamp?
 
     /// Nil for pods that have ended, and for those that belong to the node: they go with it.
     ///
-    /// - Parameter budgets: the PodDisruptionBudgets of its namespace.
-    public init?(_ pod: JSONValue, budgets: [JSONValue], at now: Timestamp) {
+    /// - Parameters:
+    ///   - budgets: the PodDisruptionBudgets of its namespace.
+    ///   - prices: the PriceBooks describe devices, too.
+    public init?(_ pod: JSONValue, budgets: [JSONValue], prices: PriceTable? = nil, at now: Timestamp) {
         let metadata = pod["metadata"]
         let owners = pod.owners.map(\.kind)
         let phase = pod[path: "status", "phase"]?.stringValue
@@ -21,6 +28,11 @@ public struct NodePod: Sendable, Hashable {
         key = ObjectKey(
             namespace: metadata?["namespace"]?.stringValue ?? "", name: metadata?["name"]?.stringValue ?? "")
         uid = metadata?["uid"]?.stringValue ?? ""
+        let devices = PodDevices(pod: pod["spec"] ?? [:])
+            .accelerators(claims: [:], prices: prices ?? PriceTable(books: [], at: now), gpuClass: nil)
+        gpus = max(Accelerators.gpus(inParts: devices.total), devices.unknown == nil ? 0 : 1)
+        priority = Int(clamping: pod[path: "spec", "priority"]?.integerValue ?? 0)
+        started = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         if metadata?["deletionTimestamp"] != nil {
             obstacle = nil
         } else if Self.isProtected(pod, at: now) {
@@ -69,6 +81,15 @@ public enum NodePods: Sendable, Hashable {
     public var pods: [NodePod] { if case .known(let pods) = self { pods } else { [] } }
 
     var isEmpty: Bool { self == .known([]) }
+
+    /// What a drain would cost, to be compared from the first number on: the highest priority of the pods with GPUs, their
+    /// GPU seconds, their GPUs, and the number of all pods. Other pods are often system pods with a high priority.
+    func loss(at now: Timestamp) -> [Int] {
+        guard case .known(let pods) = self else { return [.max, .max, .max, .max] }
+        let users = pods.filter { $0.gpus > 0 }
+        let work = users.reduce(Int128(0)) { $0 + Int128($1.gpus) * Int128(max(0, (now - ($1.started ?? now)).components.seconds)) }
+        return [users.map(\.priority).max() ?? .min, Int(clamping: work), users.reduce(0) { $0 + $1.gpus }, pods.count]
+    }
 
     var obstacle: String? { pods.lazy.compactMap(\.obstacle).first }
 }

@@ -13,7 +13,8 @@ extension GuardedReconciler {
         let isConfirmed = try await approvals.confirmNewRequester(
             evidence.provenance, after: resource.status.approvals)
         let refusals = try await actuator.refusals(of: resource)
-        let request = admission.request(for: resource, askedBy: evidence.provenance, refusals: refusals)
+        let request = try await context.withEvictions(
+            admission.request(for: resource, askedBy: evidence.provenance, refusals: refusals), after: earlier.plan)
         let preview = gateResult(request, earlier: earlier, evidence: evidence, now: now)
         if let message = ledgers.unknownSpendReason(for: preview.assessment) {
             return try await wait(message, resource: resource, earlier: earlier, now: now)
@@ -31,10 +32,9 @@ extension GuardedReconciler {
             if let message = context.cluster.notReadyReason() { throw ControllerError.blocked(message) }
             let open = try await ledgers.openLedgers(for: request, at: now)
             // Another change may have been admitted after the preview, so only this result counts.
-            let result = gateResult(
-                admission.request(for: resource, askedBy: evidence.provenance, refusals: refusals), earlier: earlier,
-                evidence: evidence,
-                now: now)
+            var latest = admission.request(for: resource, askedBy: evidence.provenance, refusals: refusals)
+            latest.changes = request.changes
+            let result = gateResult(latest, earlier: earlier, evidence: evidence, now: now)
             if let message = ledgers.unknownSpendReason(for: result.assessment) {
                 return (try await wait(message, resource: resource, earlier: earlier, now: now), nil)
             }
@@ -47,7 +47,7 @@ extension GuardedReconciler {
             let plan = result.assessment.plan.digest
             try await ledgers.reserve(plan, for: ReservationHolder(resource), in: open, at: now)
             var source = AdmittedBy(plan, evidence.provenance, of: resource.metadata, at: now)
-            if result.assessment.verdict.decision == .requireApproval { source.isApproved = true }
+            source.recordApproval(of: result.assessment.plan, change: "spec", result.assessment.verdict)
             let entry = entry(admitting: resource, by: source, at: now)
             let (outcome, write) = try await admission.lock.writing(entry) {
                 try await admit(resource, status, by: source, now: now)
@@ -152,6 +152,13 @@ extension AdmittedBy {
         at = now
         requester = provenance.requester
         generation = metadata.generation
+    }
+
+    /// Records what approvers agreed to, if the verdict required an approval.
+    mutating func recordApproval(of plan: PlanStatus?, change: String, _ verdict: VerdictStatus?) {
+        guard verdict?.decision == .requireApproval else { return }
+        isApproved = true
+        drains = plan?.drains(of: change) ?? []
     }
 }
 

@@ -34,7 +34,7 @@ enum TaskAdoption {
             return nil
         }
         var source = Self.source(of: resource, task, target, digest: admission.digest, at: now)
-        if task.status.verdict?.decision == .requireApproval { source.isApproved = true }
+        source.recordApproval(of: task.status.plan, change: target.change, task.status.verdict)
         return source
     }
 

@@ -132,7 +132,8 @@ package struct PlanPreviewer: Sendable {
         let metadata = resource.metadata
         var evidence = await approvals.evidence(on: resource, .editor, resource.status.approvals)
         evidence.provenance.assume(requester, orNamed: metadata.annotations[InterlockKey.changedBy])
-        var request = admission.request(for: resource, askedBy: evidence.provenance)
+        var request = try await context.withEvictions(
+            admission.request(for: resource, askedBy: evidence.provenance), after: resource.status.plan)
         // The dry run returns a UID that the object will not have.
         if !written.exists { request.changes[0].targetUID = nil }
         return preview(

@@ -14,6 +14,8 @@ struct ControllerContext: Sendable {
     let confirmedTasks = ConfirmedTasks()
     /// Nil without a journal.
     var journal: JournalQueue?
+    /// Nil in a preview, which watches no machines.
+    var fleets: (any FleetSource)?
     /// The part of each object's work that this process does. A single leader does all of it.
     var role = ReconcileRole.all
     /// Whether any process makes admissions now, by the last known state of its leader-election lease.

@@ -72,8 +72,11 @@ struct GuardedSnapshot: Sendable, Hashable {
     }
 
     /// Whether the whole spec is admitted and in effect. A held node is the pool's matter: a task that failed for it could be
-    /// rolled back, and admit the node again.
-    var isSettled: Bool { isInEffect && (ready?.status == .yes || isDraining && hasHeldNodes) }
+    /// rolled back, and admit the node again. The same applies to a closed budget.
+    var isSettled: Bool {
+        let isClosed = ready?.reason == ConditionReason.closedByBudget
+        return isInEffect && (ready?.status == .yes || isClosed || isDraining && hasHeldNodes)
+    }
 
     /// Whether nodes are drained or replaced. That takes as long as the pool's notice, grace and size demand.
     var movesNodes: Bool { isInEffect && (isDraining || ready?.reason == ConditionReason.replacing) }

@@ -101,7 +101,9 @@ extension TaskReconciler {
             task: task, requester: provenance.requester, groups: provenance.requesterGroups,
             namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
             targets: targets, problems: problems)
-        return try await withWorkloads(planning)
+        guard case .request(let request, let admitted) = planning else { return planning }
+        let surveyed = try await context.withEvictions(request, after: task.status.plan)
+        return try await withWorkloads(.request(surveyed, admitted))
     }
 
     private func agent(of task: AgentTask, requestedBy provenance: Provenance) async throws -> AgentEligibility {

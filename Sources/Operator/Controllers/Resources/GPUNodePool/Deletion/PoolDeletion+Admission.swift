@@ -26,7 +26,8 @@ extension PoolDeletion {
         let evidence = await admission.approvals.evidence(on: pool, .editor, pool.status.approvals)
         let isConfirmed = try await admission.approvals.confirmNewRequester(
             evidence.provenance, after: pool.status.approvals)
-        let preview = gateResult(admitted, earlier: earlier, evidence: evidence, now: now)
+        let request = try await context.withEvictions(self.request(admitted), after: earlier.plan)
+        let preview = gateResult(request, earlier: earlier, evidence: evidence, now: now)
         guard preview.isAdmitted else {
             return try await writer.hold(pool, earlier: earlier, result: explained(preview), now: now)
         }
@@ -34,7 +35,7 @@ extension PoolDeletion {
         if !isConfirmed { try await admission.approvals.confirm(evidence.provenance) }
         return try await admission.lock.withLock {
             if let reason = context.cluster.notReadyReason() { throw ControllerError.blocked(reason) }
-            let result = gateResult(admitted, earlier: earlier, evidence: evidence, now: now)
+            let result = gateResult(request, earlier: earlier, evidence: evidence, now: now)
             guard result.isAdmitted else {
                 return (try await writer.hold(pool, earlier: earlier, result: explained(result), now: now), nil)
             }
@@ -90,10 +91,10 @@ extension PoolDeletion {
     }
 
     private func gateResult(
-        _ admitted: GPUNodePoolSpec, earlier: GPUNodePoolStatus, evidence: ApprovalEvidence, now: Timestamp
+        _ request: ChangeRequest, earlier: GPUNodePoolStatus, evidence: ApprovalEvidence, now: Timestamp
     ) -> GateResult {
         GateResult(
-            ofEdit: request(admitted), in: admission.lock.assumed.gateContext(for: pool.metadata.uid, at: now),
+            ofEdit: request, in: admission.lock.assumed.gateContext(for: pool.metadata.uid, at: now),
             evidence: evidence, stored: (earlier.plan, earlier.verdict, earlier.approvals))
     }
 

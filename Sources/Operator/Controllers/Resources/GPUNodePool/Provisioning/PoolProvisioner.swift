@@ -91,9 +91,10 @@ struct PoolProvisioner: Sendable {
         let state = provider.status(of: admitted, observed: observed)
         var ready = record(result, size: size, state: state, object: observed.target, at: target, status: &status)
         let next = try await removeLeaving(
-            of: provider.fleet(of: admitted, observed: observed), admitted: admitted.spec,
-            isTemplateWritten: result.isApplied, &status)
+            provider.fleet(of: admitted, observed: observed), observed, admitted: admitted.spec, terms: removalTerms,
+            isTemplateWritten: result.isApplied, after: pool.status.leaving, &status)
         ready.follow(leavingOf: status, again: next, at: now)
+        ready.follow(limitOf: status)
         if let end = provisioningEnd(status) { ready.retry = min(ready.retry ?? end, max(end, .seconds(1))) }
         try await releaseMissingNodes(status, missing: state.missing)
         return ready

@@ -7,12 +7,10 @@ enum LeavingEvents {
     static func between(_ before: GPUNodePoolStatus, _ after: GPUNodePoolStatus) -> [ResourceEvent] {
         var events: [ResourceEvent] = []
         let announced = Set(before.leaving.filter { $0.drainAt != nil }.map(\.uid))
-        let chosen = after.leaving.filter { $0.reason != .draining && $0.drainAt != nil && !announced.contains($0.uid) }
-        if let last = chosen.compactMap(\.drainAt).max() {
-            let why = chosen.contains { $0.reason == .surplus } ? "no longer admitted" : "made for an earlier spec"
-            events.append(
-                ResourceEvent(
-                    EventReason.nodeLeaving, "drained at \(last.withoutFraction), \(why): \(names(of: chosen))"))
+        let chosen = after.leaving.filter { $0.isChosen && $0.drainAt != nil && !announced.contains($0.uid) }
+        if let last = chosen.compactMap(\.drainAt).max(), let cause = chosen.first?.cause {
+            let note = "drained at \(last.withoutFraction): \(names(of: chosen)); \(cause)"
+            events.append(ResourceEvent(EventReason.nodeLeaving, note, isWarning: chosen.contains { $0.podCount != nil }))
         }
         if let held = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {
             events.append(ResourceEvent(EventReason.nodesHeld, held.message, isWarning: true))
@@ -34,14 +32,20 @@ enum LeavingEvents {
 extension GPUNodePoolStatus {
     /// Whether nodes that the pool gave up still exist. The provider's routine replacements count only if they are held.
     var isRemovingNodes: Bool {
-        leaving.contains { $0.reason == .surplus || $0.reason == .draining && $0.heldBy != nil }
+        leaving.contains {
+ $0.reason == .surplus && $0.admittedUntil == nil || $0.reason == .draining && $0.heldBy != nil
+}
     }
 
     /// What keeps nodes that should go; nil if nothing does.
     var heldMessage: String? {
-        let held = leaving.compactMap { node in node.heldBy.map { "node \(node.name) stays and costs: \($0)" } }
+        let held = leaving.filter { $0.heldBy != nil }
         guard !held.isEmpty else { return nil }
-        return held.prefix(3).joined(separator: "; ") + (held.count > 3 ? "; \(held.count - 3) more nodes stay" : "")
+        let named = held.prefix(3).map { node in
+            let cost = node.hourlyCost.map { " \($0.text) \(currency.map { "\($0) " } ?? "")per hour" } ?? ""
+            return "node \(node.name) stays and costs\(cost): \(node.heldBy ?? "")"
+        }
+        return named.joined(separator: "; ") + (held.count > 3 ? "; \(held.count - 3) more nodes stay" : "")
     }
 
     /// When the pods of the next node have had their notice; nil if none waits for that.

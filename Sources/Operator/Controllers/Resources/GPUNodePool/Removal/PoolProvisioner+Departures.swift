@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -6,39 +7,85 @@ import Providers
 
 /// Removes the nodes that are no longer admitted, and reports those that stay.
 extension PoolProvisioner {
-    /// Records which nodes go, and deletes the machines whose time has come.
+    /// Records which nodes leave, keeps new pods off them, and deletes the machines whose time has come.
     ///
     /// A machine is deleted only after the pool's status has named it. Otherwise a reconcile with an old cache, or after a
     /// restart, could choose a second one for the same surplus.
     ///
-    /// - Returns: when to look again; nil if no node goes.
+    /// - Parameter earlier: the nodes that were leaving, if their notices continue.
+    /// - Returns: when to look again; nil if no node leaves.
     func removeLeaving(
-        of fleet: Fleet, admitted spec: GPUNodePoolSpec, isTemplateWritten: Bool, _ status: inout GPUNodePoolStatus
+        _ fleet: Fleet, _ observed: CapacityObservation, admitted spec: GPUNodePoolSpec, terms: RemovalTerms,
+        isTemplateWritten: Bool, after earlier: [LeavingNode], _ status: inout GPUNodePoolStatus
     ) async throws -> Duration? {
         let departures = Departures(
-            of: fleet, admitted: spec, isTemplateWritten: isTemplateWritten, after: pool.status.leaving, at: now)
-        let pods = try await pods(onNodes: departures.nodesToRead)
+            of: fleet, admitted: spec, terms: terms, isTemplateWritten: isTemplateWritten, after: earlier, at: now)
+        let pods = try await providers.context.pods(onNodes: departures.nodesToRead, at: now)
         status.leaving = departures.leaving(with: pods)
-        var next: Duration? = status.leaving.isEmpty ? nil : Self.podInterval
+        price(&status.leaving, observed)
+        let isTainted = try await taint(Set(status.leaving.filter(\.isChosen).map(\.name)), among: observed.nodes)
+        var next: Duration? = status.leaving.isEmpty && isTainted ? nil : Self.podInterval
         let machines = Dictionary(fleet.machines.map { ($0.uid, $0) }) { first, _ in first }
-        let announced = Set(pool.status.leaving.filter { $0.drainAt != nil }.map(\.uid))
+        let noticed = Set(earlier.filter { $0.noticeUntil != nil }.map(\.uid))
         for (index, node) in status.leaving.enumerated() {
-            guard let drainAt = node.drainAt, let machine = machines[node.uid], !machine.isDraining else { continue }
-            if admitted.leaving.contains(node.uid) {
-                status.leaving[index].heldBy = try await delete(machine)
+            guard let machine = machines[node.uid], !machine.isDraining else { continue }
+            if let end = node.noticeUntil, !noticed.contains(node.uid) {
+                notify(pods[node.name]?.pods ?? [], of: node, at: node.drainAt ?? end)
+            }
+            guard let drainAt = node.drainAt, fleet.removesSurplus else { continue }
+            if drainAt <= now, admitted.leaving.contains(node.uid) {
+                status.leaving[index].heldBy = try await delete(machine) ?? node.heldBy
             } else {
-                if !announced.contains(node.uid) { notify(pods[node.name]?.pods ?? [], of: node, at: drainAt) }
                 next = min(next ?? Self.podInterval, max(drainAt - now, .requeueDelay))
             }
         }
         status.conditions.mark(
-            ConditionType.nodesHeld, reason: ConditionType.nodesHeld, message: status.heldMessage,
-            generation: pool.metadata.generation, at: now)
+            ConditionType.nodesHeld, reason: ConditionType.nodesHeld,
+            message: status.heldMessage, generation: pool.metadata.generation, at: now)
         return next
     }
 
-    /// Pods are not watched, because a cluster has many and few pools have nodes that go.
-    private static let podInterval = Duration.seconds(10)
+    private static let podInterval: Duration = .seconds(10)
+
+    /// What the pool's history, its leases, and the enforced policies that match it mean for its nodes.
+    var removalTerms: RemovalTerms {
+        let (cluster, metadata) = (providers.context.cluster, pool.metadata)
+        var terms = RemovalTerms(of: pool.status)
+        var ends = [pool.status.endOfLeases(at: now)]
+        let labels = cluster.labels(ofNamespace: metadata.namespace)
+        for policy in cluster.policySetNow.policies where policy.enforcement == .enforce {
+            let closes = policy.spec?.budget?.chargesRunning == true
+            // A policy that cannot be read may have a halt.
+            guard closes || policy.spec?.halt != false,
+                policy.covers(
+                    .gpuNodePool, labels: metadata.labels, namespace: metadata.namespace, namespaceLabels: labels)
+            else { continue }
+            if policy.spec?.halt != false {
+                let state = policy.spec == nil ? "cannot be read" : "has a halt"
+                terms.halt = terms.halt ?? "policy \(policy.name) \(state), which pauses drains"
+            }
+            guard closes, let identity = LedgerOwner(policy)?.identity(at: now),
+                case .ledger(let ledger) = cluster.ledgerCache[identity]
+            else { continue }
+            ends.append(pool.status.end(by: ledger.status.closings, of: policy, in: metadata.namespace, at: now))
+        }
+        terms.foreseen = ends.compactMap(\.self).min { ($0.at, $0.size) < ($1.at, $1.size) }
+        return terms
+    }
+
+    private func price(_ leaving: inout [LeavingNode], _ observed: CapacityObservation) {
+        guard !leaving.isEmpty else { return }
+        let prices = providers.context.cluster.prices(at: now)
+        let machines = Dictionary(provider.machines(of: admitted, observed: observed).map { ($0.uid, $0) }) { first, _ in
+            first
+        }
+        for index in leaving.indices {
+            let spec = machines[leaving[index].uid]?.priced(as: admitted.spec) { type in
+                if case .success(let facts) = prices.facts(of: type) { facts } else { nil }
+            }
+            if let spec, case .success(let cost) = prices.hourly(of: spec) { leaving[index].hourlyCost = cost }
+        }
+    }
 
     /// - Returns: why the machine stays; nil if it is being deleted.
     private func delete(_ machine: Fleet.Machine) async throws -> String? {
@@ -55,41 +102,16 @@ extension PoolProvisioner {
     }
 
     private func notify(_ pods: [NodePod], of node: LeavingNode, at time: Timestamp) {
+        let note =
+            "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time.withoutFraction)"
+            + (node.cause.map { ": \($0)" } ?? "")
         for pod in pods {
             var metadata = ObjectMeta(name: pod.key.name, namespace: pod.key.namespace)
             metadata.uid = pod.uid
             providers.context.events.record(
                 ObservedEvent(
-                    .warning, reason: EventReason.nodeLeaving, action: "Provide",
-                    note: "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time.withoutFraction)",
+                    .warning, reason: EventReason.nodeLeaving, action: "Provide", note: note,
                     regarding: ObjectReference(.pod, metadata)))
         }
     }
-
-    private func pods(onNodes nodes: Set<String>) async throws -> [String: NodePods] {
-        var found: [String: NodePods] = [:]
-        var budgets: [String: [JSONValue]] = [:]
-        let client = providers.context.client
-        for node in nodes.sorted() {
-            do {
-                var pods: [NodePod] = []
-                for pod in try await client.pods(onNode: node) where NodePod(pod, budgets: [], at: now) != nil {
-                    let namespace = pod[path: "metadata", "namespace"]?.stringValue ?? ""
-                    if budgets[namespace] == nil {
-                        budgets[namespace] = try await client.list(.podDisruptionBudget, in: namespace, labelled: nil)
-                    }
-                    pods += [NodePod(pod, budgets: budgets[namespace] ?? [], at: now)].compactMap(\.self)
-                }
-                found[node] = .known(pods)
-            } catch let answer as Status where (400..<429).contains(answer.code) {
-                // The surplus still goes, because the order matters less than the bill.
-                found[node] = .unknown("\(answer)")
-            }
-        }
-        return found
-    }
-}
-
-extension Fleet.Machine {
-    fileprivate var isDraining: Bool { if case .draining = state { true } else { false } }
 }

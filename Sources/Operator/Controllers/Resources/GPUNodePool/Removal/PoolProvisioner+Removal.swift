@@ -55,11 +55,19 @@ extension PoolProvisioner {
         status.readyReplicas = state.readyReplicas
         var emptied = admitted
         emptied.spec.replicas = 0
-        emptied.spec.removal = nil
+        // Deleting the target gives no notice either.
+        emptied.spec.removal = NodeRemoval()
+        emptied.spec.removal?.notice = .seconds(0)
+        emptied.spec.removal?.deadline = .seconds(0)
         var fleet = provider.fleet(of: emptied, observed: observed)
         // The target takes its machines with it, unless somebody deleted it without them.
         if current != nil { fleet.removesSurplus = false }
-        let next = try await removeLeaving(of: fleet, admitted: emptied.spec, isTemplateWritten: false, &status)
+        // A node that was only chosen loses its taint, because a target that the pool releases keeps it.
+        let draining = Set(fleet.machines.filter(\.isDraining).map(\.uid))
+        let earlier = pool.status.leaving.filter { fleet.removesSurplus || !$0.isChosen || draining.contains($0.uid) }
+        let next = try await removeLeaving(
+            fleet, observed, admitted: emptied.spec, terms: RemovalTerms(), isTemplateWritten: false, after: earlier,
+            &status)
         switch provider.removal(of: admitted, observed: observed) {
         case .done: return .done
         case .delete(let target, let uid):

@@ -1,0 +1,66 @@
+import InterlockAPI
+import KubeCore
+
+/// A smaller size that a pool gets soon. The notice for its nodes runs before that time, so that they cost no longer than the
+/// plan or the budget allows.
+package struct ForeseenEnd: Sendable, Hashable {
+    package var at: Timestamp
+    package var size: Int
+    /// For a lease: when it started.
+    package var leasedSince: Timestamp?
+    /// For a lease: the notice of the nodes that came with it.
+    package var notice: Duration = .zero
+    /// What happens, and how to keep a node.
+    package var cause: String
+}
+
+extension GPUNodePoolStatus {
+    /// The end of the leases that are in their last part; nil if none is.
+    package func endOfLeases(at now: Timestamp) -> ForeseenEnd? {
+        let ending = activeLeases.filter { $0.term?.isEnding(at: now) == true }
+        var rest = self
+        _ = rest.endLeases(of: Set(ending.map(\.taskUID)), at: now)
+        var ends = ending.compactMap { lease in
+            lease.term.map {
+                (term: $0, cause: "the lease of AgentTask \(lease.task) ends; to keep the node, extend its spec.lease")
+            }
+        }
+        if let own = ownLease, own.isEnding(at: now) {
+            var scaleDown = ScaleDown()
+            scaleDown.reason = .leaseEnded
+            rest = rest.scaledDown(by: scaleDown, since: own.until, at: now) ?? rest
+            ends.append((own, "the pool's own lease ends; to keep the node, edit the pool's spec"))
+        }
+        guard let first = ends.min(by: { $0.term.until < $1.term.until }), let size = rest.admitted?.desiredReplicas,
+            size < admitted?.desiredReplicas ?? 0
+        else { return nil }
+        return ForeseenEnd(
+            at: first.term.until, size: size, leasedSince: ends.map(\.term.from).min(),
+            notice: first.term.until - first.term.warning, cause: first.cause)
+    }
+
+    /// The closing that a policy's ledger expects within the pool's notice; nil if it expects none that takes nodes.
+    ///
+    /// - Parameter policy: enforced, and matches the pool.
+    package func end(
+        by closings: [BudgetClosing], of policy: CompiledPolicy, in namespace: String, at now: Timestamp
+    ) -> ForeseenEnd? {
+        guard let budget = policy.spec?.budget, budget.chargesRunning, isClosable, let admitted else { return nil }
+        let horizon = now + (admitted.removal?.notice?.duration ?? GPUNodePoolSpec.defaultNotice)
+        let owners = [(admittedBy?.agent, admittedBy?.task)] + activeLeases.map { ($0.agent, Optional($0.task)) }
+        let ends = owners.enumerated().compactMap { place, owner -> ForeseenEnd? in
+            let scope = SpendScope(budget.per, namespace: namespace, agent: owner.0, task: owner.1.map(PoolOwners.taskName))
+            guard let at = closings.filter({ !$0.isClosed && $0.of == scope.title }).compactMap(\.at).min(), at <= horizon
+            else { return nil }
+            var closure = ScaleDown(closing: scope, in: namespace)
+            closure.policy = policy.name
+            closure.replicas = admittedBase?.desiredReplicas ?? 0
+            closure.until = place == 0 ? at : nil
+            let after = place == 0 ? closed(by: closure, at: now) : scaledDown(by: closure, at: now)
+            guard let size = after?.admitted?.desiredReplicas, size < admitted.desiredReplicas else { return nil }
+            let cause = "the budget of policy \(policy.name) runs out; to keep the node, raise the budget"
+            return ForeseenEnd(at: at, size: size, cause: cause)
+        }
+        return ends.min { ($0.at, $0.size) < ($1.at, $1.size) }
+    }
+}

@@ -1,0 +1,38 @@
+import InterlockAPI
+import Text
+
+extension TargetChange {
+    /// The specs of a pool that exists; nil for other changes, and if one cannot be read.
+    package var poolSpecs: (before: GPUNodePoolSpec, after: GPUNodePoolSpec?)? {
+        if case .pool(let before?, let after) = DecodedChange(self).content { (before, after) } else { nil }
+    }
+
+    /// Sets the evictions, but never below those that an earlier plan of the same change has shown.
+    ///
+    /// The digest covers the number of busy nodes. So pods that come and go leave an approval valid, and one more busy node
+    /// voids it.
+    package mutating func setEvictions(_ found: PlannedEvictions?, after earlier: PlanStatus?) {
+        evictions = found
+        guard let shown = earlier?.changes.first(where: { $0.name == name }), let most = shown.evictions,
+            shown.target == target, shown.uid == targetUID,
+            shown.digest == FieldSummary.digest(before: before, after: operation == .delete ? nil : after)
+        else { return }
+        var kept = found ?? PlannedEvictions()
+        kept.nodes = max(kept.nodes, most.nodes)
+        kept.gpus = max(kept.gpus, most.gpus)
+        kept.isChosenByProvider = most.isChosenByProvider
+        evictions = kept
+    }
+}
+
+extension PlannedEvictions {
+    /// `drains up to 2 busy nodes`.
+    var summary: String { "drains up to \(NumberText.count(nodes, "busy node"))" }
+}
+
+extension PlanStatus {
+    /// The busy nodes that the plan lists for one change.
+    package func drains(of change: String) -> [String] {
+        changes.first { $0.name == change }?.evictions?.nodeNames ?? []
+    }
+}

@@ -1,0 +1,66 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Providers
+
+/// Reads what runs on the nodes of pools. Pods are not watched, because a cluster has many and few pools remove nodes.
+extension ControllerContext {
+    func pods(onNodes nodes: Set<String>, at now: Timestamp) async throws -> [String: NodePods] {
+        var found: [String: NodePods] = [:]
+        var budgets: [String: [JSONValue]] = [:]
+        for node in nodes.sorted() {
+            let prices = cluster.prices(at: now)
+            do {
+                var pods: [NodePod] = []
+                for pod in try await client.pods(onNode: node) where NodePod(pod, budgets: [], at: now) != nil {
+                    let namespace = pod[path: "metadata", "namespace"]?.stringValue ?? ""
+                    if budgets[namespace] == nil {
+                        budgets[namespace] = try await client.list(.podDisruptionBudget, in: namespace, labelled: nil)
+                    }
+                    pods += [NodePod(pod, budgets: budgets[namespace] ?? [], prices: prices, at: now)].compactMap(\.self)
+                }
+                found[node] = .known(pods)
+            } catch let answer as Status where (400..<429).contains(answer.code) {
+                found[node] = .unknown("\(answer)")
+            }
+        }
+        return found
+    }
+
+    /// Adds to each change of a pool the running work that it would stop.
+    ///
+    /// - Parameter earlier: the plan that the status shows.
+    func withEvictions(_ request: ChangeRequest, after earlier: PlanStatus?) async throws -> ChangeRequest {
+        var request = request
+        for (index, change) in request.changes.enumerated() where change.kind == .gpuNodePool {
+            let found = try await evictions(of: change, in: request.namespace)
+            request.changes[index].setEvictions(found, after: earlier)
+        }
+        return request
+    }
+
+    private func evictions(of change: TargetChange, in namespace: String) async throws -> PlannedEvictions? {
+        // The gate denies a change whose spec cannot be read, and says why.
+        guard let specs = change.poolSpecs, specs.before.hasMachines,
+            let pool = try await pool(ObjectKey(namespace: namespace, name: change.target)),
+            let survey = EvictionSurvey(from: specs.before, to: specs.after, of: pool.status)
+        else { return nil }
+        guard let fleets else { return survey.evictions(unknownBecause: "a preview does not read pods") }
+        switch fleets.machines(of: pool, admitted: specs.before) {
+        case .failure(let unknown): return survey.evictions(unknownBecause: unknown.message)
+        case .success(let machines):
+            let time = now()
+            let pods = try await pods(onNodes: survey.nodesToRead(among: machines), at: time)
+            return survey.evictions(among: machines, with: pods, at: time)
+        }
+    }
+
+    /// A pool that the cache does not have yet may have nodes all the same.
+    private func pool(_ key: ObjectKey) async throws -> GPUNodePool? {
+        if let cached = cluster.pools.store[key]?.value { return cached }
+        guard let json = try await client.get(ResourceReference(kind: GPUNodePool.kind, key: key)) else { return nil }
+        return try GPUNodePool(json: json)
+    }
+}
