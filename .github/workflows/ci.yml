@@ -13,24 +13,74 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  INTERLOCK_BUILD_CACHE: /tmp/interlock-build
+
 jobs:
-  run:
+  verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 100
-    container:
+    timeout-minutes: 15
+    container: &swift
       image: swift:6.3.1-bookworm
       # The tests of the manual and of the pods make Linux namespaces.
       options: --privileged --init
     steps:
-      - run: apt-get update -q && apt-get install -q -y --no-install-recommends bzip2 curl make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # For Kubernetes, Helm and the linters.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: ./.github/actions/setup
+      - run: .ci/run verify
+
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container: *swift
+    steps:
+      - uses: actions/checkout@v7
         with:
-          init-shell: none
-          generate-run-shell: false
-          micromamba-binary-path: /usr/local/bin/micromamba
-      - run: .ci/run
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - uses: actions/cache@v5
+        with:
+          path: /tmp/interlock-build
+          key: test-swift-6.3.1-${{ hashFiles('Package.swift', 'Scripts/lib/build.bash') }}
+      - run: .ci/run test
+      - run: tar -cf test-programs.tar -C .build/tests/release interlock interlockPackageTests.xctest
+      - uses: actions/upload-artifact@v7
+        with:
+          name: test-programs
+          path: test-programs.tar
+          retention-days: 1
+          if-no-files-found: error
+
+  system:
+    name: ${{ matrix.part }}
+    needs: test
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [slow, contract, install, library, release]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container: *swift
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - if: matrix.part == 'library' || matrix.part == 'release'
+        uses: actions/cache@v5
+        with:
+          path: /tmp/interlock-build
+          key: ${{ matrix.part }}-swift-6.3.1-${{ hashFiles('Package.swift', 'Scripts/lib/build.bash') }}
+      - uses: actions/download-artifact@v8
+        with:
+          name: test-programs
+      # build.bash links .build to the cache, which it does only while there is no .build.
+      - run: |
+          . Scripts/lib/build.bash
+          use_test_flags
+          mkdir -p "$(programs)"
+          tar -xf test-programs.tar -C "$(programs)"
+        shell: bash
+      - run: .ci/run ${{ matrix.part }}

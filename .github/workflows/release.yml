@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: Scripts/version --check "$GITHUB_REF_NAME"
@@ -36,11 +36,11 @@ jobs:
       options: --privileged --init
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends bzip2 curl debootstrap make man-db
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           generate-run-shell: false
@@ -49,7 +49,7 @@ jobs:
         env:
           URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - run: Scripts/package-check files fresh
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.architecture }}
           path: dist
@@ -62,12 +62,13 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: dist
+          pattern: "{amd64,arm64}"
       - run: python3 packaging/release.py release dist/amd64 dist/arm64
       # A draft, so that a person reads it before anybody can install it.
       - run: |

@@ -5,6 +5,7 @@ begin_stages() {
     STAGES_FOLDER=$(mktemp -d)
     passed=0
     failed=0
+    started=0
     background=()
     trap end_background EXIT
     touch "$STAGES_FOLDER"/{times,notes}
@@ -27,7 +28,7 @@ stage() {
 
 # stage_beside TITLE COMMAND…: runs while the next stages do. join_stages shows its output.
 stage_beside() {
-    local file=$STAGES_FOLDER/beside-${#background[@]}
+    local file=$STAGES_FOLDER/beside-$((++started))
     echo "$1" >"$file.title"
     shift
     # In a process group of its own, so that all of it can be ended.
@@ -38,25 +39,27 @@ stage_beside() {
         echo "$status $((SECONDS - began))" >"$file.end"
     ) </dev/null >"$file" 2>&1 &
     set +m
-    background+=($!)
+    background[started]=$!
 }
 
+# join_stages [TITLE]: waits for this stage, or for all.
 join_stages() {
     local index file status seconds
     for index in "${!background[@]}"; do
         file=$STAGES_FOLDER/beside-$index status=1 seconds=0
+        if [ $# -gt 0 ] && [ "$(cat "$file.title")" != "$1" ]; then continue; fi
         if wait "${background[index]}"; then read -r status seconds <"$file.end"; fi
         printf '\n== %s\n' "$(cat "$file.title")"
         cat "$file"
-        count_stage "$(cat "$file.title")" "$file" "$status" "$seconds"
+        count_stage "$(cat "$file.title")" "$file" "$status" "$seconds" ", beside others"
+        unset 'background[index]'
     done
-    background=()
 }
 
 # skip_stage TITLE REASON
 skip_stage() { echo "skipped: $1: $2" >>"$STAGES_FOLDER/notes"; }
 
-# count_stage TITLE LOG STATUS SECONDS: counts its closing line. A bad end without a failed test is a failure of its own.
+# count_stage TITLE LOG STATUS SECONDS [REMARK]: counts its closing line. A bad end without a failed test is a failure of its own.
 count_stage() {
     local title=$1 log=$2 status=$3 failures=0 line
     if [[ $(grep -aE '^[0-9]+ passed, [0-9]+ failed$' "$log" | tail -n 1) =~ ^([0-9]+)\ passed,\ ([0-9]+) ]]; then
@@ -71,7 +74,7 @@ count_stage() {
         echo "${line%%: *}: $title: ${line#*: }"
     done < <(grep -aE '^(skipped|passed at the second try): ' "$log" | sort -u) >>"$STAGES_FOLDER/notes"
     if [ "$failures" -gt 0 ]; then echo "failed: $title" >>"$STAGES_FOLDER/notes"; fi
-    printf '%12s  %s\n' "$(duration "$4")" "$title" >>"$STAGES_FOLDER/times"
+    printf '%12s  %s\n' "$(duration "$4")" "$title${5:-}" | tee -a "$STAGES_FOLDER/times"
 }
 
 # Prints the last lines; ends with 1 if anything failed.

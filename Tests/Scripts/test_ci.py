@@ -1,8 +1,10 @@
 """The stages of .ci/run, and its last lines."""
 
-from project import ProjectTest
+import re
 
-STAGES = "api-check bootstrap build browser-check library-check package-check contract e2e kubernetes/build".split()
+from project import ROOT, ProjectTest
+
+STAGES = "api-check bootstrap build browser-check library-check package-check contract e2e test test-release".split()
 
 
 class Stages(ProjectTest):
@@ -23,7 +25,28 @@ class Stages(ProjectTest):
         self.assertEqual(status, 0)
         self.assertRegex(lines[-2], "^total time")
         expected = {"make verify", "api-check ", "make test", "contract 1.34.3", "contract newest", "e2e 1.30.3"}
-        self.assertLessEqual(expected, set(self.calls()))
+        self.assertLessEqual(expected | {"test ", "make test-release"}, set(self.calls()))
+
+    def test_the_parts_on_github_run_each_stage_once(self):
+        self.shell(".ci/run")
+        whole = sorted(call for call in self.calls() if call != "bootstrap ")
+        self.write("calls", "")
+        workflow = (ROOT / ".github/workflows/ci.yml").read_text()
+        parts = re.findall(r"run: \.ci/run (\w+)", workflow) + re.findall(r"part: \[(.*)\]", workflow)[0].split(", ")
+        for part in parts:
+            self.assertEqual(self.shell(f".ci/run {part}")[0], 0)
+        self.assertEqual(sorted(call for call in self.calls() if call != "bootstrap "), whole)
+
+    def test_an_unknown_part_is_an_error(self):
+        status, lines = self.shell(".ci/run tests")
+        self.assertEqual(status, 2)
+        self.assertRegex(lines[-1], "no part tests; there are: verify")
+
+    def test_a_failed_test_does_not_keep_later_stages_from_running(self):
+        self.stand_in("make", 'echo "make $*" >>calls; [ $1 != test ]')
+        status, lines = self.shell(".ci/run")
+        self.assertEqual((status, lines[-2]), (1, "failed: make test"))
+        self.assertIn("make test-release", self.calls())
 
     def test_what_cannot_run_is_named_in_the_last_lines(self):
         self.stand_in("Scripts/e2e", "echo 'skipped: no node'; exit 77")
@@ -33,12 +56,6 @@ class Stages(ProjectTest):
         self.assertRegex(lines[-3], "^skipped: the contract suite .* 1.36")
         self.assertEqual(lines[-2], "skipped: the story in pods on Kubernetes 1.30: no node")
         self.assertEqual((status, lines[-1]), (0, "5 passed, 0 failed"))
-
-    def test_a_slow_machine_runs_less_on_the_newest_version_and_says_so(self):
-        status, lines = self.shell(".ci/run", CI_MINUTES="0")
-        self.assertEqual(status, 0)
-        self.assertRegex(lines[-2], "^skipped: the rest of the contract suite on Kubernetes 1.36")
-        self.assertIn("contract newest", self.calls())
 
     def test_a_stage_fails_by_its_status_or_its_count(self):
         for script in "exit 1", "exit 77", "echo '0 passed, 1 failed'", "kill -KILL $$":
@@ -52,5 +69,5 @@ class Stages(ProjectTest):
     def test_no_test_runs_after_a_failed_build(self):
         self.stand_in("Scripts/build", "exit 1")
         status, lines = self.shell(".ci/run")
-        self.assertEqual((status, lines[-2]), (1, "skipped: all tests: an earlier stage failed"))
-        self.assertNotIn("make test", self.calls())
+        self.assertEqual((status, lines[-2]), (1, "skipped: all later stages: they need a stage that failed"))
+        self.assertNotIn("contract 1.34.3", self.calls())

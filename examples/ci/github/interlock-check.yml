@@ -24,7 +24,7 @@ jobs:
     timeout-minutes: 10
     steps:
       # The result of the merge. Its first parent is the base branch.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2
           persist-credentials: false
@@ -50,7 +50,7 @@ jobs:
           # With 2, people approve the change in the cluster after the merge.
           [ "$status" -eq 0 ] || [ "$status" -eq 2 ]
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: interlock-comment
