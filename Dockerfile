@@ -16,7 +16,7 @@ COPY Sources Sources
 COPY Benchmarks Benchmarks
 COPY Tests Tests
 RUN --mount=type=cache,target=/src/.build \
-    swift build --configuration release --product interlock --static-swift-stdlib --disable-default-traits \
+    swift build --configuration release --product interlock --static-swift-stdlib --disable-default-traits -debug-info-format none \
     && packaging/image-files .build/release/interlock /image
 
 FROM scratch

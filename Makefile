@@ -12,8 +12,14 @@ demo: bootstrap ## Build, and see Interlock do its whole job on an embedded API 
 build: bootstrap ## Build the program: .build/debug/interlock
 	@Scripts/build --product interlock
 
-test: bootstrap-tests ## Build and run every test; needs nothing but this machine
-	@Scripts/test
+test: bootstrap-tests ## Run the unit, property and scenario tests; or those of one module: make test T=GateTests
+	@Scripts/test $(if $(T),--targets $(T)) $(ARGS)
+
+test-all: bootstrap-tests ## Also run the suites that mostly wait: leader election, faults, the manual, the contract suite
+	@Scripts/test --all
+
+test-release: bootstrap-tests ## Run the demo and the contract suite's story on the release build
+	@Scripts/test-release
 
 contract: bootstrap-tests ## Run the contract suite on Kubernetes' own API server: make contract KUBERNETES_VERSION=1.30.3
 	@Scripts/contract $(ARGS)
@@ -67,4 +73,4 @@ bootstrap: ## Install the system packages that are missing (apt or dnf)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test contract e2e tsan verify lint format generate bench bench-peer soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer soak fuzz package image bootstrap bootstrap-tests clean

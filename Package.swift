@@ -9,8 +9,8 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
-/// `make test` builds what is tested as it is shipped, because it computes for minutes otherwise. Here is what takes the
-/// compiler longer to optimise than it takes the tests to run.
+/// `make test` optimises the modules in which tests compute for minutes. `quickly` marks those that take longer to optimise
+/// than their tests take to run; `make test-release` runs them as they are shipped.
 let isForTests = Context.environment["INTERLOCK_TESTS"] != nil
 let quickly = settings + (isForTests ? [.unsafeFlags(["-Onone"])] : [])
 
@@ -395,3 +395,11 @@ let package = Package(
     ],
     swiftLanguageModes: [.v6]
 )
+
+// SwiftPM links all test targets into one program, so the only way to build fewer is to declare fewer. Scripts/test names them.
+if let names = Context.environment["INTERLOCK_TEST_TARGETS"]?.split(separator: ",").map(String.init), !names.isEmpty {
+    let needed = package.targets.filter { names.contains($0.name) }.flatMap(\.dependencies).compactMap { dependency in
+        if case .byNameItem(let name, _) = dependency { name } else { nil }
+    }
+    package.targets.removeAll { $0.isTest && !names.contains($0.name) && !needed.contains($0.name) }
+}

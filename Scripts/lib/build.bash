@@ -25,22 +25,51 @@ fi
 # The index is for editors, which make their own; a build takes a quarter longer with it.
 BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" --disable-index-store --disable-default-traits)
 
-# Tests compute for minutes, so what they test is built as it is shipped, but for its internals, which they may use. It has a
-# folder of its own, so that neither what is shipped nor what is worked on is built anew because of it.
+# The folder with the programs that were built: the link that a build leaves, because SwiftPM takes a second to say it.
+PROGRAMS_FOLDER=$BUILD_FOLDER/debug
+programs() { echo "$PROGRAMS_FOLDER"; }
+
+# The whole suite computes for minutes, so it is optimised (docs/decisions/0028). It has a folder of its own, so that it causes
+# no rebuild of what is shipped or worked on.
 use_test_flags() {
     BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER/tests" --configuration release --disable-default-traits -Xswiftc -enable-testing)
     # Nobody waits for the interface of a module alone, and the compiler would check each module twice to write it first.
     BUILD_FLAGS+=(-Xswiftc -no-emit-module-separately-wmo)
+    # Enough for a backtrace. A debugger needs the build of `make test T=…`.
+    BUILD_FLAGS+=(-debug-info-format none -Xswiftc -gline-tables-only)
+    PROGRAMS_FOLDER=$BUILD_FOLDER/tests/release
     # Package.swift looks at it, and so do scripts that this one starts.
     export INTERLOCK_TESTS=1
 }
 if [ -n "${INTERLOCK_TESTS:-}" ]; then use_test_flags; fi
 
+# build_tests TITLE [TEST TARGET]…: all of them by default. With INTERLOCK_BUILT set, an earlier step has built them.
+build_tests() {
+    local title=$1
+    shift
+    if [ -n "${INTERLOCK_BUILT:-}" ]; then return; fi
+    if [ ! -e "$PROGRAMS_FOLDER/interlockPackageTests.xctest" ]; then title+=" (the first build takes some minutes)"; fi
+    if [ $# -eq 0 ]; then
+        build "$title" --build-tests
+    else
+        INTERLOCK_TEST_TARGETS=$(IFS=, && echo "$*") build "$title" --product interlockPackageTests
+    fi
+}
+
+# Builds the program as it is shipped, at RELEASE_PROGRAM. The packages strip it, so debug information would only cost time.
+# shellcheck disable=SC2034 # for the scripts that call build_release
+RELEASE_PROGRAM=$BUILD_FOLDER/release/interlock
+build_release() {
+    env -u INTERLOCK_TESTS swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
+        --static-swift-stdlib -debug-info-format none --product interlock 2>&1 </dev/null |
+        show_build "building Interlock for release (the first build takes a quarter of an hour on 2 cores)"
+}
+
 # Sets TEST_COMMAND to what runs the tests that were built. On Linux they are a program, which begins at once; `swift test` looks
 # at the whole package first.
 set_test_command() {
-    local program=$BUILD_FOLDER/tests/release/interlockPackageTests.xctest
-    if [ -n "${INTERLOCK_TESTS:-}" ] && [ -f "$program" ]; then
+    local program=$PROGRAMS_FOLDER/interlockPackageTests.xctest
+    if [ -f "$program" ]; then
         TEST_COMMAND=("$program" --testing-library swift-testing)
     else
         # shellcheck disable=SC2034 # results.bash runs it
@@ -53,11 +82,6 @@ build() {
     local title=$1
     shift
     swift build "${BUILD_FLAGS[@]}" "$@" 2>&1 </dev/null | show_build "$title"
-}
-
-# The folder with the programs that were built: the link that a build leaves, because SwiftPM takes a second to say it.
-programs() {
-    if [ -n "${INTERLOCK_TESTS:-}" ]; then echo "$BUILD_FOLDER/tests/release"; else echo "$BUILD_FOLDER/debug"; fi
 }
 
 show_build() {

@@ -88,7 +88,7 @@ class Checks(ProjectTest):
         super().setUp()
         self.stand_in(
             "swift",
-            """[ "$1" = test ] || exit 0
+            """[ "$1" = test ] || { echo "${INTERLOCK_TEST_TARGETS:-all} ${INTERLOCK_TESTS:+optimised}" >>builds; exit; }
             while [ "$1" != --xunit-output ]; do shift; done
             echo '➜ Test "all cases" skipped: "the conformance data is not there"'
             echo '<testsuites><testcase name="a()"/></testsuites>' >"${2%.xml}-swift-testing.xml" """,
@@ -97,15 +97,29 @@ class Checks(ProjectTest):
             self.stand_in(program, "")
         self.write("examples/runtime/check.py", "")
 
+    def test_only_the_targets_that_run_are_built(self):
+        for module in "Domain/GateTests", "Base/JSONTests", "System/Contract":
+            self.write(f"Tests/{module}/Empty.swift", "")
+        for arguments in "", "--targets GateTests", "--all":
+            self.assertEqual(self.shell(f"Scripts/test {arguments}")[0], 0)
+        builds = ["FuzzTests,JSONTests,GateTests optimised", "GateTests ", "all optimised"]
+        self.assertEqual((self.project / "builds").read_text().splitlines(), builds)
+
+    def test_an_unknown_target_is_an_error_that_names_the_others(self):
+        self.write("Tests/Domain/GateTests/Empty.swift", "")
+        status, lines = self.shell("Scripts/test --targets Gate")
+        self.assertEqual(status, 1)
+        self.assertRegex(lines[0], "no test target Gate; there are: .*GateTests")
+
     def test_all_that_is_left_out_is_named_at_the_end(self):
-        status, lines = self.shell("Scripts/test")
+        status, lines = self.shell("Scripts/test --all")
         for line, part in zip(lines[-6:-1], ["Go", "TypeScript", "manual", "with kubectl", "CEL"], strict=True):
             self.assertRegex(line, f"^skipped: .*{part}")
         self.assertEqual(status, 0)
 
     def test_a_check_that_breaks_without_a_count_fails(self):
         self.stand_in("Scripts/docs-check", "echo 'the cluster for the pages did not start'; exit 1")
-        status, lines = self.shell("Scripts/test")
+        status, lines = self.shell("Scripts/test --all")
         self.assertEqual((status, lines[-1]), (1, "7 passed, 1 failed"))
 
 

@@ -20,6 +20,14 @@ extension ContractSuite {
             }
         }
 
+        @Test("the story ends the same with the program as its controller, which verifies approvals")
+        func storyWithProgram() async throws {
+            try await Sandbox.open { sandbox in
+                let fixture = try await StoryFixture.prepare(sandbox)
+                try await sandbox.server.withControllerProgram { try await tell(fixture) }
+            }
+        }
+
         private func tell(_ fixture: StoryFixture) async throws {
             let cluster = fixture.sandbox.cluster
             try await fixture.apply("02-prices.yaml")

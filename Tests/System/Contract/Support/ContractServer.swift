@@ -29,6 +29,7 @@ struct ContractServer: Sendable {
     /// Nil for a real server.
     let devCluster: DevCluster?
     let kubeconfig: String
+    let controllerKubeconfig: String
     let admin: APIClient
     let controller: APIClient
     let capabilities: Capabilities
@@ -138,7 +139,8 @@ extension ContractServer {
             "contract: \(devCluster == nil ? admin.server : "DevCluster"), version \(version), RBAC \(capabilities.evaluatesRBAC), INTERLOCK_TEST_SEED=\(seed)"
         )
         return ContractServer(
-            devCluster: devCluster, kubeconfig: path, admin: client, controller: APIClient(configuration: controller),
+            devCluster: devCluster, kubeconfig: path, controllerKubeconfig: controllerPath ?? path, admin: client,
+            controller: APIClient(configuration: controller),
             capabilities: capabilities,
             requester: APIClient(
                 configuration: impersonating("agent-bot", groups: ["ai-agents", "system:masters"], by: admin)),
