@@ -532,9 +532,11 @@ enum FullObjects {
             pool: p
             agent: a
             task: t
+            assumed: true
             month: {amount: "12", remainder: 7, since: "2026-11-01T00:00:00Z"}
             day: {amount: "2", remainder: 8, since: "2026-11-21T00:00:00Z"}
             hour: {amount: "1", remainder: 9, since: "2026-11-21T10:00:00Z"}
+          prices: [{instanceType: p5.48xlarge, gpuClass: nvidia-h100-80gb, gpusPerNode: 8, capacityType: Spot, region: eu-west-1, hourly: "80"}]
           closings:
           - {window: Month, of: ns, closed: true, at: "2026-11-21T10:08:59Z", until: "2026-12-01T00:00:00Z", amount: "1000",
              warnedAt: "2026-11-20T10:08:59Z", message: m}

@@ -8,6 +8,7 @@ struct LedgerAccounts {
         var pool: String
         var agent: String?
         var task: String?
+        var isAssumed: Bool = false
 
         /// Its approximate size in a status.
         var bytes: Int {
@@ -15,8 +16,17 @@ struct LedgerAccounts {
         }
 
         static func < (left: Key, right: Key) -> Bool {
-            (left.namespace, left.pool, left.agent ?? "", left.task ?? "")
-                < (right.namespace, right.pool, right.agent ?? "", right.task ?? "")
+            left.order < right.order
+        }
+
+        private var order: (String, String, String, String, Int) {
+            (namespace, pool, agent ?? "", task ?? "", isAssumed ? 1 : 0)
+        }
+
+        static func of(_ nodes: NodeCostInterval, in pool: ObjectKey) -> Key {
+            Key(
+                namespace: pool.namespace, pool: pool.name, agent: nodes.agent, task: nodes.task,
+                isAssumed: nodes.isAssumed)
         }
     }
 
@@ -55,7 +65,8 @@ struct LedgerAccounts {
         hour = .containing(inside, kind: .hour, zone: zone)
         for account in accounts {
             let key = Key(
-                namespace: account.namespace, pool: account.pool, agent: account.agent, task: account.task)
+                namespace: account.namespace, pool: account.pool, agent: account.agent, task: account.task,
+                isAssumed: account.isAssumed == true)
             var amounts = Amounts()
             amounts.month = ExactAmount(account.month)
             amounts.activity = account.day?.since
@@ -68,7 +79,7 @@ struct LedgerAccounts {
     mutating func add(_ nodes: NodeCostInterval, of pool: ObjectKey, from: Timestamp, until: Timestamp) {
         let month = nodes.amount(from: from, until: until)
         if month == .zero { return }
-        let key = Key(namespace: pool.namespace, pool: pool.name, agent: nodes.agent, task: nodes.task)
+        let key = Key.of(nodes, in: pool)
         let added = Amounts(
             month: month, day: nodes.amount(from: max(from, day.start), until: until),
             hour: nodes.amount(from: max(from, hour.start), until: until), activity: day.start)
@@ -86,10 +97,7 @@ struct LedgerAccounts {
         if pile.isTooLarge {
             var running: Set<Key> = []
             for pool in usage {
-                for nodes in pool.nodes {
-                    running.insert(
-                        Key(namespace: pool.key.namespace, pool: pool.key.name, agent: nodes.agent, task: nodes.task))
-                }
+                for nodes in pool.nodes { running.insert(Key.of(nodes, in: pool.key)) }
             }
             let (stages, last) = per == .task ? (Self.keepingTasks, Self.anyTask) : (Self.keepingAgents, Self.anyAgent)
             for kept in [running, []] {
@@ -156,7 +164,9 @@ struct LedgerAccounts {
             }
             for (key, amounts) in still {
                 guard isTooLarge else { return }
-                guard let target = target(key), accounts.removeValue(forKey: key) != nil else { continue }
+                guard var target = target(key), accounts.removeValue(forKey: key) != nil else { continue }
+                // Assumed spend must not become measured spend, which can close pools.
+                target.isAssumed = key.isAssumed
                 bytes -= key.bytes
                 if accounts[target] == nil { bytes += target.bytes }
                 accounts[target, default: Amounts()] += amounts
@@ -170,6 +180,7 @@ struct LedgerAccounts {
         account.pool = key.pool
         account.agent = key.agent
         account.task = key.task
+        account.isAssumed = key.isAssumed ? true : nil
         account.month = amounts.month.spent(since: start)
         // An inactive account keeps the day of its last activity.
         let isNew = amounts.activity == day.start

@@ -17,10 +17,12 @@ public struct NodeCostInterval: Sendable, Hashable {
     /// The owners; nil where no agent or task brought them.
     public var agent: String?
     public var task: String?
+    /// Whether the nodes were not observed, or their price is an upper bound. Such spend never removes nodes.
+    package var isAssumed: Bool
 
     public init(
         name: String, count: Int = 1, hourly: Money, from: Timestamp, until: Timestamp? = nil, agent: String? = nil,
-        task: String? = nil
+        task: String? = nil, isAssumed: Bool = false
     ) {
         self.name = name
         self.count = count
@@ -29,6 +31,7 @@ public struct NodeCostInterval: Sendable, Hashable {
         self.until = until
         self.agent = agent
         self.task = task
+        self.isAssumed = isAssumed
     }
 }
 

@@ -72,6 +72,11 @@ public enum SpendMeter {
         status.accounts.reduce(.zero) { $0 + ExactAmount($1.month) }
     }
 
+    /// The part of `spent` that is assumed.
+    package static func assumed(_ status: SpendLedgerStatus) -> ExactAmount {
+        status.accounts.filter { $0.isAssumed == true }.reduce(ExactAmount.zero) { $0 + ExactAmount($1.month) }
+    }
+
     /// What will be spent at the end of the period if the usage does not change.
     public static func forecast(
         _ status: SpendLedgerStatus, of spec: SpendLedgerSpec, _ usage: [PoolUsage]

@@ -99,6 +99,10 @@ package enum ConditionReason {
 
     // MARK: Other conditions
 
+    /// `PriceMissing`: nodes without a price are charged their last known price.
+    package static let lastKnownPrice: String = "LastKnownPrice"
+    /// `PriceMissing`: some nodes have no last known price either, and are charged an upper bound.
+    package static let upperBound: String = "UpperBound"
     /// `BreakGlass`: the review is still open. A deleted pool that waits for this review has it as the reason of
     /// `Ready`, too.
     package static let reviewPending = "ReviewPending"

@@ -37,4 +37,6 @@ public enum ConditionType {
     package static let closing: String = "Closing"
     /// On a ledger: a budget with `charge: Running` has closed pools.
     package static let poolsClosed: String = "PoolsClosed"
+    /// On a ledger: running nodes have no price in the PriceBooks. The message says what they are charged instead.
+    package static let priceMissing: String = "PriceMissing"
 }

@@ -23,6 +23,8 @@ extension EventReason {
     package static let poolsClosed: String = "PoolsClosed"
     /// Warning on a policy: Interlock cannot count the spend of its budget. The message says what is missing.
     package static let spendUnknown: String = "SpendUnknown"
+    /// Warning on a policy: nodes under its budget have no price, and are charged the last known price or an upper bound.
+    package static let priceMissing: String = "PriceMissing"
     /// Normal on the object that a notification is about: the receiver accepted the notification.
     package static let notified: String = "Escalated"
     /// Warning on the object that a notification is about: the first attempt failed, and the controller tries again.

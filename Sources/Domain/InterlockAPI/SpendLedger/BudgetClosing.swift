@@ -25,7 +25,7 @@ public struct BudgetClosing: SchemaObject {
         .optional("until", \.until, "End of the day or month."),
         .optional(
             "amount", \.amount,
-            "Amount of the budget at that time; a higher one opens the pools. Empty if they closed because the spending is unknown."
+            "Amount of the budget at that time; a higher one opens the pools."
         ),
         .optional("warnedAt", \.warnedAt, "When Interlock warned of it."),
         .required("message", \.message, "Explanation for people."),

@@ -7,6 +7,8 @@ public struct SpendAccount: SchemaObject {
     public var agent: String?
     /// The name without the namespace. Nil if no task added the nodes, and some time after the task ended.
     public var task: String?
+    /// True for spend that was not measured, and nil otherwise.
+    public var isAssumed: Bool?
     public var month = SpentAmount()
     public var day: SpentAmount?
     public var hour: SpentAmount?
@@ -19,6 +21,10 @@ public struct SpendAccount: SchemaObject {
         .optional("agent", \.agent, "Agent that added the nodes. * means several agents."),
         .optional(
             "task", \.task, "Task that added the nodes. For several tasks, * and the common part of their names."),
+        .optional(
+            "assumed", \.isAssumed,
+            "Whether the amounts are assumed: for nodes that may have run unobserved, or at an upper bound for a missing price. They can block increases, but never remove nodes."
+        ),
         .required("month", \.month, "Amount in the period."),
         .optional("day", \.day, "Amount on the day that starts at since."),
         .optional("hour", \.hour, "Amount in the hour that starts at since."),

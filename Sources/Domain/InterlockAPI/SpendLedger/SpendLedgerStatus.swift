@@ -13,6 +13,7 @@ public struct SpendLedgerStatus: SchemaObject {
     public var days: [SpentAmount] = []
     public var daily: [DailySpend] = []
     public var accounts: [SpendAccount] = []
+    public var prices: [KnownPrice] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
     public var alerts: [SpendAlert] = []
@@ -41,6 +42,10 @@ public struct SpendLedgerStatus: SchemaObject {
             "daily", \.daily, "Only in the ledger of the whole cluster: the days of each pool and agent.",
             .maximumItems(DailySpend.maximumKept), .atomicItems),
         .collection("accounts", \.accounts, "Money spent by each pool, agent and task.", .atomicItems),
+        .collection(
+            "prices", \.prices,
+            "Only in the ledger of the whole cluster: the last known node prices, which apply while the PriceBooks have none.",
+            .maximumItems(KnownPrice.maximumKept), .atomicItems),
         .collection("reservations", \.reservations, "All reservations.", .itemsByKey(["uid"])),
         .collection(
             "workloads", \.workloads,
@@ -51,7 +56,7 @@ public struct SpendLedgerStatus: SchemaObject {
             "For a budget that charges what runs: when it has closed its pools, or expects to.",
             .maximumItems(BudgetClosing.maximumKept), .atomicItems),
         .collection(
-            "conditions", \.conditions, "Conditions: Ready, Stalled, Exhausted, Closing, PoolsClosed.",
+            "conditions", \.conditions, "Conditions: Ready, Stalled, Exhausted, Closing, PoolsClosed, PriceMissing.",
             .itemsByKey(["type"])),
     ]
 }

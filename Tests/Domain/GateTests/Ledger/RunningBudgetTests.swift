@@ -204,31 +204,42 @@ struct RunningBudgetTests {
         #expect(payers == [spender == "owner" ? "guest" : "owner"])
     }
 
-    @Test("time that is not counted costs the full size, and the pools open when it is counted")
-    func stalled() {
+    @Test("a ledger that cannot count closes nothing and announces nothing", arguments: [true, false])
+    func stalled(isPriced: Bool) {
         var world = World { $0.maxDaily = Money(800) }
         world.add("h100", World.spec(10))
-        world.now = World.start + .seconds(3_600 - 420)
-        #expect(world.decide(stalledSince: World.start).all.map(\.warnedAt) == [world.now] && world.sizes == [10])
-        world.now = world.now + .seconds(1)
-        world.decide(stalledSince: World.start)
-        #expect(world.sizes == [0])
-        world.pass(seconds: 1)
-        world.decide()
-        #expect(world.sizes == [10])
+        if !isPriced { world.books = [] }
+        for seconds in [60, 3_600, 80_000] {
+            world.now = World.start + .seconds(seconds)
+            let closings = world.decide(isStalled: true)
+            #expect(closings.all.isEmpty && world.sizes == [10])
+        }
     }
 
-    @Test("without a price, pools close an hour after the last count")
+    @Test("a closed pool stays closed while the ledger cannot count, and opens with the next count after a raise")
+    func stalledWhileClosed() {
+        var world = Self.closed()
+        let kept = world.decide(isStalled: true)
+        #expect(kept.closed.count == 1 && world.sizes == [0])
+        world.policy = World.policy { $0.maxMonthly = Money(30_000) }
+        let raised = world.decide(isStalled: true)
+        #expect(raised.closed.isEmpty && world.sizes == [0])
+        world.decide()
+        #expect(world.sizes == [1])
+    }
+
+    @Test("without prices, pools stay open until measured spend exceeds the amount")
     func unpriced() {
         var world = World { $0.maxMonthly = Money(20_000) }
         world.add("h100", World.spec(1))
-        world.books[0].spec.prices = []
-        world.now = World.start + .seconds(60)
-        let warning = world.decide(stalledSince: World.start).all.first
-        #expect(warning?.at == World.start + .seconds(3_600) && warning?.warnedAt != nil && world.sizes == [1])
-        world.now = World.start + .seconds(3_600)
-        world.decide(stalledSince: World.start)
-        #expect(world.sizes == [0])
+        world.pools[0].status.nodes = 1
+        for (hours, size) in [(249, 1), (2, 0)] as [(Int64, Int)] {
+            world.books = [World.book]
+            world.pass(seconds: hours * 3_600)
+            world.books = []
+            world.decide()
+            #expect(world.sizes == [size])
+        }
     }
 
     @Test("a budget that reserves again does not open a pool that it never reserved")

@@ -88,15 +88,15 @@ struct RunningWorld {
 
     /// Decides, and lets the pools follow.
     @discardableResult
-    mutating func decide(stalledSince: Timestamp? = nil, forecasts: Bool = true) -> BudgetClosings {
+    mutating func decide(isStalled: Bool = false, forecasts: Bool = true) -> BudgetClosings {
         let expected = forecasts ? usage(until: ledger.spec.end ?? now) : []
         let closings = BudgetClosings(
             of: policy, ledger: ledger.status,
-            stalledSince.map { .stalled(since: $0) } ?? .current(expecting: expected),
+            isStalled ? .stalled : .current(expecting: expected),
             in: context())
         ledger.status.closings = closings.all
         for (index, pool) in pools.enumerated() where policy.enforcement == .enforce {
-            switch closings.step(for: pool, by: policy, mayOpen: stalledSince == nil, at: now) {
+            switch closings.step(for: pool, by: policy, mayOpen: !isStalled, at: now) {
             case .close(let status)?: pools[index].status = status
             case .open?: pools[index].status = pool.status.opened(from: policy.name, at: now)
             case .endLeases(let scaleDown)?:

@@ -9,40 +9,34 @@ extension BudgetClosing {
     func holds(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
 
     /// When the spending is known until now.
-    mutating func follow(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook) {
+    ///
+    /// - Parameter isPriced: false if a pool of the scope has no price. That pool commits nothing in the outlook, so the
+    ///   margin is too high: a negative one is still certain, but a positive one is no reason to open.
+    mutating func follow(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook, isPriced: Bool) {
         let margin = outlook.margin(limit)
         // Money that others leave unspent trickles back. Opening for it would start nodes only to drain them.
-        if holds(under: limit.limit), margin * 10 < Int128(limit.limit.millionths) * 3_600 {
+        let isFreed: Bool = isPriced && margin * 10 >= Int128(limit.limit.millionths) * 3_600
+        if holds(under: limit.limit), !isFreed {
             amount = limit.limit
-        } else if margin < 0, isClosed || outlook.cost.worstRate(until: limit.window.end) > 0 {
-            close(for: limit.limit, at: outlook.now)
+        } else if margin < 0, isClosed || !isPriced || outlook.cost.worstRate(until: limit.window.end) > 0 {
+            if !isClosed { at = outlook.now }
+            (isClosed, amount) = (true, limit.limit)
         } else {
-            expect(at: outlook.closingTime(limit), for: limit, isUnknown: false, now: outlook.now)
+            expect(at: outlook.closingTime(limit), for: limit, now: outlook.now)
         }
     }
 
-    /// When the ledger cannot count. The time since then costs the full size; without a price, it has a limit instead.
-    mutating func followUncounted(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook, isPriced: Bool) {
-        if isClosed { return }
-        let now = outlook.now
-        let due = isPriced ? outlook.earliestClosing(limit) : outlook.through + BudgetClosings.priceGrace
-        if let due, due <= now { return close(for: nil, at: now) }
-        // A controller that starts does not know the machines for a moment.
-        if !isPriced || now - outlook.through >= SpendBook.freshness {
-            expect(at: due, for: limit, isUnknown: true, now: now)
-        }
+    /// When the ledger cannot count. Nothing closes, and the last decision remains as far as it still applies.
+    mutating func keep(under limit: Money, at now: Timestamp) {
+        if holds(under: limit) { return }
+        if isClosed || amount != limit || (at ?? now) <= now { at = nil }
+        isClosed = false
     }
 
-    private mutating func close(for limit: Money?, at now: Timestamp) {
-        if !isClosed { at = now }
-        (isClosed, amount) = (true, limit)
-    }
-
-    private mutating func expect(at time: Timestamp?, for limit: ScopeOutlook.Amount, isUnknown: Bool, now: Timestamp) {
-        let next = isUnknown ? nil : limit.limit
-        // Another amount or another reason warns again.
-        if isClosed || amount != next { warnedAt = nil }
-        (isClosed, at, amount) = (false, time, next)
+    private mutating func expect(at time: Timestamp?, for limit: ScopeOutlook.Amount, now: Timestamp) {
+        // Another amount warns again.
+        if isClosed || amount != limit.limit { warnedAt = nil }
+        (isClosed, at, amount) = (false, time, limit.limit)
         let notice = Duration.seconds(limit.window.kind == .month ? 86_400 : 3_600)
         if let time, time - now <= notice { warnedAt = warnedAt ?? now }
     }

@@ -3,13 +3,11 @@ import KubeCore
 
 /// Decides when a budget that charges what runs closes its pools, and when it opens them again.
 ///
-/// A scope closes as soon as its money no longer pays for three things. The first is what is committed until the day or month
-/// ends. The others are the time since the last count and the time that closing takes, both at the full size.
+/// A scope closes as soon as its money no longer pays for what is committed until the day or month ends, and for the time
+/// that closing takes at the full size. Only measured spend counts, so missing data closes nothing.
 public struct BudgetClosings: Sendable {
     /// From one count to the next, and as long again to lower the pools and their providers.
     public static let reactionSeconds: Int64 = 120
-    /// How long pools stay open while a missing price hides what they spend.
-    public static let priceGrace: Duration = .seconds(3_600)
 
     /// What the decision knows of the spending.
     public enum Count: Sendable {
@@ -17,8 +15,8 @@ public struct BudgetClosings: Sendable {
         ///
         /// - Parameter expecting: the nodes and workloads that run, for the forecast.
         case current(expecting: [PoolUsage])
-        /// It could not count what ran since this time.
-        case stalled(since: Timestamp)
+        /// The ledger cannot count.
+        case stalled
     }
 
     /// For the ledger: the closed ones first, and then the earliest.
@@ -39,9 +37,8 @@ public struct BudgetClosings: Sendable {
         let earlier = Dictionary(grouping: ledger.closings) { $0.of }
         let known = ledger.scopes(budget.per)
         // A pool without a price seems to cost nothing.
-        var unpriced = Set(context.commitments.unpricedScopes(budget.per, totals))
+        let unpriced = Set(context.commitments.unpricedScopes(budget.per, totals))
         var scopes = totals.scopes(of: .closable, per: budget.per).union(known.filter { earlier[$0.title] != nil })
-        if context.prices.currency != budget.currency { unpriced.formUnion(scopes) }
         scopes.formUnion(unpriced)
         let wording = ClosingText(policy: policy, currency: budget.currency)
         let month = BudgetWindow.containing(now, kind: .month, zone: zone)
@@ -55,8 +52,8 @@ public struct BudgetClosings: Sendable {
                     amount.window.kind.rawValue, scope.title, amount.window.end
                 )
                 switch count {
-                case .current: closing.follow(amount, outlook)
-                case .stalled: closing.followUncounted(amount, outlook, isPriced: !unpriced.contains(scope))
+                case .current: closing.follow(amount, outlook, isPriced: !unpriced.contains(scope))
+                case .stalled: closing.keep(under: amount.limit, at: now)
                 }
                 // The record of a warning prevents a second one when the nodes come back.
                 guard closing.at != nil || closing.warnedAt != nil else { continue }

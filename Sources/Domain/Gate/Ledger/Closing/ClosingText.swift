@@ -8,9 +8,6 @@ struct ClosingText {
 
     func closed(_ closing: BudgetClosing) -> String {
         let pools = "\(subject) \(isEnforced ? "has closed" : "would have closed") \(pools(of: closing))"
-        guard closing.amount != nil else {
-            return "\(pools) until their cost can be counted again: \(amount(of: closing)) may be used up"
-        }
         return """
             \(pools) until \(closing.until?.description ?? "its end"), unless the amount is raised: \
             what is left of \(amount(of: closing)) is needed for what is committed, and for closing
@@ -21,11 +18,9 @@ struct ClosingText {
         guard let at = closing.at else {
             return "\(subject) does not expect to close \(pools(of: closing)) for \(amount(of: closing))"
         }
-        let condition =
-            closing.amount == nil ? "unless their cost can be counted again" : "if the same nodes go on running"
         return """
-            \(subject) \(isEnforced ? "will" : "would") close \(pools(of: closing)) at about \(at) \(condition), to stay \
-            within \(amount(of: closing))
+            \(subject) \(isEnforced ? "will" : "would") close \(pools(of: closing)) at about \(at) if the same nodes \
+            go on running, to stay within \(amount(of: closing))
             """
     }
 

@@ -17,13 +17,11 @@ struct ScopeOutlook {
     let amounts: [Amount]
     /// The nodes and workloads that run, until their known end.
     let running: [NodeCostInterval]
-    /// What ran since then is not in `spent`.
-    let through: Timestamp
     let now: Timestamp
 
     /// What open pools can still spend before they must close. They close when it is negative.
     func margin(_ amount: Amount) -> Int128 {
-        amount.rest - cost.parts(from: max(through, amount.window.start), until: amount.window.end, closingAt: now)
+        amount.rest - cost.parts(from: now, until: amount.window.end, closingAt: now)
     }
 
     /// The minute in which the margin runs out if the same nodes go on running; nil if it lasts for the window.
@@ -40,13 +38,6 @@ struct ScopeOutlook {
             if lasts(until: Timestamp(seconds: middle)) { early = middle } else { late = middle }
         }
         return max(now, Timestamp(seconds: early - early % 60))
-    }
-
-    /// When the margin runs out if all pools have their full size; nil if it lasts for the window.
-    func earliestClosing(_ amount: Amount) -> Timestamp? {
-        let (rate, margin) = (cost.worstRate(until: amount.window.end), margin(amount))
-        guard rate > 0, margin / rate < Int128(amount.window.end.second - now.second) else { return nil }
-        return margin < 0 ? now : now + .seconds(Int64(margin / rate) + 1)
     }
 
     /// How much less than the running nodes suggest is spent until `end`, because pools close.
@@ -89,9 +80,8 @@ extension ScopeOutlook {
             return limit.map { Amount(window: window, limit: $0, spent: ledger.spent(in: window, by: scope)) }
         }
         switch count {
-        case .stalled(let since): (through, running) = (since, [])
+        case .stalled: running = []
         case .current(let usage):
-            through = now
             running = usage.flatMap { pool in
                 pool.nodes.filter { scope.counts(namespace: pool.key.namespace, agent: $0.agent, task: $0.task) }
             }

@@ -37,9 +37,7 @@ extension LedgerUpdate {
 
     private var knowledge: BudgetClosings.Count {
         if let usage { return .current(expecting: usage) }
-        // A new budget has not missed the days of the month before it.
-        let stalled = status.conditions[ConditionType.stalled].flatMap { Timestamp(parsing: $0.lastTransitionTime) }
-        return .stalled(since: status.through ?? stalled ?? now)
+        return .stalled
     }
 
     private mutating func mark(_ type: String, _ closings: [BudgetClosing]) {
@@ -51,10 +49,11 @@ extension LedgerUpdate {
 }
 
 extension SpendLedgerStatus {
-    /// Without the cost of model calls. It is the agent's own word, so it removes no nodes.
+    /// The measured spend, which alone can remove nodes: without assumed spend, and without the cost of model calls,
+    /// which is the agent's own word.
     var ofNodes: SpendLedgerStatus {
         var nodes = self
-        nodes.accounts.removeAll { $0.pool == ModelCosts.account }
+        nodes.accounts.removeAll { $0.pool == ModelCosts.account || $0.isAssumed == true }
         return nodes
     }
 }

@@ -47,10 +47,34 @@ struct LedgerUpdate: Sendable {
         }
         checkBudget()
         let isClosed = (ledger.spec.end ?? now) <= (status.through ?? ledger.spec.start ?? now)
+        let message = isClosed ? "all usage of the period is counted" : "usage is counted every minute"
         ReadyState(
             progress: .ready, reason: isClosed ? ConditionReason.closed : ConditionReason.counting,
-            message: isClosed ? "all usage of the period is counted" : "usage is counted every minute"
+            message: message + assumedNote
         ).set(in: &status.conditions, generation: generation, at: now)
+    }
+
+    /// The ending of a message about spend, which says how much of it is assumed; empty if none is.
+    var assumedNote: String {
+        let assumed = SpendMeter.assumed(status)
+        guard assumed > .zero else { return "" }
+        return """
+            ; \(assumed.money.text) \(owner.currency) of this month's spend are assumed, for unobserved time or missing \
+            prices, and can block increases but remove no nodes
+            """
+    }
+
+    /// Reports the nodes that are charged a substitute price.
+    mutating func report(_ missing: [MissingPrice]) {
+        let bounded = missing.filter(\.isUpperBound).map(\.message).sorted()
+        let all: [String] = bounded + missing.filter { !$0.isUpperBound }.map(\.message).sorted()
+        var parts: [String] = ["increases that depend on a missing price are blocked"]
+        parts += all.prefix(3)
+        if all.count > 3 { parts.append("and \(all.count - 3) more") }
+        status.conditions.mark(
+            ConditionType.priceMissing,
+            reason: bounded.isEmpty ? ConditionReason.lastKnownPrice : ConditionReason.upperBound,
+            message: all.isEmpty ? nil : parts.joined(separator: "; "), generation: generation, at: now)
     }
 
     /// Reports why usage cannot be counted now. A later update counts it.
@@ -79,18 +103,19 @@ struct LedgerUpdate: Sendable {
         }
         uses = BudgetUse.all(of: budget, status, at: now, zone: zone)
         (status.alerts, newAlerts) = status.alerts.updated(for: uses, at: budget.alertAt, now: now)
-        let used = exhausted
+        let (used, note) = (exhausted, assumedNote)
+        let message: String? = Self.message(on: used, in: owner.currency).map { $0 + note }
         status.conditions.mark(
             Self.exhausted, reason: used.contains { $0.window.kind == .month } ? "Month" : "Day",
-            message: Self.message(on: used, in: owner.currency), generation: generation, at: now)
+            message: message, generation: generation, at: now)
     }
 
     /// The amounts that are spent completely.
     var exhausted: [BudgetUse] { uses.filter(\.isExhausted) }
 
-    /// The amounts that nodes alone have spent completely.
+    /// The amounts that the measured spend of nodes alone has used up. Empty while the ledger cannot count.
     var exhaustedByNodes: [BudgetUse] {
-        guard let budget = owner.budget, !exhausted.isEmpty else { return [] }
+        guard let budget = owner.budget, usage != nil, !exhausted.isEmpty else { return [] }
         return BudgetUse.all(of: budget, status.ofNodes, at: now, zone: zone).filter(\.isExhausted)
     }
 

@@ -23,10 +23,13 @@ extension SpendLedgerReconciler {
         }) {
             context.record(
                 policy, reason: EventReason.budgetAlert, action: "Count",
-                note: "\(alert.percent) % are reached: \(use.title(in: owner.currency)) are spent", isWarning: true)
+                note: "\(alert.percent) % are reached: \(use.title(in: owner.currency)) are spent" + update.assumedNote,
+                isWarning: true)
         }
         if let message = LedgerUpdate.message(on: update.newlyExhausted, in: owner.currency) {
-            context.record(policy, reason: EventReason.exhausted, action: "Count", note: message, isWarning: true)
+            context.record(
+                policy, reason: EventReason.exhausted, action: "Count", note: message + update.assumedNote,
+                isWarning: true)
         }
         for closing in update.newClosings.prefix(8) {
             let isDone = closing.isClosed && update.status.conditions[LedgerUpdate.closed] != nil
@@ -38,6 +41,12 @@ extension SpendLedgerReconciler {
         if let stalled = update.status.conditions[ConditionType.stalled], before[ConditionType.stalled] == nil {
             context.record(
                 policy, reason: EventReason.spendUnknown, action: "Count", note: stalled.message, isWarning: true)
+        }
+        if let missing = update.status.conditions[ConditionType.priceMissing],
+            missing.reason != before[ConditionType.priceMissing]?.reason
+        {
+            context.record(
+                policy, reason: EventReason.priceMissing, action: "Count", note: missing.message, isWarning: true)
         }
     }
 }

@@ -7,7 +7,8 @@ extension SpendLedgerReconciler {
     /// Scales the pools of an exhausted budget down to their floor, if its policy has `ScaleToFloor`. If one agent or
     /// task has exhausted its own amount, only its nodes go.
     ///
-    /// The cost of model calls is the agent's own word, so it removes no nodes. This is repeated every minute, so that nodes that a break-glass admits later go, too.
+    /// Assumed spend and the cost of model calls remove no nodes. This is repeated every minute, so that nodes that a
+    /// break-glass admits later go, too.
     func applyScaleDown(_ update: LedgerUpdate, for owner: LedgerOwner, at now: Timestamp) async throws {
         guard let name = owner.policy, let policy = context.cluster.compiledPolicy(name),
             policy.enforcement == .enforce, owner.budget?.onExhausted == .scaleToFloor

@@ -76,7 +76,8 @@ struct SpendLedgerReconciler: Reconciler {
 
     private func owner(_ key: ObjectKey) -> LedgerOwner? {
         if key == LedgerOwner.clusterKey {
-            return context.cluster.prices(at: context.now()).currency.map { LedgerOwner(clusterIn: $0) }
+            let currency = context.cluster.prices(at: context.now()).currency ?? ledgers.lastKnownCurrency
+            return currency.map { LedgerOwner(clusterIn: $0) }
         }
         return context.cluster.compiledPolicy(key.name).flatMap { LedgerOwner($0) }
     }
@@ -101,9 +102,11 @@ struct SpendLedgerReconciler: Reconciler {
             update.count(
                 try ledgers.usage(for: owner, since: counted, to: now)
                     + ledgers.expectedUsage(for: owner, until: ledger.spec.end ?? now, from: now))
+            update.report(ledger.isOver(at: now) ? [] : ledgers.missingPrices(for: owner, at: now))
         } catch {
             update.stall(error.description)
         }
+        if owner.policy == nil { update.status.prices = ledgers.pricesToStore(in: owner.currency, at: now) }
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
         let written = try await ledgers.lock.withLock { [update] () -> (LedgerUpdate?, AssumedAdmissions.Entry?) in
             var update = update

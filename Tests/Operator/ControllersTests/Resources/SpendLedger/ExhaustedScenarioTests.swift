@@ -38,14 +38,14 @@ struct ExhaustedScenarioTests {
         }
     }
 
-    @Test("usage without a known price, also of deleted pools, is counted as soon as there is a price")
+    @Test("after a price has ended, usage is counted at the last known price, also of deleted pools")
     func weekend() async throws {
         try await SpendStage.open(at: Self.friday) { stage in
             try await stage.withController { try await playWeekend(stage) }
         }
     }
 
-    @Test("the clock waits for a late watch of prices, so that no usage is counted at a price that has ended")
+    @Test("the clock waits for a late watch of prices, so that the ledger reports a price that has ended")
     func lateWatch() async throws {
         try await SpendStage.open(at: Self.friday) { direct in
             try await LatePriceWatch.run(on: direct.cluster) { watch, cluster in
@@ -74,13 +74,19 @@ struct ExhaustedScenarioTests {
 
     private static let friday: String = "2026-11-20T17:00:00Z"
 
-    /// The price ends after an hour, a pool is deleted on each of the next two days, and then a new price is added.
+    /// The price ends after an hour, and a pool is deleted on each of the next two days.
     ///
     /// - Parameter watch: delays the end of the price, and has the ledger updated after the first day.
     private func playWeekend(_ stage: SpendStage, watch: LatePriceWatch? = nil) async throws {
         try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
         try await stage.scenario.addPool("a")
         try await stage.scenario.addPool("b", floor: 1)
+        // A new PriceBook causes all ledgers to be updated.
+        try await ControllerCaches.catchUp()
+        try await stage.cluster.apply(PriceBook.make("first", gpuClass: "another"))
+        try await stage.cluster.expect(
+            SpendLedger.self, ObjectKey(name: "interlock-all-2026-11"), to: "store the price"
+        ) { !$0.status.prices.isEmpty }
         var book = PriceBook.make()
         let end = stage.time.now + .seconds(3_600)
         book.spec.prices[0].until = end
@@ -96,25 +102,21 @@ struct ExhaustedScenarioTests {
         try await stage.time.advance(by: 86_400)
         try await delete("b", stage)
         try await stage.time.advance(by: 3_600)
-        var next = book.spec.prices[0]
-        (next.from, next.until, next.hourly) = (end, nil, Money(20))
-        book.spec.prices.append(next)
-        try await stage.cluster.apply(book)
+        try await stage.cluster.apply(PriceBook.make("second", gpuClass: "another"))
         let ledger = try await stage.expectCounted()
-        // Three nodes for an hour at 80, two for a day at 160, and one for two days.
-        #expect(ledger.status.spent == Money(3 * 80 + 2 * 24 * 160 + 48 * 160))
+        // At 80 each: three nodes for an hour, two for a day, and one for two days.
+        let nodeHours: Int64 = 3 + 2 * 24 + 48
+        #expect(ledger.status.spent == Money(80 * nodeHours))
+        #expect(SpendMeter.assumed(ledger.status) == .zero)
     }
 
-    /// Edits the budget, and waits until the ledger has counted up to now or reports that it cannot.
+    /// Edits the budget, and waits until the ledger has counted up to now, which must report the missing price.
     private func updateLedger(_ stage: SpendStage) async throws {
         var budget = Budget()
         (budget.currency, budget.maxMonthly) = ("USD", Money(2_000_000))
         try await stage.cluster.apply(GuardPolicy.make("guard") { [budget] in $0.budget = budget })
-        let now = stage.time.now
-        try await stage.cluster.expect(SpendLedger.self, ObjectKey(name: "guard-2026-11"), to: "be updated") {
-            $0.status.through == now
-                || $0.status.conditions[ConditionType.ready]?.message.contains("is not counted yet") == true
-        }
+        let ledger = try await stage.expectCounted()
+        #expect(ledger.status.conditions["PriceMissing"]?.reason == "LastKnownPrice")
     }
 
     private func delete(_ name: String, _ stage: SpendStage) async throws {

@@ -11,6 +11,8 @@ struct MachineLifetime: Sendable, Hashable {
     var spec: GPUNodePoolSpec
     /// Nil while the machine exists. Too late if no process watched it disappear.
     var goneAt: Timestamp?
+    /// Whether it only stands for a machine that may have run while no process watched.
+    var isAssumed: Bool = false
 
     init(machine: PoolMachine, spec: GPUNodePoolSpec, goneAt: Timestamp?) {
         self.machine = machine

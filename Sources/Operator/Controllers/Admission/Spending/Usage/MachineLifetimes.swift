@@ -10,11 +10,8 @@ struct MachineLifetimes: Sendable, Hashable {
     var watched: Timestamp?
 
     /// The same machines with the specs for their prices.
-    func priced(by prices: PriceTable) -> MachineLifetimes {
-        func facts(_ type: String) -> InstanceTypeFacts? {
-            guard case .success(let facts) = prices.facts(of: type) else { return nil }
-            return facts
-        }
+    func priced(by pricing: PoolPricing) -> MachineLifetimes {
+        func facts(_ type: String) -> InstanceTypeFacts? { pricing.prices.facts(of: type, known: pricing.known) }
         let priced = nodes.map { node in
             MachineLifetime(
                 machine: node.machine, spec: node.machine.priced(as: node.spec, knowing: facts), goneAt: node.goneAt)

@@ -17,7 +17,8 @@ protocol PoolMachineSource: Sendable {
     /// The machines of a deleted pool. The last ones disappeared with the pool.
     func lastSeen(of pool: GPUNodePool) -> [MachineLifetime]
 
-    /// Since when every machine is known; nil while none is, and for a provider without machines.
+    /// Since when every machine is known; nil while none is, for a provider without machines, and for a target that
+    /// does not exist.
     func watched(_ pool: GPUNodePool) -> Timestamp?
 }
 

@@ -10,7 +10,17 @@ struct UnknownUsage: Error, Sendable, Hashable, CustomStringConvertible {
 
 /// The nodes that ran for a pool, with their cost and their owners.
 struct PoolPricing: Sendable {
+    /// A time in which a node has one price.
+    private struct Period {
+        let from: Timestamp
+        let until: Timestamp
+        let hourly: Money
+        let isUpperBound: Bool
+    }
+
     let prices: PriceTable
+    /// The last known prices, for nodes that have none in `prices`.
+    var known: [KnownPrice] = []
 
     /// For a pool without machines: the admitted nodes count as running.
     ///
@@ -34,7 +44,7 @@ struct PoolPricing: Sendable {
                     usage.nodes += owners.shares(of: part.nodes).map { share in
                         .init(
                             name: pool.key.name, count: share.nodes, hourly: priced.hourly, from: priced.from,
-                            until: priced.until, agent: share.agent, task: share.task)
+                            until: priced.until, agent: share.agent, task: share.task, isAssumed: priced.isUpperBound)
                     }
                 }
             }
@@ -44,8 +54,8 @@ struct PoolPricing: Sendable {
 
     /// For a pool with machines: each machine counts while it exists. A draining machine stays with its last owner.
     ///
-    /// Before `running.watched`, machines may be missing. If fewer are known than were admitted, the admitted number
-    /// counts.
+    /// Before `running.watched`, machines may be missing. If fewer are known than were admitted, the rest is
+    /// assumed.
     func usage(
         of pool: GPUNodePool, nodes running: MachineLifetimes, pastStates: [PoolHistory.PastState],
         from start: Timestamp,
@@ -54,9 +64,11 @@ struct PoolPricing: Sendable {
         var usage = PoolUsage(key: pool.key, nodes: [])
         guard start < end else { return usage }
         let (now, unseen) = (PoolOwners(pool.status), unseen(of: pool, running, from: start, to: end))
-        let nodes = (running.nodes + unseen).sorted {
+        let seen = running.nodes.sorted {
             ($0.machine.created, $0.machine.name) < ($1.machine.created, $1.machine.name)
         }
+        // Assumed machines take the last places, so that they do not change who pays for the others.
+        let nodes = seen + unseen
         let times = pastStates.map(\.until) + nodes.flatMap(\.times)
         let edges = [start] + Set(times.filter { start < $0 && $0 < end }).sorted() + [end]
         for (from, until) in zip(edges, edges.dropFirst()) {
@@ -77,7 +89,8 @@ struct PoolPricing: Sendable {
                 usage.nodes += try priced(node.spec, in: pool.key, from: from, until: until).map { priced in
                     .init(
                         name: node.machine.name, count: 1, hourly: priced.hourly, from: priced.from,
-                        until: priced.until, agent: share?.agent, task: share?.task)
+                        until: priced.until, agent: share?.agent, task: share?.task,
+                        isAssumed: node.isAssumed || priced.isUpperBound)
                 }
             }
         }
@@ -105,7 +118,7 @@ struct PoolPricing: Sendable {
                 usage += split.parts(of: priced.hourly).map { owner, hourly in
                     NodeCostInterval(
                         name: node.machine.name, hourly: hourly, from: priced.from, until: priced.until,
-                        agent: owner.agent, task: owner.task)
+                        agent: owner.agent, task: owner.task, isAssumed: node.isAssumed || priced.isUpperBound)
                 }
             }
         }
@@ -135,7 +148,7 @@ struct PoolPricing: Sendable {
         let times =
             intervals.flatMap { [$0.from, $0.until, $0.until + Self.grace] } + running.nodes.flatMap(\.times)
         let edges = [start] + Set(times.filter { start < $0 && $0 < limit }).sorted() + [limit]
-        return zip(edges, edges.dropFirst()).flatMap { from, until -> [MachineLifetime] in
+        var machines: [MachineLifetime] = zip(edges, edges.dropFirst()).flatMap { from, until -> [MachineLifetime] in
             let most = intervals.filter { $0.from <= from && from < $0.until + Self.grace }.map(\.nodes).max() ?? 0
             let known = running.nodes.reduce(0) { $0 + ($1.exists(at: from) ? $1.size(in: admitted) : 0) }
             if admitted.isMixed, most > known {
@@ -145,20 +158,28 @@ struct PoolPricing: Sendable {
                 MachineLifetime(name: "unseen-\(place)", spec: admitted, created: from, goneAt: until)
             }
         }
+        for index in machines.indices { machines[index].isAssumed = true }
+        return machines
     }
 
-    /// The cost of one node, or of all the size of a mix, in parts with one price each.
+    /// The cost of one node, or of all the size of a mix, in parts with one price each. Throws only if there is no
+    /// price for any node, so a missing price never stops the count of pools that have one.
     private func priced(
         _ spec: GPUNodePoolSpec, in pool: ObjectKey, from: Timestamp, until: Timestamp
-    ) throws(UnknownUsage) -> [(from: Timestamp, until: Timestamp, hourly: Money)] {
+    ) throws(UnknownUsage) -> [Period] {
         var one = spec
         if !spec.isMixed { one.replicas = 1 }
-        var priced: [(from: Timestamp, until: Timestamp, hourly: Money)] = []
+        var priced: [Period] = []
         for part in prices.hourly(of: one, from: from, until: until) {
             switch part.hourly {
-            case .success(let price): priced.append((part.from, part.until, price))
+            case .success(let price):
+                priced.append(Period(from: part.from, until: part.until, hourly: price, isUpperBound: false))
             case .failure(let error):
-                throw UnknownUsage(description: "the cost of GPUNodePool \(pool) is unknown: \(error)")
+                guard let price = prices.substitute(for: one, known: known) else {
+                    throw UnknownUsage(description: "the cost of GPUNodePool \(pool) is unknown: \(error)")
+                }
+                priced.append(
+                    Period(from: part.from, until: part.until, hourly: price.hourly, isUpperBound: price.isUpperBound))
             }
         }
         return priced

@@ -23,7 +23,7 @@ struct UsageCount {
         self.isFirst = isFirst
         self.start = start
         self.end = end
-        pricing = PoolPricing(prices: prices)
+        pricing = PoolPricing(prices: prices, known: ledgers.knownPrices(in: owner.currency, at: ledgers.context.now()))
         machines = ProviderNodes(ledgers: ledgers)
     }
 
@@ -46,9 +46,10 @@ struct UsageCount {
         let facts = SteadyUsage.Facts(of: pool, machines: nodes, prices: pricing.prices)
         if let known = ledgers.steady.usage(with: facts, during: span) { return known }
         let usage = try pricing.usage(
-            of: pool, nodes: nodes.priced(by: pricing.prices), pastStates: [], from: span.lowerBound,
+            of: pool, nodes: nodes.priced(by: pricing), pastStates: [], from: span.lowerBound,
             to: span.upperBound)
-        ledgers.steady.remember(usage, with: facts, during: span)
+        // An upper bound also depends on the last known prices, which are not among the facts.
+        if !usage.nodes.contains(where: \.isAssumed) { ledgers.steady.remember(usage, with: facts, during: span) }
         return usage
     }
 
@@ -69,7 +70,7 @@ struct UsageCount {
         spans: [Range<Timestamp>],
         since first: Timestamp
     ) throws(UnknownUsage) {
-        let nodes = nodes?.priced(by: pricing.prices)
+        let nodes = nodes?.priced(by: pricing)
         for span in spans {
             if let nodes {
                 usage.append(

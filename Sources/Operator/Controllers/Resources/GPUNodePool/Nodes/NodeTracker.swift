@@ -69,8 +69,15 @@ final class NodeTracker: PoolMachineSource {
         return MachineProviders.target(ofMachine: before) != target
     }
 
+    /// Whether a target is known not to exist.
+    private func isMissing(_ target: ResourceReference) -> Bool {
+        guard let informer = watch.informers[target.kind], informer.hasSynced else { return false }
+        return informer.store[target.key] == nil
+    }
+
     func watched(_ pool: GPUNodePool) -> Timestamp? {
-        let targets = known.targets(of: pool).all
+        // A target that does not exist starts no machines, so none are assumed for it.
+        let targets = known.targets(of: pool).all.filter { !isMissing($0) }
         return histories.withLock { histories in
             let times = targets.compactMap { histories[$0]?.watched }
             return times.count == targets.count ? times.max() : nil
