@@ -523,6 +523,8 @@ enum FullObjects {
           through: "2026-11-21T10:08:59Z"
           committed: "288"
           forecast: "300"
+          breakdown: {parts: [{namespace: ns, pool: p, agent: a, amount: "288"}], unpricedPools: [ns/q]}
+          ungoverned: {nodes: 3, hourly: "12", complete: false}
           budget: "1000"
           left: "700"
           daily: [{namespace: shop, pool: h100, agent: scaler, amounts: ["0", "10"], remainders: [0, 5]}]

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -50,10 +51,21 @@ struct CostStatementTests {
         (closing.at, closing.until, closing.message) = (Self.now + .seconds(90 * 3_600), ledger.spec.end, "will close")
         ledger.status.closings = [closing]
         let statement = CostStatement(
-            .policy, of: CostMonth(at: Self.now), ledgers: [ledger], policies: [policy],
-            forecast: ForecastInput(pools: [pool("shop", "a", base: 1)], prices: Self.prices), now: Self.now)
+            .policy, of: CostMonth(at: Self.now), ledgers: [ledger], policies: [policy], now: Self.now)
         #expect(statement.rows.map(\.forecast) == [Money(1_000)] && statement.rows.map(\.left) == [.zero])
         #expect(CostDocument.json(statement)["closings"]?.arrayValue?.first?["policy"] == "gpu")
+        var overview = Overview(
+            server: "s", user: "u", policies: .success([policy]),
+            costs: .success((whole: statement, budgets: statement)))
+        let lines = OverviewReport(overview, on: Terminal(isColoured: false, isInteractive: false) { _ in }).lines
+        #expect(lines.contains("  closing     will close"), "\(lines)")
+        ledger.status.closings[0].of = "agent lab/bot"
+        let other = CostStatement(.policy, of: statement.month, ledgers: [ledger], policies: [policy], now: Self.now)
+        overview.costs = .success((whole: other, budgets: other))
+        overview.namespaces = ["shop"]
+        #expect(overview.closings.isEmpty)
+        overview.namespaces = ["lab"]
+        #expect(overview.closings.count == 1)
     }
 
     /// 10 per node and hour.
@@ -87,13 +99,37 @@ struct CostStatementTests {
         return pool
     }
 
+    /// The ledger with the forecast that the controller stores for these pools.
+    private func forecasting(_ ledger: SpendLedger, _ pools: [GPUNodePool], at books: [PriceBook] = prices)
+        -> SpendLedger
+    {
+        guard let start = ledger.status.through, let end = ledger.spec.end else { return ledger }
+        let table = PriceTable(books: books, at: start)
+        var usage: [PoolUsage] = []
+        var unpriced: [ObjectKey] = []
+        for pool in pools {
+            let key = ObjectKey(namespace: pool.metadata.namespace, name: pool.metadata.name)
+            if let found = PoolUsage(forecasting: pool.status, of: key, from: start, until: end, at: table) {
+                usage.append(found)
+            } else {
+                unpriced.append(key)
+            }
+        }
+        var stored = ledger
+        stored.status.spent = ledger.status.spent ?? SpendMeter.spent(ledger.status).money
+        SpendForecast(usage, from: start, until: end).store(in: &stored.status, unpriced: unpriced)
+        return stored
+    }
+
+    /// - Parameter pools: those of every ledger's forecast; nil leaves the ledgers as they are.
     private func statement(
         _ grouping: CostStatement.Grouping, _ ledgers: [SpendLedger], policies: [GuardPolicy] = [],
         pools: [GPUNodePool]? = [], prices: [PriceBook] = prices, month: String = "2026-11", now: Timestamp = now
     ) throws -> CostStatement {
-        CostStatement(
-            grouping, of: try #require(CostMonth(parsing: month)), ledgers: ledgers, policies: policies,
-            forecast: pools.map { ForecastInput(pools: $0, prices: prices) }, now: now)
+        let stored: [SpendLedger] = ledgers.map { ledger in pools.map { forecasting(ledger, $0, at: prices) } ?? ledger
+        }
+        return CostStatement(
+            grouping, of: try #require(CostMonth(parsing: month)), ledgers: stored, policies: policies, now: now)
     }
 
     @Test("namespaces, pools and agents have the exact sums of their accounts")
@@ -183,25 +219,47 @@ struct CostStatementTests {
         #expect(rows.map(\.left) == [nil, Money(10), Money(-50)])
     }
 
-    @Test("right after a change, a policy and a namespace have the same forecast, each for its own pools")
-    func afterChange() throws {
+    @Test("a policy, its namespaces and the total have the same forecast")
+    func oneForecast() throws {
         let accounts = [account("shop", "a", Money(1))]
-        // The ledger's own forecast is for one node.
-        let ledgers = [ledger("gpu", accounts, spent: Money(1), forecast: Money(4_801)), ledger(nil, accounts)]
-        var shop = policy("gpu", monthly: 20_000)
-        shop.spec.match.namespaceSelector = LabelSelector(matchLabels: ["team": "shop"])
-        let pools = [pool("shop", "a", base: 2), pool("shop", "new", base: 1), pool("lab", "a", base: 7)]
-        let rows = { (grouping: CostStatement.Grouping, namespaces: [String: [String: String]]?) in
-            CostStatement(
-                grouping, of: CostMonth(at: Self.now), ledgers: ledgers, policies: [shop],
-                forecast: ForecastInput(pools: pools, prices: Self.prices, namespaces: namespaces), now: Self.now
-            ).rows.filter { $0.name != "lab" }.map(\.forecast)
-        }
-        let namespaces = ["shop": ["team": "shop"], "lab": ["team": "lab"]]
-        #expect(rows(.policy, namespaces) == [Money(1 + 3 * 4_800)])
-        #expect(rows(.policy, namespaces) == rows(.namespace, namespaces))
-        // Without the labels of namespaces, pools that the ledger has counted.
-        #expect(rows(.policy, nil) == [Money(1 + 2 * 4_800)])
+        let ledgers = [ledger("gpu", accounts), ledger(nil, accounts)]
+        let pools = [pool("shop", "a", base: 2), pool("shop", "new", base: 1)]
+        let policies = [policy("gpu", monthly: 20_000)]
+        let expected: [Money?] = [Money(14_401)]
+        #expect(try statement(.policy, ledgers, policies: policies, pools: pools).rows.map(\.forecast) == expected)
+        let namespaces = try statement(.namespace, ledgers, policies: policies, pools: pools)
+        #expect(namespaces.rows.map(\.forecast) == expected && namespaces.totals.map(\.forecast) == expected)
+    }
+
+    @Test("parts that do not add up to the forecast are unknown")
+    func outdatedParts() throws {
+        var whole = forecasting(ledger(nil, [account("shop", "a", Money(1))]), [pool("shop", "a", base: 1)])
+        whole.status.forecast = Money(7)
+        let found = try statement(.pool, [whole], pools: nil)
+        #expect(found.rows.map(\.forecast) == [nil] && found.totals.map(\.forecast) == [Money(7)])
+    }
+
+    @Test("nodes without a pool have a row outside the total, in which the spend and a missing price are unknown")
+    func ungoverned() throws {
+        var whole = ledger(nil, [account("shop", "a", Money(1))])
+        var nodes = UngovernedNodes()
+        (nodes.nodes, nodes.hourly) = (3, Money(2))
+        whole.status.ungoverned = nodes
+        let terminal = Terminal(isColoured: false, isInteractive: false) { _ in }
+        let priced = try statement(.namespace, [whole])
+        #expect(
+            CostDocument.lines(priced, terminal).suffix(4) == [
+                "all            1.00       0.00      1.00       -     -  USD",
+                "(ungoverned)      -     960.00         -       -     -  USD", "",
+                "no pool governs 3 GPU nodes at 2.00 USD an hour, which no total or budget includes",
+            ])
+        #expect(CostDocument.json(priced)["ungoverned"]?[0]?["committed"] == "960")
+        #expect(whole.only(in: ["shop"]).status.ungoverned == nil)
+        (nodes.hourly, nodes.isComplete) = (.zero, false)
+        whole.status.ungoverned = nodes
+        let unpriced = try statement(.namespace, [whole])
+        #expect(unpriced.ungoverned.map(\.row.committed) == [nil])
+        #expect(unpriced.ungoverned.first?.message.contains("at an unknown cost") == true)
     }
 
     @Test("a namespace shows the budget with the least money left")
@@ -225,13 +283,14 @@ struct CostStatementTests {
         // 480 hours: one node without an agent, one of the agent for 10 hours, and a node in a pool that the policy does not count.
         let pools = [pool("shop", "a", base: 1, [("bot", 2, 10)]), pool("shop", "b", base: 1)]
         let ledgers = [ledger(nil, accounts), ledger("own", [accounts[0]])]
+        let stored = [forecasting(ledgers[0], pools), forecasting(ledgers[1], [pools[0]])]
         let agents = try statement(
-            .agent, ledgers, policies: [policy("own", per: .agent, monthly: 200)], pools: pools)
+            .agent, stored, policies: [policy("own", per: .agent, monthly: 200)], pools: nil)
         #expect(agents.rows.map(\.name) == ["(nobody)", "shop/(others)", "shop/bot"])
         #expect(agents.rows.map(\.committed) == [Money(9_600), .zero, Money(100)])
         #expect(agents.rows.map(\.left) == [nil, nil, Money(200 - 40 - 100)])
         let rooms = try statement(
-            .namespace, ledgers, policies: [policy("own", per: .namespace, monthly: 5_000)], pools: pools)
+            .namespace, stored, policies: [policy("own", per: .namespace, monthly: 5_000)], pools: nil)
         #expect(rooms.rows.map(\.left) == [Money(5_000 - 40 - 4_900)])
         #expect(
             try statement(
@@ -279,10 +338,10 @@ struct CostStatementTests {
         let accounts = [account("shop", "a", Money(40)), account("shop", "b", Money(2)), account("lab", "a", Money(1))]
         let pools = [pool("shop", "a", base: 1), pool("lab", "a", base: 9)]
         func statement(_ pools: [GPUNodePool]?) throws -> CostStatement {
-            CostStatement(
+            let whole = ledger(nil, accounts, spent: Money(43), forecast: Money(900))
+            return CostStatement(
                 .pool, of: try #require(CostMonth(parsing: "2026-11")),
-                ledgers: [ledger(nil, accounts, spent: Money(43), forecast: Money(900))], policies: [],
-                forecast: pools.map { ForecastInput(pools: $0, prices: Self.prices) },
+                ledgers: [pools.map { forecasting(whole, $0) } ?? whole], policies: [],
                 in: "shop", now: Self.now)
         }
         let one = try statement(pools)
@@ -302,8 +361,8 @@ struct CostStatementTests {
         let stale = ledger(nil, through: Self.now + .seconds(-601))
         #expect(
             try statement(.namespace, [stale], pools: nil).warnings == [
+                "SpendLedger interlock-all-2026-11 has no forecast by namespace",
                 "SpendLedger interlock-all-2026-11 contains costs only until \(Self.now + .seconds(-601))",
-                "you may not read the pools and prices, so there is no forecast by namespace",
             ])
         #expect(
             try statement(.policy, [ledger("a", through: nil)], policies: [policy("a", monthly: 1)]).warnings == [

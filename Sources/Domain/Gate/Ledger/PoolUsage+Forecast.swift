@@ -5,7 +5,7 @@ extension PoolUsage {
     /// The usage of a pool between two instants if nothing changes: the base of every forecast.
     ///
     /// Nodes that run count, each at its own price; where the provider does not report them, admitted nodes. Each node of a lease counts until the
-    /// lease ends. Nil where a price is missing.
+    /// lease ends, unless its drain is blocked. Nil where a price is missing.
     ///
     /// - Parameter prices: those of the first instant.
     public init?(
@@ -20,7 +20,7 @@ extension PoolUsage {
         }
         let groups =
             status.nodes == nil ? [MachineGroup(nodes: admitted.desiredReplicas, like: admitted)] : status.machineGroups
-        var shares = PoolOwners(status).shares(of: max(0, status.nodes ?? admitted.desiredReplicas))[...]
+        var shares = status.forecastShares[...]
         for group in groups {
             var one = group.spec(in: admitted)
             one.replicas = 1
@@ -46,8 +46,7 @@ extension PoolUsage {
         of status: GPUNodePoolStatus, _ admitted: GPUNodePoolSpec, from start: Timestamp, until end: Timestamp,
         at prices: PriceTable
     ) -> Bool {
-        let running = status.machineGroups.reduce(0) { min($0 + admitted.size(of: $1), Int(Int32.max)) }
-        let owners = PoolOwners(status).shares(of: status.nodes == nil ? max(0, admitted.desiredReplicas) : running)
+        let owners = status.forecastShares
         return add(from: start, until: end, at: prices) { table in
             table.hourly(ofNodesIn: status).map { hourly in
                 CostSplit(among: owners, of: admitted, at: table).parts(of: hourly).map { part in
@@ -79,5 +78,43 @@ extension PoolUsage {
             }
         }
         return true
+    }
+}
+
+extension GPUNodePoolStatus {
+    /// The nodes that a forecast counts, in the unit of the pool's size.
+    var forecastSize: Int {
+        guard let admitted else { return 0 }
+        guard let nodes else { return max(0, admitted.desiredReplicas) }
+        guard admitted.isMixed else { return max(0, nodes) }
+        return machineGroups.reduce(0) { min($0 + admitted.size(of: $1), Int(Int32.max)) }
+    }
+
+    /// The part of `forecastSize` whose drain is blocked. Nothing says when these nodes will be removed.
+    var blockedSize: Int {
+        guard let nodes, nodes > 0 else { return 0 }
+        let blocked = min(nodes, leaving.count(where: { $0.heldBy != nil }))
+        return Int(clamping: Int128(forecastSize) * Int128(blocked) / Int128(nodes))
+    }
+
+    /// The owners of `forecastSize`. The newest nodes stand for the blocked ones, which outlast their lease.
+    fileprivate var forecastShares: [PoolOwners.Share] {
+        var removable = forecastSize - blockedSize
+        var shares: [PoolOwners.Share] = []
+        for share in PoolOwners(self).shares(of: forecastSize) {
+            if share.until != nil, share.nodes > removable {
+                var ending = share
+                ending.nodes = removable
+                if removable > 0 { shares.append(ending) }
+                var blocked = share
+                blocked.nodes -= removable
+                blocked.until = nil
+                shares.append(blocked)
+            } else {
+                shares.append(share)
+            }
+            removable = max(0, removable - share.nodes)
+        }
+        return shares
     }
 }

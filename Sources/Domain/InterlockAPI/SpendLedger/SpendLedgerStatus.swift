@@ -8,6 +8,9 @@ public struct SpendLedgerStatus: SchemaObject {
     public var spent: Money?
     public var committed: Money?
     public var forecast: Money?
+    /// Nil if the parts of the forecast are unknown.
+    public var breakdown: ForecastBreakdown?
+    public var ungoverned: UngovernedNodes?
     public var budget: Money?
     public var left: Money?
     public var days: [SpentAmount] = []
@@ -32,6 +35,11 @@ public struct SpendLedgerStatus: SchemaObject {
             "Cost of the running nodes until the end of the period or of their lease, or until the budget closes their pool."
         ),
         .optional("forecast", \.forecast, "Expected total at the end of the period."),
+        .optional("breakdown", \.breakdown, "The committed cost by namespace, pool and agent."),
+        .optional(
+            "ungoverned", \.ungoverned,
+            "Only in the ledger of the whole cluster: running GPU nodes that no pool governs. No other field includes them."
+        ),
         .optional("budget", \.budget, "The policy's budget.maxMonthly, if it is one amount for everything."),
         .optional(
             "left", \.left,

@@ -44,6 +44,13 @@ extension Controllers {
             guard case .deleted(let old) = change else { return [] }
             return [old.document.string(at: "spec", "policy").map { ObjectKey(name: $0) } ?? LedgerOwner.clusterKey]
         }
+        // The forecast of the whole cluster ends where a budget closes its pools.
+        ledgers.watch(cluster.ledgers) { change in
+            guard case .updated(let old, let new) = change,
+                old.document["status"]?["closings"]?.value != new.document["status"]?["closings"]?.value
+            else { return [] }
+            return [LedgerOwner.clusterKey]
+        }
         tasks.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.tasks(in: [.planning]) : [] }
         pools.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.awaitingAdmission(cluster.pools) : [] }
     }

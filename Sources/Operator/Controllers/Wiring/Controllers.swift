@@ -96,7 +96,10 @@ struct Controllers: Sendable {
         ledgers = register("spendledger", objects: { cluster.policies.store.keys + [LedgerOwner.clusterKey] }) {
             services in
             SpendLedgerReconciler(
-                context: services.context, ledgers: services.ledgers, admission: services.admission, metrics: spend)
+                context: services.context, ledgers: services.ledgers, admission: services.admission, metrics: spend,
+                ungoverned: { [cache = services.capacity, context = services.context] in
+                    UnmanagedCapacityReconciler.total(in: cache, context)
+                })
         }
         schedules = register("scheduledtask", objects: { services.schedules?.store.keys ?? [] }) { services in
             ScheduledTaskReconciler(

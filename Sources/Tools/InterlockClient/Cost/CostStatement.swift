@@ -1,4 +1,3 @@
-import Gate
 import InterlockAPI
 import KubeCore
 
@@ -17,12 +16,12 @@ package struct CostStatement: Hashable {
         package var budget: Money?
         /// The budget minus spent and committed money. It can be negative.
         package var left: Money?
-        /// False for the total of a ledger that has counted nothing yet. What is spent is unknown then.
+        /// False if the spend is unknown, as for a ledger that has counted nothing yet.
         package var isCounted: Bool = true
         /// Whether the forecast leaves out pools without a price.
         package var hasUnpricedPools: Bool = false
 
-        package var forecast: Money? { committed.map { spent + $0 } }
+        package var forecast: Money? { isCounted ? committed.map { spent + $0 } : nil }
     }
 
     package let month: CostMonth
@@ -32,6 +31,8 @@ package struct CostStatement: Hashable {
     package private(set) var rows: [Row] = []
     /// One for each currency. Policies have no total, because they overlap.
     package private(set) var totals: [Row] = []
+    /// Not part of the rows or totals. Only for the whole cluster.
+    package private(set) var ungoverned: [UngovernedCost] = []
     /// The time until which all rows are counted.
     package private(set) var through: Timestamp?
     package private(set) var warnings: [String] = []
@@ -43,41 +44,27 @@ package struct CostStatement: Hashable {
 
     /// - Parameters:
     ///   - ledgers: of any month.
-    ///   - input: nil if the caller may not read pools and prices. Only the ledgers' own forecasts are shown then.
     ///   - namespace: nil for all namespaces.
     package init(
         _ grouping: Grouping, of month: CostMonth, ledgers: [SpendLedger], policies: [GuardPolicy],
-        forecast input: ForecastInput?, in namespace: String? = nil, now: Timestamp
+        in namespace: String? = nil, now: Timestamp
     ) {
         self.month = month
         self.grouping = grouping
         self.namespace = namespace
-        var input = input
-        input?.workloads = ledgers.flatMap(\.status.workloads).filter { namespace == nil || $0.namespace == namespace }
-        if let namespace { input?.pools.removeAll { $0.metadata.namespace != namespace } }
         let ledgers = ledgers.filter { CostMonth(of: $0.spec) == month }.sorted { $0.metadata.name < $1.metadata.name }
             .map { $0.only(in: namespace.map { [$0] }) }
         let budgets = Dictionary(policies.map { ($0.metadata.name, $0.spec.budget) }) { first, _ in first }
         let whole = ledgers.filter { $0.spec.policy == nil }
-        let projections = grouping == .policy ? [] : whole.map { CostProjection(after: $0, input) }
         if grouping == .policy {
-            let policies = Dictionary(policies.map { ($0.metadata.name, $0) }) { first, _ in first }
             rows = ledgers.compactMap { ledger in
-                guard let name = ledger.spec.policy else { return nil }
-                var ledger = ledger
-                // A minute newer than the ledger's own, as in the rows of namespaces and agents. Only the ledger's own
-                // knows that pools will close.
-                if let policy = policies[name], policy.spec.budget?.chargesRunning != true, let input,
-                    let projection = CostProjection(after: ledger, input.counted(under: policy, by: ledger))
-                {
-                    ledger.status.forecast = (SpendMeter.spent(ledger.status) + projection.amount).money
-                }
-                return Self.row(of: ledger, named: name, budget: budgets[name] ?? nil)
+                ledger.spec.policy.map { Self.row(of: ledger, named: $0, budget: budgets[$0] ?? nil) }
             }.sorted { $0.name < $1.name }
         } else {
-            for (ledger, projection) in zip(whole, projections) {
-                let limits = Self.limits(grouping, in: ledger.spec.currency, ledgers, budgets, input)
-                add(ledger, projection, limits, total: namespace ?? "all")
+            for ledger in whole {
+                add(
+                    ledger, Self.limits(grouping, in: ledger.spec.currency, ledgers, budgets), total: namespace ?? "all"
+                )
             }
         }
         // Budgets have their own ledgers, which are behind if nothing runs.
@@ -89,31 +76,25 @@ package struct CostStatement: Hashable {
         let counted = grouping == .policy ? current.filter { $0.spec.policy != nil } : whole
         through = counted.map { $0.status.through ?? $0.spec.start }.compactMap(\.self).min()
         warn(ledgers, current, whole, now)
-        if input == nil, grouping != .policy {
-            warnings.append("you may not read the pools and prices, so there is no forecast by \(grouping.rawValue)")
-        }
-        warnAboutPrices(projections.compactMap(\.self))
+        warnAboutPrices(counted)
     }
 
     /// Adds the rows and the total of a ledger that counts the whole cluster.
-    private mutating func add(
-        _ ledger: SpendLedger, _ projection: CostProjection?, _ limits: [String: Limit], total name: String
-    ) {
-        let unpriced = projection?.unpriced ?? []
-        let places = Set(unpriced.map { grouping == .pool ? "\($0)" : $0.namespace })
-        rows += CostSums(grouping, of: ledger, projection).rows(in: ledger.spec.currency).map { row in
+    private mutating func add(_ ledger: SpendLedger, _ limits: [String: Limit], total name: String) {
+        let unpriced: [String] = ledger.status.breakdown?.unpricedPools ?? []
+        let places: Set<String> =
+            grouping == .pool ? Set(unpriced) : Set(unpriced.map { String($0.prefix(while: { $0 != "/" })) })
+        rows += CostSums(grouping, of: ledger).rows(in: ledger.spec.currency).map { row in
             var row = row
             (row.budget, row.left) = (limits[row.name]?.budget, limits[row.name]?.left)
             row.hasUnpricedPools = places.contains(row.name)
             return row
         }
-        var total = Self.row(of: ledger, named: name, budget: nil)
-        // The ledger's own forecast is older than that of the rows.
-        if let projection {
-            total.committed = (SpendMeter.spent(ledger.status) + projection.amount).money - total.spent
+        totals.append(Self.row(of: ledger, named: name, budget: nil))
+        if let cost = UngovernedCost(of: ledger) { ungoverned.append(cost) }
+        if ledger.status.through != nil, ledger.forecastParts == nil {
+            warnings.append("SpendLedger \(ledger.metadata.name) has no forecast by \(grouping.rawValue)")
         }
-        total.hasUnpricedPools = !unpriced.isEmpty
-        totals.append(total)
     }
 
     /// Whether the ledger is still updated. That ends if its budget is deleted, or changes its currency or time zone.
@@ -124,8 +105,8 @@ package struct CostStatement: Hashable {
             && (budget.timeZone ?? "UTC") == (ledger.spec.timeZone ?? "UTC")
     }
 
-    private mutating func warnAboutPrices(_ projections: [CostProjection]) {
-        let unpriced = projections.flatMap(\.unpriced)
+    private mutating func warnAboutPrices(_ ledgers: [SpendLedger]) {
+        let unpriced: [String] = Set(ledgers.flatMap { $0.status.breakdown?.unpricedPools ?? [] }).sorted()
         guard let first = unpriced.first else { return }
         let others = unpriced.count > 1 ? " and \(unpriced.count - 1) more" : ""
         warnings.append("the forecast does not include GPUNodePool \(first)\(others), because no price is known")
@@ -156,6 +137,7 @@ package struct CostStatement: Hashable {
         let (spent, forecast) = (ledger.status.spent ?? .zero, ledger.status.forecast)
         var row = Row(name: name, currency: ledger.spec.currency, spent: spent, committed: forecast.map { $0 - spent })
         row.isCounted = ledger.status.through != nil || ledger.status.spent != nil
+        row.hasUnpricedPools = ledger.status.breakdown?.unpricedPools.isEmpty == false
         // A budget for each namespace or agent is no budget for the policy as a whole.
         guard let limit = budget?.maxMonthly, budget?.currency == ledger.spec.currency, budget?.per == .policy else {
             return row
@@ -173,8 +155,7 @@ package struct CostStatement: Hashable {
 
     /// The budget of each namespace or agent; of several, the one with the least money left.
     private static func limits(
-        _ grouping: Grouping, in currency: String, _ ledgers: [SpendLedger], _ budgets: [String: Budget?],
-        _ input: ForecastInput?
+        _ grouping: Grouping, in currency: String, _ ledgers: [SpendLedger], _ budgets: [String: Budget?]
     ) -> [String: Limit] {
         let scope: BudgetScope
         switch grouping {
@@ -187,7 +168,7 @@ package struct CostStatement: Hashable {
             guard let policy = ledger.spec.policy, let budget = budgets[policy] ?? nil, budget.per == scope,
                 let limit = budget.maxMonthly, budget.currency == currency
             else { continue }
-            let sums = CostSums(grouping, of: ledger, CostProjection(after: ledger, input?.counted(by: ledger)))
+            let sums = CostSums(grouping, of: ledger)
             for row in sums.rows(in: currency) where sums.hasOwnBudget(row.name) {
                 let rest = limit - (row.forecast ?? row.spent)
                 if let known = limits[row.name], known.rest <= rest { continue }

@@ -17,6 +17,8 @@ package final class ObjectBrief: Sendable {
     package let shortName: String
     package let address: String
     package let state: String
+    /// Whether a freeze, a halt or a limit delays the task.
+    package let isHeld: Bool
     package let created: Timestamp?
     package let attention: Attention?
     package let attentionText: String
@@ -36,6 +38,7 @@ package final class ObjectBrief: Sendable {
         shortName = object.shortName
         address = object.address
         state = object.state
+        isHeld = object.isHeld
         created = Timestamp(parsing: object.metadata.creationTimestamp ?? "")
         attention = object.attention
         attentionText = object.attentionText(with: summary)

@@ -42,11 +42,28 @@ package struct Overview {
     }
 
     package var running: [ObjectBrief] {
-        readable([.task]).filter { TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled }
+        readable([.task]).filter {
+            TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled && !$0.isHeld
+        }
     }
 
     /// Tasks that wait for a freeze, a halt or another task.
-    package var held: [ObjectBrief] { readable([.task]).filter { $0.state == TaskPhase.planning.rawValue } }
+    package var held: [ObjectBrief] { readable([.task]).filter { $0.isHeld } }
+
+    /// The closings of budgets that have happened or are due, without those for other namespaces. The earliest is first.
+    package var closings: [BudgetClosing] {
+        guard case .success(let statements) = costs else { return [] }
+        let all: [BudgetClosing] = statements.budgets.closings.values.flatMap { $0 }
+        return all.filter(isShown).sorted {
+            ($0.at?.microseconds ?? 0, $0.message) < ($1.at?.microseconds ?? 0, $1.message)
+        }
+    }
+
+    private func isShown(_ closing: BudgetClosing) -> Bool {
+        // The scope is `namespace NAME`, `agent NAMESPACE/NAME` or `task NAMESPACE/NAME`.
+        guard !namespaces.isEmpty, let name = closing.of?.split(separator: " ").last else { return true }
+        return namespaces.contains(String(name.prefix(while: { $0 != "/" })))
+    }
 
     package var rollouts: [ObjectBrief] {
         readable([.agent]).filter { [.evaluating, .progressing, .paused].contains($0.rolloutPhase) }
@@ -87,10 +104,10 @@ extension ClusterSession {
     private func statements(under policies: [GuardPolicy], now: Timestamp) async throws -> (
         whole: CostStatement, budgets: CostStatement
     ) {
-        let (ledgers, input) = (try await all(SpendLedger.self), try await forecastInput())
+        let ledgers = try await all(SpendLedger.self)
         func statement(by grouping: CostStatement.Grouping, in namespace: String?) -> CostStatement {
             CostStatement(
-                grouping, of: CostMonth(at: now), ledgers: ledgers, policies: policies, forecast: input, in: namespace,
+                grouping, of: CostMonth(at: now), ledgers: ledgers, policies: policies, in: namespace,
                 now: now)
         }
         return (statement(by: .namespace, in: namespace.isEmpty ? nil : namespace), statement(by: .policy, in: nil))

@@ -17,17 +17,17 @@ package enum CostDocument {
             statement.grouping != .namespace
                 || !statement.rows.contains { ($0.name, $0.currency) == (statement.namespace, total.currency) }
         }
-        for row in statement.rows + totals { table.add([row.name] + shown(row) + [row.currency]) }
+        let rows: [CostStatement.Row] = statement.rows + totals + statement.ungoverned.map(\.row)
+        for row in rows { table.add([row.name] + shown(row) + [row.currency]) }
         let through = statement.through.map { ", counted until \($0)" } ?? ""
         return [terminal.styled("\(statement.month)\(through)", .bold)] + table.lines() + notes(statement)
     }
 
     private static func notes(_ statement: CostStatement) -> [String] {
         let messages = closings(statement).map { printable($0.closing.message) }
-        if messages.isEmpty { return [] }
         let more = messages.count > 8 ? ["and \(messages.count - 8) more; -o json has all"] : []
-        let caveat = "COMMITTED and FORECAST assume that no pool closes; --by policy has the forecast of each budget"
-        return [""] + messages.prefix(8) + more + (statement.grouping == .policy ? [] : [caveat])
+        let notes: [String] = Array(messages.prefix(8)) + more + statement.ungoverned.map(\.message)
+        return notes.isEmpty ? [] : [""] + notes
     }
 
     private static func closings(_ statement: CostStatement) -> [(policy: String, closing: BudgetClosing)] {
@@ -39,7 +39,8 @@ package enum CostDocument {
         let header = [
             "month", statement.grouping.rawValue, "spent", "committed", "forecast", "budget", "left", "currency",
         ]
-        let rows = statement.rows.map { row in
+        let all: [CostStatement.Row] = statement.rows + statement.ungoverned.map(\.row)
+        let rows = all.map { row in
             [statement.month.description, row.name] + amounts(row).map { $0 == unknown ? "" : $0 } + [row.currency]
         }
         return CSVText.table([header] + rows)
@@ -59,6 +60,7 @@ package enum CostDocument {
                     return .object(object)
                 })
         }
+        if !statement.ungoverned.isEmpty { document["ungoverned"] = .array(statement.ungoverned.map(entry)) }
         if !statement.warnings.isEmpty { document["warnings"] = statement.warnings.json }
         return .object(document)
     }
@@ -71,6 +73,13 @@ package enum CostDocument {
         object["forecast"] = row.forecast?.json
         object["budget"] = row.budget?.json
         object["left"] = row.left?.json
+        return .object(object)
+    }
+
+    private static func entry(_ cost: UngovernedCost) -> JSONValue {
+        var object = cost.nodes.json.objectValue ?? JSONObject()
+        object["currency"] = .string(cost.row.currency)
+        object["committed"] = cost.row.committed?.json
         return .object(object)
     }
 
@@ -88,6 +97,7 @@ package enum CostDocument {
     }
 
     private static func amounts(_ row: CostStatement.Row) -> [String] {
-        [row.spent, row.committed, row.forecast, row.budget, row.left].map { $0?.description ?? unknown }
+        let all: [Money?] = [row.isCounted ? row.spent : nil, row.committed, row.forecast, row.budget, row.left]
+        return all.map { $0?.description ?? unknown }
     }
 }

@@ -19,7 +19,8 @@ package struct OverviewReport {
 
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
-        return [title, overview.health.flatMap(health) + halts, waiting + running + rollouts, pools + money].paragraphs
+        return [title, overview.health.flatMap(health) + halts, waiting + running + rollouts, pools + money + closings]
+            .paragraphs
     }
 
     private var place: String {
@@ -108,6 +109,12 @@ package struct OverviewReport {
             .compactMap { Self.budget(of: $0, costs.budgets.rows) }
         return facts.lines("month", totals.isEmpty ? ["unknown: no costs are counted yet"] : totals + whole)
             + facts.lines("budgets", budgets.isEmpty ? ["none"] : first(budgets, all: "cost --by policy"))
+    }
+
+    private var closings: [String] {
+        let messages: [String] = overview.closings.map { printable($0.message) }
+        if messages.isEmpty { return [] }
+        return facts.lines("closing", first(messages, all: "cost --by policy"), style: .yellow)
     }
 
     private static func budget(of policy: GuardPolicy, _ rows: [CostStatement.Row]) -> String? {

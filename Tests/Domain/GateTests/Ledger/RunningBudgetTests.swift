@@ -102,7 +102,7 @@ struct RunningBudgetTests {
         early.pools[0].status.nodes = 1
         let forecast = early.decide()
         #expect(forecast.all.map(\.at) == [World.start + .seconds(250 * 3_600 - 420)])
-        #expect(forecast.all.map(\.warnedAt) == [nil] && forecast.saving == Money(720 * 80 - 20_000))
+        #expect(forecast.all.map(\.warnedAt) == [nil] && early.forecast.forecast == Money(20_000))
         var world = Self.nearlySpent()
         #expect(world.decide().all.map(\.warnedAt) == [world.now] && world.sizes == [1])
         world.pass(seconds: 1)
@@ -165,7 +165,7 @@ struct RunningBudgetTests {
         world.add("h100", World.spec(1))
         world.pools[0].status.nodes = 1
         let closings = world.decide()
-        #expect(closings.all.map(\.window) == ["Day"] && closings.saving == Money(720 * 80 - 30 * 400))
+        #expect(closings.all.map(\.window) == ["Day"] && world.forecast.forecast == Money(30 * 400))
         world.pass(seconds: 5 * 3_600 - 400)
         world.decide()
         #expect(world.sizes == [0])

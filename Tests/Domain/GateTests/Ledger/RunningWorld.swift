@@ -86,6 +86,20 @@ struct RunningWorld {
         }
     }
 
+    /// The ledger's status with the forecast of the month.
+    var forecast: SpendLedgerStatus {
+        let end = ledger.spec.end ?? now
+        var forecast = SpendForecast(usage(until: end), from: now, until: end)
+        if let budget = policy.spec?.budget {
+            forecast.close(
+                pools, under: budget, ledger: ledger.status, zone: FixedOffset.utc,
+                prices: PriceTable(books: books, at: now))
+        }
+        var status = ledger.status
+        forecast.store(in: &status, unpriced: [])
+        return status
+    }
+
     /// Decides, and lets the pools follow.
     @discardableResult
     mutating func decide(stalledSince: Timestamp? = nil, forecasts: Bool = true) -> BudgetClosings {

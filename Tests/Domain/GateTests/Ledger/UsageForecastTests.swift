@@ -47,6 +47,21 @@ struct UsageForecastTests {
         #expect(Self.amount(status, agent: "devops") == .zero)
     }
 
+    @Test("a leased node whose drain is blocked counts until the end of the period")
+    func blocked() {
+        var status = Self.status(2)
+        var activeLease = ActiveLease()
+        (activeLease.task, activeLease.taskUID, activeLease.agent) = ("shop/more", "uid", "devops")
+        (activeLease.replicas, activeLease.over) = (4, 2)
+        (activeLease.from, activeLease.until) = (Self.start, SpendMeterTests.at(10))
+        status.take(activeLease, at: Self.start)
+        var node = LeavingNode()
+        node.heldBy = "a PodDisruptionBudget"
+        status.nodes = 4
+        status.leaving = [node, LeavingNode()]
+        #expect(Self.amount(status, agent: "devops") == Money(800 + 28_800))
+    }
+
     @Test("a pool without a price has no usage")
     func unpriced() {
         var status = Self.status(2)

@@ -236,6 +236,21 @@ struct ApprovingLiveTests {
         }
     }
 
+    @Test("the overview counts a task as held by its status, in any phase")
+    func held() async throws {
+        try await withCluster { people in
+            try await submit("new", to: people) { $0.status.phase = .planning }
+            try await submit("working", to: people) { $0.status.phase = .applying }
+            try await submit("halted", to: people) {
+                $0.status.phase = .applying
+                $0.status.held = true
+            }
+            let overview = try await people.alice.overview(now: ApprovingFixture.now)
+            #expect(overview.held.map(\.key.name) == ["halted"])
+            #expect(overview.running.map(\.key.name) == ["working"])
+        }
+    }
+
     @Test("a lease that nobody renews is a warning; one that nobody ever held is not, as without an election")
     func health() async throws {
         try await withCluster { people in

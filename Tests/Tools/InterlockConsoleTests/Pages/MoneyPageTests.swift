@@ -34,7 +34,7 @@ struct MoneyPageTests {
         }
         return MoneyPage(
             month: CostMonth(at: PageText.now), ledgers: ledgers, policies: [policy].compactMap(\.self), pools: pools,
-            prices: [], namespaces: namespaces, address: PageAddress("/money"), now: PageText.now
+            namespaces: namespaces, address: PageAddress("/money"), now: PageText.now
         ).page
     }
 
@@ -82,6 +82,22 @@ struct MoneyPageTests {
         let ledger = Self.ledger(policy: "gpus", ["shop": 100, "search": 10])
         let words = try page([ledger], budget: #"maxMonthly: "6500", per: Namespace"#).words
         #expect(words.contains("6,000.00 spent by namespace shop, the highest · 500.00 left"))
+    }
+
+    @Test("the parts of a ledger give the forecast of a namespace, and of a budget for each namespace")
+    func parts() throws {
+        var part = ForecastPart()
+        (part.namespace, part.pool, part.amount) = ("search", "h100", Money(5_700))
+        var breakdown = ForecastBreakdown()
+        breakdown.parts = [part]
+        var ledgers = [nil, "gpus"].map { Self.ledger(policy: $0, ["shop": 100, "search": 10]) }
+        for index in ledgers.indices {
+            ledgers[index].status.breakdown = breakdown
+            ledgers[index].status.forecast = Money(6_600 + 5_700)
+        }
+        #expect(try page([ledgers[0]], pools: nil, in: ["search"]).words.contains("Forecast 6,300.00 USD"))
+        let words = try page(ledgers, budget: #"maxMonthly: "6500", per: Namespace"#).words
+        #expect(words.contains("600.00 spent by namespace search, the highest · 5,700.00 committed · 200.00 left"))
     }
 
     @Test("what nobody counted, and what the visitor may not read, is unknown and not zero")

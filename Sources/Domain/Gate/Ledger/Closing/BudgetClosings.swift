@@ -25,10 +25,6 @@ public struct BudgetClosings: Sendable {
     public private(set) var all: [BudgetClosing] = []
     /// The closed scopes, each with the closing that lasts longest.
     public private(set) var closed: [SpendScope: BudgetClosing] = [:]
-    /// What closing takes off the forecast of the month.
-    ///
-    /// No `ExactAmount`: optimised Swift 6.3 unbalances the stack where an async closure gets its 128 bits as arguments.
-    public private(set) var saving: Money = .zero
 
     /// Empty unless the policy's budget charges what runs. The policy need not be enforced, nor be one of the context.
     ///
@@ -44,11 +40,8 @@ public struct BudgetClosings: Sendable {
         if context.prices.currency != budget.currency { unpriced.formUnion(scopes) }
         scopes.formUnion(unpriced)
         let wording = ClosingText(policy: policy, currency: budget.currency)
-        let month = BudgetWindow.containing(now, kind: .month, zone: zone)
-        var saved = ExactAmount.zero
         for scope in scopes.filter(\.hasOwner).sorted() {
             let outlook = ScopeOutlook(scope, of: policy, budget, zone, totals, ledger, count, context)
-            saved += outlook.saving(until: month.end)
             for amount in outlook.amounts {
                 var closing = earlier[scope.title]?.first { $0.isFor(amount.window) } ?? BudgetClosing()
                 (closing.window, closing.of, closing.until) = (
@@ -65,7 +58,6 @@ public struct BudgetClosings: Sendable {
                 if closing.isClosed { closed[scope] = closing }
             }
         }
-        saving = saved.money
         all.sort { ($0.order, $0.window, $0.of ?? "") < ($1.order, $1.window, $1.of ?? "") }
         all = Array(all.prefix(BudgetClosing.maximumKept))
     }

@@ -11,6 +11,25 @@ struct ScopeOutlook {
 
         /// What is not spent, in 3600ths of a millionth; negative if more is.
         var rest: Int128 { Int128(limit.millionths) * 3_600 - spent.parts }
+
+        /// The most that can be spent until a time. Each day that begins before it has its own amount.
+        func allowed(until time: Timestamp) -> Int128 {
+            // A part of a day counts as a day, except for the hour that the end of daylight saving time adds.
+            let days = (max(0, time.second - window.end.second) + 86_400 - 3_600 - 1) / 86_400
+            return max(0, rest) + Int128(days) * Int128(limit.millionths) * 3_600
+        }
+
+        /// The daily and the monthly amount of a scope, where the budget has them.
+        static func all(
+            of budget: Budget, for scope: SpendScope, in ledger: SpendLedgerStatus, at now: Timestamp,
+            zone: any TimeZoneRules
+        ) -> [Amount] {
+            let limits: [(BudgetWindow.Kind, Money?)] = [(.day, budget.maxDaily), (.month, budget.maxMonthly)]
+            return limits.compactMap { kind, limit in
+                let window = BudgetWindow.containing(now, kind: kind, zone: zone)
+                return limit.map { Amount(window: window, limit: $0, spent: ledger.spent(in: window, by: scope)) }
+            }
+        }
     }
 
     let cost: ChargedCost
@@ -49,20 +68,10 @@ struct ScopeOutlook {
         return margin < 0 ? now : now + .seconds(Int64(margin / rate) + 1)
     }
 
-    /// How much less than the running nodes suggest is spent until `end`, because pools close.
-    func saving(until end: Timestamp) -> ExactAmount {
-        ExactAmount(parts: expected(until: end, within: []) - expected(until: end, within: amounts))
-    }
-
     /// What is spent from now until a time, if these amounts close the pools.
     private func expected(until time: Timestamp, within limits: [Amount]) -> Int128 {
         let unlimited = running.reduce(0) { $0 + $1.amount(from: now, until: time).parts }
-        let allowed = limits.map { amount in
-            // Only a day can end before the time, and each later one has its own amount.
-            let days = (max(0, time.second - amount.window.end.second) + 82_799) / 86_400
-            return max(0, amount.rest) + Int128(days) * Int128(amount.limit.millionths) * 3_600
-        }
-        guard let most = allowed.min() else { return unlimited }
+        guard let most = limits.map({ $0.allowed(until: time) }).min() else { return unlimited }
         return min(unlimited, max(most, cost.kept.parts(from: now, until: time, at: now)))
     }
 }
@@ -83,11 +92,7 @@ extension ScopeOutlook {
             committed, closable: commitments.forecast(.closable, of: scope, totals),
             closing: commitments.forecast(.closing, of: scope, totals))
         now = context.now
-        let limits: [(BudgetWindow.Kind, Money?)] = [(.day, budget.maxDaily), (.month, budget.maxMonthly)]
-        amounts = limits.compactMap { kind, limit in
-            let window = BudgetWindow.containing(context.now, kind: kind, zone: zone)
-            return limit.map { Amount(window: window, limit: $0, spent: ledger.spent(in: window, by: scope)) }
-        }
+        amounts = Amount.all(of: budget, for: scope, in: ledger, at: context.now, zone: zone)
         switch count {
         case .stalled(let since): (through, running) = (since, [])
         case .current(let usage):

@@ -56,18 +56,32 @@ extension AdmissionService {
         let written = try await context.write(status, of: pool)
         guard written == .written else { return written }
         let nodes = (pool.status.admitted?.desiredReplicas ?? 0, after.desiredReplicas)
-        let cost = plan.cost.map { ", \($0.hourlyDelta.signedText) \($0.currency) per hour" } ?? ""
-        let when = after.hasMachines ? " once they are gone" : ""
+        let cost = saving(of: pool, after, plan, at: now)
         context.record(
             pool,
             [
                 ResourceEvent(
                     EventReason.scaledDown,
-                    "\(scaleDown.reason.rawValue): \(nodes.0) → \(nodes.1) \(after.sizeUnit)\(cost)\(when) (plan \(PlanName.short(plan.digest))): \(message)",
+                    "\(scaleDown.reason.rawValue): \(nodes.0) → \(nodes.1) \(after.sizeUnit)\(cost) (plan \(PlanName.short(plan.digest))): \(message)",
                     isWarning: true)
             ])
         context.metrics.count(scaleDown.reason)
         return .written
+    }
+
+    /// The words about cost in the event. The plan prices the limit, which an autoscaler may never have reached.
+    private func saving(of pool: GPUNodePool, _ after: GPUNodePoolSpec, _ plan: PlanStatus, at now: Timestamp) -> String
+    {
+        guard after.hasMachines else {
+            return plan.cost.map { ", \($0.hourlyDelta.signedText) \($0.currency) per hour" } ?? ""
+        }
+        let prices = context.cluster.prices(at: now)
+        guard let saved = prices.hourlySaving(of: pool.status, loweredTo: after.desiredReplicas),
+            let currency = prices.currency
+        else { return "" }
+        if saved == .zero { return ", with no change in the running cost" }
+        let about = after.desiredReplicas > 0 && (after.isMixed || pool.status.machines.count > 1) ? "about " : ""
+        return ", \(about)-\(saved.text) \(currency) per hour once the nodes are removed"
     }
 
     /// A scale-down has a plan like any change, so that people see its difference and cost.

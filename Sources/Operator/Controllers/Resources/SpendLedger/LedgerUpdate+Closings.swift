@@ -12,11 +12,6 @@ extension LedgerUpdate {
         closings =
             ledger.isOver(at: now) ? nil : BudgetClosings(of: policy, ledger: status.ofNodes, knowledge, in: context)
         status.closings = closings?.all ?? []
-        if let usage, policy.enforcement == .enforce, owner.budget?.chargesRunning == true {
-            let unlimited = SpendMeter.forecast(status, of: ledger.spec, usage)
-            status.forecast = unlimited.money - (closings?.saving ?? .zero)
-            status.setBudget(status.budget)
-        }
         let isEnforced = policy.enforcement == .enforce
         mark(Self.closed, status.closings.filter { $0.isClosed && isEnforced })
         mark(Self.closing, status.closings.filter { $0.isClosed ? !isEnforced : $0.warnedAt != nil && $0.at != nil })

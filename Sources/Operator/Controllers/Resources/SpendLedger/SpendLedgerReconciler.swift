@@ -18,6 +18,8 @@ struct SpendLedgerReconciler: Reconciler {
     let ledgers: Ledgers
     let admission: AdmissionService
     let metrics: SpendMetrics
+    /// The GPU nodes that no pool governs; nil if there are none.
+    var ungoverned: @Sendable () -> UngovernedNodes? = { nil }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         let namespace = LedgerOwner.namespace(ofWorkloads: key)
@@ -104,6 +106,7 @@ struct SpendLedgerReconciler: Reconciler {
         } catch {
             update.stall(error.description)
         }
+        storeForecast(in: &update)
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
         let written = try await ledgers.lock.withLock { [update] () -> (LedgerUpdate?, AssumedAdmissions.Entry?) in
             var update = update

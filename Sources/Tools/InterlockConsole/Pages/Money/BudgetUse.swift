@@ -14,7 +14,7 @@ struct BudgetUse: Sendable {
     /// Percentages.
     let alerts: [Int]
     let per: BudgetScope
-    /// For a budget that each namespace, agent or task has for itself: the one that has spent most.
+    /// For a budget that each namespace, agent or task has for itself: the one that uses most of it.
     var highest: String?
     /// Nil if nobody has counted it.
     var spent: Money?
@@ -46,6 +46,7 @@ struct BudgetUse: Sendable {
             monthly?.spent = spent
             monthly?.committed = ledger?.status.forecast.map { max(.zero, $0 - spent) }
         }
+        if budget.per == .namespace || budget.per == .agent { monthly?.addForecast() }
         guard isPresent else { return [monthly].compactMap(\.self) }
         var daily = use(.day, budget.maxDaily)
         if daily != nil, let zone = SystemTimeZones().zone(named: budget.timeZone ?? "UTC") {
@@ -70,12 +71,35 @@ struct BudgetUse: Sendable {
         (highest, spent) = (top?.key.title, top?.value ?? .zero)
     }
 
+    /// Shows the namespace or agent with the highest forecast, if the ledger has the parts. Tasks have none.
+    private mutating func addForecast() {
+        guard let ledger, let parts = ledger.forecastParts, !parts.isEmpty else { return }
+        var sums: [SpendScope: (spent: Money, committed: Money)] = [:]
+        func add(_ namespace: String, _ agent: String?, spent: Money, committed: Money, per: BudgetScope) {
+            if namespace.isEmpty || (per == .agent && agent == nil) { return }
+            let scope = SpendScope(per, namespace: namespace, agent: agent, task: nil)
+            let sum = sums[scope] ?? (spent: Money.zero, committed: Money.zero)
+            sums[scope] = (spent: sum.spent + spent, committed: sum.committed + committed)
+        }
+        for account in ledger.status.accounts {
+            add(account.namespace, account.agent, spent: account.month.amount, committed: .zero, per: per)
+        }
+        for part in parts { add(part.namespace, part.agent, spent: .zero, committed: part.amount, per: per) }
+        let totals: [SpendScope: Money] = sums.mapValues { $0.spent + $0.committed }
+        guard let top = totals.max(by: { ($0.value, $1.key) < ($1.value, $0.key) }), let sum = sums[top.key] else {
+            return
+        }
+        highest = top.key.title
+        spent = sum.spent
+        committed = sum.committed
+    }
+
     /// Spent and committed.
     var used: Money? { spent.map { $0 + (committed ?? .zero) } }
 
     /// Whether running nodes will take more of the month than `used` says.
     var lacksForecast: Bool {
-        window == .month && committed == nil && ledger.map { $0.status.through != $0.spec.end } ?? false
+        window == .month && committed == nil && ledger.map { $0.forecastParts?.isEmpty != true } ?? false
     }
 
     /// Rounded down; nil where the use is unknown.

@@ -23,8 +23,7 @@ struct MoneyCards {
         let more = messages.count > 5 ? ["and \(messages.count - 5) more"] : []
         return [
             ConsoleParts.notice(
-                .wait, HTML("ul", ["class": "links"], (messages.prefix(5) + more).map { HTML("li", [:], HTML($0)) }),
-                "Only the forecast of a budget knows that its pools close.")
+                .wait, HTML("ul", ["class": "links"], (messages.prefix(5) + more).map { HTML("li", [:], HTML($0)) }))
         ]
     }
 

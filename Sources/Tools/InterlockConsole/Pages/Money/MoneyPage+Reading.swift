@@ -37,7 +37,7 @@ extension MoneyPage {
         self.init(
             month: month, ledgers: try await visit.all(SpendLedger.self), policies: policies,
             pools: try await visit.unlessForbidden { try await visit.all(GPUNodePool.self) },
-            prices: try await visit.unlessForbidden { try await visit.all(PriceBook.self) }, namespaces: shown,
+            namespaces: shown,
             address: visit.address, now: visit.now)
     }
 }

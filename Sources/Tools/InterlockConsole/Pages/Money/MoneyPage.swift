@@ -11,7 +11,6 @@ struct MoneyPage {
     let policies: [GuardPolicy]
     /// Nil if the visitor may not read them.
     let pools: [GPUNodePool]?
-    let prices: [PriceBook]?
     /// Nil for the whole cluster.
     let namespaces: [String]?
     let address: PageAddress
@@ -28,8 +27,7 @@ struct MoneyPage {
     private var shown: [SpendLedger] { ledgers.map { $0.only(in: namespaces) } }
 
     var statement: CostStatement {
-        let input = pools.flatMap { pools in prices.map { ForecastInput(pools: pools, prices: $0) } }
-        return CostStatement(grouping, of: month, ledgers: shown, policies: policies, forecast: input, now: now)
+        CostStatement(grouping, of: month, ledgers: shown, policies: policies, now: now)
     }
 
     var page: ConsolePage {
@@ -51,7 +49,8 @@ struct MoneyPage {
                 "By day, in \(chart.currency)", id: "days-\(chart.currency)",
                 aside: groupingTabs(label: "Stack \(chart.currency) by"), chart.html)
         }
-        let warnings = statement.warnings.map { ConsoleParts.notice(.wait, "Warning: \($0).") }
+        let messages: [String] = statement.warnings + statement.ungoverned.map(\.message)
+        let warnings = messages.map { ConsoleParts.notice(.wait, "Warning: \($0).") }
         let place = namespaces.map { "in " + $0.joined(separator: ", ") } ?? "in the whole cluster"
         let counted = statement.through.map { HTML([" Counted until ", ConsoleParts.time($0, now: now), "."]) }
         let csv = PageAddress(Self.csvPath, query: ["month": "\(month)", "by": grouping.rawValue])
@@ -104,7 +103,7 @@ struct MoneyPage {
             ?? Tile(label: "Rate now", value: "unknown", note: "you may not read the pools")
         return [
             rate, spent.tile("Month so far", note: "spent"),
-            forecast.tile("Forecast", note: "if nothing changes, and leases end"), left(of: tightest),
+            forecast.tile("Forecast", note: "after leases end and budgets close pools"), left(of: tightest),
         ]
     }
 

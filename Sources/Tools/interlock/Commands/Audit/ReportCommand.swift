@@ -47,7 +47,7 @@ struct ReportCommand: AsyncParsableCommand {
         if !offline {
             try await connection.withSession { session in
                 let statement = CostStatement(
-                    .agent, of: month, ledgers: try await session.all(SpendLedger.self), policies: [], forecast: nil,
+                    .agent, of: month, ledgers: try await session.all(SpendLedger.self), policies: [],
                     now: now)
                 spent = figures.amounts(in: statement.rows)
             }

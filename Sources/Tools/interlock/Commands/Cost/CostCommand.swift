@@ -18,8 +18,8 @@ struct CostCommand: AsyncParsableCommand {
               interlock cost --by pool -n shop              # one namespace
               interlock cost --by pool -o csv > costs.csv
 
-            COMMITTED is the future cost of the current nodes, until the month or their lease ends. FORECAST is SPENT plus \
-            COMMITTED. BUDGET is budget.maxMonthly of a policy. If several budgets apply to a namespace or agent, the one with the \
+            COMMITTED is the future cost of the current nodes, until the month or their lease ends, or a budget closes their \
+            pool. FORECAST is SPENT plus COMMITTED. The row (ungoverned) has the GPU nodes that no pool governs. BUDGET is budget.maxMonthly of a policy. If several budgets apply to a namespace or agent, the one with the \
             least money left is shown. The table rounds to hundredths, and has - for what is unknown; json and csv contain the exact amounts.
             """)
 
@@ -51,7 +51,7 @@ struct CostCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             let statement = CostStatement(
                 by, of: month ?? CostMonth(at: now), ledgers: try await session.all(SpendLedger.self),
-                policies: try await session.all(GuardPolicy.self), forecast: try await session.forecastInput(),
+                policies: try await session.all(GuardPolicy.self),
                 in: namespace, now: now)
             switch output {
             case .table, .text: CostDocument.lines(statement, terminal).forEach { terminal.line($0) }

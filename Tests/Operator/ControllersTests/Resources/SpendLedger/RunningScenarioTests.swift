@@ -42,6 +42,10 @@ struct RunningScenarioTests {
                 let first = try await scenario.pass(seconds: 3_600).status
                 #expect(first.closings.map(\.at) == [Timestamp(parsing: "2099-04-11T09:53:00Z")])
                 #expect(first.forecast == Money(20_000) && first.left == .zero && first.conditions["Closing"] == nil)
+                #expect(first.breakdown?.parts.map(\.amount) == [Money(20_000 - 80)])
+                _ = try await cluster.expect(
+                    SpendLedger.self, ObjectKey(name: "interlock-all-2099-04"), to: "forecast the closing"
+                ) { $0.status.forecast == Money(20_000) }
                 let last = try await scenario.pass(seconds: 249 * 3_600 - 420)
                 #expect(last.status.conditions["Closing"] != nil && last.status.conditions["PoolsClosed"] == nil)
                 #expect(Self.escalations(of: last, at: scenario.now) == [.budgetClosing])

@@ -35,8 +35,8 @@ struct UnmanagedCapacityReconciler: Reconciler {
             case .known(let machines, let nodes) = capacity.contents(of: target)
         else { return .after(.seconds(5)) }
         let prices = context.cluster.prices(at: context.now())
-        let supply = provider.gpuSupply(of: object, machines: provider.machineKind == nil ? nodes : machines) { type in
-            if case .success(let facts) = prices.facts(of: type) { facts.gpus > 0 } else { false }
+        let supply = provider.gpuSupply(of: object, machines: provider.machineKind == nil ? nodes : machines) {
+            Self.hasGPUs($0, at: prices)
         }
         if !provider.createsTargets, let rest = patience(with: object), supply.isOffered || supply.machines > 0 {
             return .after(rest)
@@ -64,12 +64,18 @@ struct UnmanagedCapacityReconciler: Reconciler {
         return rest > .zero ? min(rest, Self.patience) : nil
     }
 
-    /// For people: what the running machines cost per hour. Nil unless all of them have a price.
-    private static func cost(of machines: [JSONValue], count: Int, at prices: PriceTable) -> String? {
-        let costs = machines.compactMap { machine -> Money? in
+    /// Whether a PriceBook lists the instance type with GPUs.
+    static func hasGPUs(_ type: String, at prices: PriceTable) -> Bool {
+        if case .success(let facts) = prices.facts(of: type) { facts.gpus > 0 } else { false }
+    }
+
+    /// The cost per hour of each running GPU machine that has a price.
+    static func hourlyCosts(of machines: [JSONValue], at prices: PriceTable) -> [Money] {
+        machines.compactMap { machine -> Money? in
             let labels = machine[path: "metadata", "labels"]
             guard let type = labels?[KarpenterKey.instanceType]?.stringValue,
-                machine[path: "status", "providerID"] != nil, case .success(let facts) = prices.facts(of: type)
+                machine[path: "status", "providerID"] != nil, case .success(let facts) = prices.facts(of: type),
+                facts.gpus > 0
             else { return nil }
             let bought = labels?[KarpenterKey.capacityType]?.stringValue.flatMap(CapacityType.init(karpenterValue:))
             var node = GPUNodePoolSpec().with(
@@ -78,6 +84,11 @@ struct UnmanagedCapacityReconciler: Reconciler {
             node.region = labels?[KarpenterKey.region]?.stringValue ?? ""
             if case .success(let cost) = prices.hourly(of: node) { return cost } else { return nil }
         }
+    }
+
+    /// For people: what the running machines cost per hour. Nil unless all of them have a price.
+    private static func cost(of machines: [JSONValue], count: Int, at prices: PriceTable) -> String? {
+        let costs = hourlyCosts(of: machines, at: prices)
         guard count > 0, costs.count == count, let currency = prices.currency else { return nil }
         return "\(costs.reduce(Money.zero, +).text) \(currency) per hour"
     }

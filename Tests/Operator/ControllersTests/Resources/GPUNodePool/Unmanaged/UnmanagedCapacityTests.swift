@@ -27,6 +27,10 @@ struct UnmanagedCapacityTests {
                 karpenter.set(.plenty)
                 #expect(try await scenario.story(of: "shadow", "(1 runs)").contains("their 80.00 USD per hour"))
                 #expect(await scenario.namesWithEvents(of: .nodePool) == ["shadow"])
+                try await scenario.skip(.seconds(60))
+                _ = try await scenario.cluster.expectAny(SpendLedger.kind, "a ledger with the ungoverned node") {
+                    $0[path: "status", "ungoverned"] == ["nodes": 1, "hourly": "80", "complete": true]
+                }
             }
         }
     }

@@ -4,17 +4,6 @@ import KubeClient
 import KubeCore
 
 extension ClusterSession {
-    /// Nil if the caller may not read the pools or prices.
-    package func forecastInput() async throws -> ForecastInput? {
-        do {
-            return ForecastInput(
-                pools: try await all(GPUNodePool.self), prices: try await all(PriceBook.self),
-                namespaces: try await namespaceLabels())
-        } catch let error as APIError where error.isForbidden {
-            return nil
-        }
-    }
-
     /// Nil if the caller may not read the namespaces.
     package func namespaceLabels() async throws -> [String: [String: String]]? {
         do {
