@@ -423,7 +423,7 @@ enum FullObjects {
           leaving:
           - {name: node, uid: u, reason: Outdated, since: "2026-11-21T10:08:59Z", drainAt: "2026-11-21T10:09:59Z", heldBy: h}
           admittedHourlyCost: "589.92"
-          idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m}
+          idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m, retiring: [u]}
           hourlyCost: "196.64"
           currency: USD
         \(decided)

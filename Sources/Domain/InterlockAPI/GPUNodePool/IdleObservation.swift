@@ -6,6 +6,7 @@ public struct IdleObservation: SchemaObject {
     public var observedAt: Timestamp?
     public var percent: Int?
     public var message: String?
+    public var retiring: [String] = []
 
     public init() {}
 
@@ -16,5 +17,8 @@ public struct IdleObservation: SchemaObject {
         .optional("observedAt", \.observedAt, "When Interlock last checked the utilisation."),
         .optional("percent", \.percent, "Utilisation at that time, of the busiest node if the query names nodes."),
         .optional("message", \.message, "Result of the last check."),
+        .collection(
+            "retiring", \.retiring,
+            "UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change."),
     ]
 }

@@ -3,6 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Previews
+import Providers
 
 /// What an enforced policy would make Interlock do to the pools that it matches.
 struct PolicyActions {
@@ -88,7 +89,11 @@ struct PolicyActions {
             guard let criteria = try IdlenessCriteria(for: pool, under: proposal.all.policies, namespaceLabels: labels),
                 policy.spec?.match.isAboutRequesters == false
             else { return nil }
-            let rule = "\(lowering(spec)) after \(criteria.retireAfter) without use of its GPUs"
+            let change: String =
+                ProviderChoice(for: spec).machineProvider?.makesNodesForPods == true
+                ? "keeps its size of \(spec.sizeText(spec.desiredReplicas)), and loses the nodes above its floor of \(spec.floor)"
+                : lowering(spec)
+            let rule = "\(change) after \(criteria.retireAfter) without use of its GPUs"
             guard let since = pool.status.idle?.since else { return action(rule) }
             return action("\(rule); they are idle since \(since)", isDue: since + criteria.retireAfter.duration <= now)
         } catch {

@@ -6,6 +6,9 @@ import Providers
 ///
 /// The idle time starts with the first check that finds the pool idle, and ends with the first one that does not. It
 /// starts again after five minutes without a check.
+///
+/// The size of an autoscaled pool is only a limit, and lowering it would keep later pods from getting nodes. Such a pool
+/// keeps its size, and retires its idle machines instead.
 struct IdlenessMachine: Sendable, Hashable {
     /// The values of one check.
     struct Check: Sendable, Hashable {
@@ -22,12 +25,16 @@ struct IdlenessMachine: Sendable, Hashable {
         var at: Timestamp
         /// What the size counts, for people.
         var unit: String = "nodes"
+        /// The machines of an autoscaled pool; nil if the pool has a fixed size.
+        var autoscaled: [PoolMachine]?
     }
 
     struct Finding: Sendable, Hashable {
         var observation: IdleObservation
         var state: State
         var mustScaleDown = false
+        /// The machines that this check adds to `observation.retiring`.
+        var newlyRetiring: [PoolMachine] = []
     }
 
     enum State: String, Sendable, Hashable {
@@ -43,6 +50,43 @@ struct IdlenessMachine: Sendable, Hashable {
     var criteria: IdlenessCriteria
 
     func finding(after earlier: IdleObservation?, _ check: Check) -> Finding {
+        guard let machines = check.autoscaled else { return measured(after: earlier, check) }
+        let listed: Set<String> = Set(earlier?.retiring ?? [])
+        let removable: [PoolMachine] = Self.removable(machines, downTo: check.floor, preferring: listed)
+        var finding: Finding =
+            removable.isEmpty
+            ? found(
+                .atFloor, check: check,
+                message: "the pool runs no node above its floor of \(check.floor) \(check.unit)")
+            : measured(after: earlier, check)
+        // Each check must confirm the choice: once the pool is busy or its use is unknown, no further drain begins.
+        let chosen: [PoolMachine] = finding.mustScaleDown ? removable : []
+        let draining: [PoolMachine] = machines.filter { $0.isDraining && listed.contains($0.uid) }
+        finding.observation.retiring = (chosen + draining).map(\.uid).sorted()
+        finding.newlyRetiring = chosen.filter { !listed.contains($0.uid) }
+        finding.mustScaleDown = false
+        return finding
+    }
+
+    /// The machines without which the pool still runs its floor. Earlier choices come first, because their pods have had
+    /// a notice, and then the youngest.
+    private static func removable(
+        _ machines: [PoolMachine], downTo floor: Int, preferring listed: Set<String>
+    ) -> [PoolMachine] {
+        let staying: [PoolMachine] = machines.filter { $0.isConfirmed && !$0.isDraining }
+            .sorted { ($0.created, $0.name) > ($1.created, $1.name) }
+        let ordered: [PoolMachine] =
+            staying.filter { listed.contains($0.uid) } + staying.filter { !listed.contains($0.uid) }
+        var spare: Int = staying.reduce(0) { $0 + $1.size } - floor
+        var chosen: [PoolMachine] = []
+        for machine in ordered where machine.size <= spare {
+            chosen.append(machine)
+            spare -= machine.size
+        }
+        return chosen
+    }
+
+    private func measured(after earlier: IdleObservation?, _ check: Check) -> Finding {
         guard check.replicas > check.floor else {
             return found(
                 .atFloor, check: check, message: "the pool has only the \(check.floor) \(check.unit) of its floor")
@@ -81,10 +125,11 @@ struct IdlenessMachine: Sendable, Hashable {
 
     private func idle(_ use: Double, since: Timestamp, _ check: Check) -> Finding {
         let end = since + criteria.retireAfter.duration
+        let action: String = check.autoscaled == nil ? "scales down to" : "keeps its size, and removes the nodes above"
         var finding = found(
             .idle, check: check,
             message:
-                "idle since \(since) (utilisation below \(Self.percent(below)) %); scales down to its floor of \(check.floor) \(check.unit) at \(end)"
+                "idle since \(since) (utilisation below \(Self.percent(below)) %); \(action) its floor of \(check.floor) \(check.unit) at \(end)"
         )
         finding.observation.since = since
         finding.mustScaleDown = check.at - since >= criteria.retireAfter.duration

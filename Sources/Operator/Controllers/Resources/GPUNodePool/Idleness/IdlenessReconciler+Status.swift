@@ -1,6 +1,8 @@
+import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Providers
 
 extension ConditionType {
     /// On a pool: its GPUs are idle, and it will scale down.
@@ -22,6 +24,27 @@ extension IdlenessMachine.Finding {
         observation.message = "not idle, because the criteria are unknown: \(reason)"
         self.init(observation: observation, state: .unknown)
     }
+
+    /// The event for the machines that begin to retire; nil if there are none. The saving is their own cost, and is
+    /// omitted if a price is unknown.
+    func retirementNote(for admitted: GPUNodePoolSpec, at prices: PriceTable) -> String? {
+        guard !newlyRetiring.isEmpty, let since = observation.since else { return nil }
+        var costs: [Money] = []
+        for machine in newlyRetiring {
+            let node: GPUNodePoolSpec = machine.priced(as: admitted) { type in try? prices.facts(of: type).get() }
+            if case .success(let cost) = prices.hourly(of: node) { costs.append(cost) }
+        }
+        var saving: String = ""
+        if costs.count == newlyRetiring.count, let currency = prices.currency {
+            let sum: Money = costs.reduce(Money.zero) { $0 + $1 }
+            saving = ", -\(sum.text) \(currency) per hour once they are gone"
+        }
+        let nodes: String = newlyRetiring.count == 1 ? "1 node" : "\(newlyRetiring.count) nodes"
+        return """
+            \(ScaleDownReason.idle.rawValue): removes \(nodes)\(saving): its GPUs have been idle since \(since); it keeps \
+            its size of \(admitted.sizeText(admitted.desiredReplicas)), so pods can start new nodes
+            """
+    }
 }
 
 extension IdlenessReconciler {
@@ -39,7 +62,9 @@ extension IdlenessReconciler {
             memory.allowCheck(pool.key)
             return .requeue
         case .unchanged: break
-        case .written: recordEvents(finding, pool)
+        case .written:
+            recordEvents(finding, pool)
+            recordRetirement(finding, pool, at: now)
         }
         return .after(Self.interval)
     }
@@ -57,7 +82,15 @@ extension IdlenessReconciler {
 
     private func needsWrite(_ new: IdleObservation, after old: IdleObservation?, _ now: Timestamp) -> Bool {
         guard let old, let last = old.observedAt, last <= now, old.since == new.since else { return true }
-        return now - last >= Self.writeInterval
+        return old.retiring != new.retiring || now - last >= Self.writeInterval
+    }
+
+    private func recordRetirement(_ finding: IdlenessMachine.Finding, _ pool: GPUNodePool, at now: Timestamp) {
+        guard let admitted = pool.status.admitted,
+            let note = finding.retirementNote(for: admitted, at: context.cluster.prices(at: now))
+        else { return }
+        context.record(pool, [ResourceEvent(EventReason.scaledDown, note, isWarning: true)])
+        context.metrics.count(ScaleDownReason.idle)
     }
 
     private func recordEvents(_ finding: IdlenessMachine.Finding, _ pool: GPUNodePool) {

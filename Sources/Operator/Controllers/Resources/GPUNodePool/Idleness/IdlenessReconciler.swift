@@ -1,10 +1,11 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 import Providers
 
-/// Checks every minute whether a pool is idle, and scales an idle pool down to its floor.
+/// Checks every minute whether a pool is idle, and scales an idle pool down to its floor or retires its machines.
 ///
 /// It runs in the process that admits changes, because a scale-down is one.
 struct IdlenessReconciler: Reconciler {
@@ -59,13 +60,14 @@ struct IdlenessReconciler: Reconciler {
         if let last = entry?.checkedAt, last <= now, now - last < Self.interval {
             return .after(Self.interval - (now - last))
         }
-        let nodes = nodes(of: pool, admitted)
+        let (nodes, autoscaled) = capacity(of: pool, admitted, at: now)
         let use =
             admitted.desiredReplicas > admitted.floor
             ? await usage.use(of: pool, criteria, nodes, at: now) : .unknown("the pool is at its floor")
         let check = IdlenessMachine.Check(
             use: use, youngest: nodes.youngest, replicas: admitted.desiredReplicas, floor: admitted.floor,
-            admittedAt: pool.status.lastAdmission, lastNotIdle: entry?.lastNotIdle, at: now, unit: admitted.sizeUnit)
+            admittedAt: pool.status.lastAdmission, lastNotIdle: entry?.lastNotIdle, at: now, unit: admitted.sizeUnit,
+            autoscaled: autoscaled)
         let finding = IdlenessMachine(criteria: criteria).finding(after: pool.status.idle, check)
         memory.set(
             key,
@@ -77,14 +79,27 @@ struct IdlenessReconciler: Reconciler {
             : try await save(finding, of: pool, now)
     }
 
-    private func nodes(of pool: GPUNodePool, _ admitted: GPUNodePoolSpec) -> ObservedNodes {
-        guard case .provider(let provider) = ProviderChoice(for: admitted) else {
-            return .unknown("the pool has no valid provider")
-        }
-        let provided = AdmittedPool(pool, with: admitted)
-        guard let target = provider.target(of: provided) else { return .none }
-        guard let capacity = cache else { return .unknown("this process does not watch nodes") }
-        return ObservedNodes(capacity.contents(of: target).ownPart(for: provided, of: provider), at: target)
+    /// The nodes to measure, and the machines if the provider starts them for pods. Both come from one read of the cache,
+    /// so only nodes that were measured can retire.
+    private func capacity(
+        of pool: GPUNodePool, _ admitted: GPUNodePoolSpec, at now: Timestamp
+    ) -> (nodes: ObservedNodes, autoscaled: [PoolMachine]?) {
+        let choice = ProviderChoice(for: admitted)
+        guard case .provider(let provider) = choice else { return (.unknown("the pool has no valid provider"), nil) }
+        var provided = AdmittedPool(pool, with: admitted)
+        guard let target = provider.target(of: provided) else { return (ObservedNodes.none, nil) }
+        guard let cache else { return (.unknown("this process does not watch nodes"), nil) }
+        let contents: CapacityContents = cache.contents(of: target)
+        let measured = ObservedNodes(contents.ownPart(for: provided, of: provider), at: target)
+        let object: JSONValue? = cache.cached(target)
+        // A static NodePool would replace each machine that retires.
+        guard choice.machineProvider?.makesNodesForPods == true,
+            object?[path: "spec", "replicas"]?.integerValue == nil, case .known(let machines, let nodes) = contents
+        else { return (measured, nil) }
+        if admitted.provider.nodePool != nil { provided.instanceTypes = context.cluster.prices(at: now).instanceTypes }
+        let observed = CapacityObservation(
+            capabilities: cache.capabilities, target: object, machines: machines, nodes: nodes)
+        return (measured, provider.machines(of: provided, observed: observed))
     }
 
     private func scaleDown(
