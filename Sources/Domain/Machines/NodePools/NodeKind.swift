@@ -136,6 +136,8 @@ public struct NodeKind: Hashable, Sendable {
         case "instance-gpu-count", "instance-accelerator-count":
             return LabelValue(gpus.value.map { isPart ? "0" : String($0) })
         case "instance-gpu-manufacturer", "instance-accelerator-manufacturer": return LabelValue(manufacturer)
+        case "instance-gpu-memory":
+            return LabelValue(listedClass.flatMap { GPUMemory.mebibytes(of: name, gpuClass: $0) }.map { String($0) })
         case "instance-gpu-name":
             return LabelValue(isGaudi ? "gaudi-hl-205" : listedClass.flatMap { GPUNames[$0]?.model })
         case "instance-accelerator-name":
@@ -159,9 +161,21 @@ public struct NodeKind: Hashable, Sendable {
         }
     }
 
+    /// The digit of `_v4`; nil for a first version. `V710` is a GPU.
+    private var azureVersion: String? {
+        let part: Substring? = name.split(separator: "_").last { $0.count == 2 && $0.first == "v" }
+        return part.map { String($0.dropFirst()) }
+    }
+
     private func azure(_ key: String) -> LabelValue {
         switch key {
         case "sku-family": return LabelValue(name.dropFirst("standard_".count).first.map { String($0) })
+        case "sku-series":
+            // `Standard_NC24ads_A100_v4` is of the series `NCads_v4`.
+            let size: Substring = name.dropFirst("standard_".count).prefix { $0 != "_" }
+            let letters: String = String(size).filter { $0.isLetter }
+            return .value(azureVersion.map { "\(letters)_v\($0)" } ?? letters)
+        case "sku-version": return .value(azureVersion ?? "1")
         case "sku-cpu": return LabelValue(size?.cpus.map { String($0) })
         case "sku-gpu-count": return LabelValue(gpus.value.map { String($0) })
         case "sku-gpu-manufacturer": return LabelValue(manufacturer)

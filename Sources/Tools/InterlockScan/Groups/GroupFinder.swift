@@ -68,6 +68,9 @@ struct GroupFinder {
         } else if key.maker == .nodePool {
             hasAccelerators = group.describe(nodePool: object, in: place, market: market)
             isDoubtful = !group.allowed.isEmpty
+            if hasAccelerators, let doubt = NodePoolSpec(nodePool: object).unevaluatedText {
+                report(.unknownMachine, "\(group.title): \(doubt)")
+            }
         } else {
             let type = survey.infrastructureTypes[InfrastructureReference(of: object)]
             hasAccelerators = group.describe(

@@ -55,3 +55,13 @@ extension ScannedGroup {
         )
     }
 }
+
+extension NodePoolSpec {
+    /// Names the requirements that Interlock cannot evaluate; nil if there are none.
+    var unevaluatedText: String? {
+        let keys: [String] = unevaluatedLabels
+        guard !keys.isEmpty else { return nil }
+        return
+            "Interlock does not evaluate \(ScanText.list(keys)), so it may count instance types that Karpenter cannot start; list the families or types in the template"
+    }
+}

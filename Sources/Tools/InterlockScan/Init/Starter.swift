@@ -1,7 +1,9 @@
 import Gate
 import InterlockAPI
 import InterlockClient
+import JSON
 import KubeCore
+import Providers
 
 /// The first objects for a cluster, from its scan.
 package struct Starter: Sendable {
@@ -13,6 +15,19 @@ package struct Starter: Sendable {
         var hourly: Money = .zero
 
         var spec: GPUNodePoolSpec { pool.spec }
+
+        /// The limits of its NodePool today, and once the pool governs it; nil for other groups.
+        var nodePoolLimits: (before: JSONObject, after: JSONObject)? {
+            guard spec.provider.nodePool != nil, let object = group.object else { return nil }
+            let running: [String] = group.machines.flatMap { machines -> [String] in
+                guard let type = machines.instanceType else { return [] }
+                return Array(repeating: type, count: machines.nodes)
+            }
+            let before: JSONObject = object[path: "spec", "limits"]?.objectValue ?? [:]
+            let after: JSONObject = NodePoolProvider.limits(
+                of: object, governedBy: spec, types: pool.offers.map(\.facts), running: running)
+            return (before, after)
+        }
     }
 
     /// A group without a new pool.

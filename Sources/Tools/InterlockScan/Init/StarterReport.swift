@@ -40,20 +40,25 @@ package struct StarterReport {
                 + step.commands.map { "       " + terminal.styled(printable($0), .cyan) }
         }
         let files = NumberText.count(starter.files.count, "file")
-        return ["Wrote \(files) into \(printable(folder.path)). The cluster is unchanged.", ""] + table.lines()
-            + [""] + ScanText.wrapped(printable(policy), width: Self.width, indent: "") + rest + [
-                "", terminal.styled("Next", .bold),
-            ] + commands
+        var lines: [String] = ["Wrote \(files) into \(printable(folder.path)). The cluster is unchanged.", ""]
+        lines += table.lines() + [""] + limitLines
+        lines += ScanText.wrapped(printable(policy), width: Self.width, indent: "") + rest
+        return lines + ["", terminal.styled("Next", .bold)] + commands
     }
 
     package var json: JSONValue {
         let pools = starter.pools.map { pool -> JSONValue in
-            [
+            var entry: JSONObject = [
                 "namespace": .string(pool.key.namespace), "name": .string(pool.key.name),
                 "group": .string(pool.group.name),
                 "size": pool.spec.desiredReplicas.json, "sizeIn": .string((pool.spec.sizeIn ?? .nodes).rawValue),
                 "hourlyAtMost": pool.hourly.json,
             ]
+            if let limits = pool.nodePoolLimits {
+                entry["limitsBefore"] = JSONValue.object(limits.before)
+                entry["limitsAfter"] = JSONValue.object(limits.after)
+            }
+            return .object(entry)
         }
         return [
             "files": starter.files.map { folder.place(of: $0.path) }.json,
@@ -76,6 +81,22 @@ package struct StarterReport {
                 spec.sizeText(spec.desiredReplicas), "\(spec.allInstanceTypes.count)", "\(pool.hourly.roundedUp)")
         }
         return table
+    }
+
+    /// A table and an empty line; nothing without NodePools.
+    private var limitLines: [String] {
+        func text(_ limits: JSONObject) -> String {
+            var entries: [String] = []
+            for (resource, value) in limits { entries.append("\(resource)=\(value.stringValue ?? value.text())") }
+            return entries.isEmpty ? "none" : printable(entries.sorted().joined(separator: ", "))
+        }
+        guard starter.pools.contains(where: { $0.spec.provider.nodePool != nil }) else { return [] }
+        var table = Table("NODEPOOL", "LIMITS BEFORE", "LIMITS AFTER")
+        for pool in starter.pools {
+            guard let limits = pool.nodePoolLimits else { continue }
+            table.add(pool.group.name, text(limits.before), text(limits.after))
+        }
+        return table.lines() + [""]
     }
 
     private var policy: String {
@@ -114,10 +135,27 @@ package struct StarterReport {
         }
         let sources = starter.books.compactMap(\.spec.source).map { "prices: \($0.text(at: starter.scan.time))" }
         let hasNoUsers = starter.settings.agentUsers.isEmpty && !starter.agentNamespaces.isEmpty
-        return starter.pools.flatMap { pool in pool.pool.notes.map { "\(pool.group.title): \($0)" } } + governed
-            + sources
-            + (hasNoUsers
-                ? ["only people can use agent \(starter.settings.agent); name its user with --agent-user"] : [])
+        var all: [String] = starter.pools.flatMap { pool in pool.pool.notes.map { "\(pool.group.title): \($0)" } }
+        all += starter.pools.compactMap { worstCaseNote(for: $0) }
+        all += governed + sources
+        if hasNoUsers {
+            all.append("only people can use agent \(starter.settings.agent); name its user with --agent-user")
+        }
+        return all
+    }
+
+    /// Why a pool's worst case is higher than the cost at the limit that `scan` shows; nil if it is not.
+    private func worstCaseNote(for pool: Starter.Pool) -> String? {
+        let limits: JSONValue? = pool.group.object?[path: "spec", "limits"]
+        let own: [String] = ["cpu", "memory", "nodes"].filter { (name: String) in limits?[name] != nil }
+        let scanned: Amount = pool.group.hourlyAtLimit
+        guard !own.isEmpty, scanned.isWhole, scanned.known.roundedUp < pool.hourly.roundedUp else { return nil }
+        let size: String = pool.spec.sizeText(pool.spec.desiredReplicas)
+        return """
+            \(pool.group.title): its present limits allow \(scanned.known.text) \(starter.catalog.currency) an hour, as scan \
+            shows; the pool counts \(pool.hourly.text), the most expensive mix of \(size), because your limit on \
+            \(ScanText.list(own)) can change without Interlock
+            """
     }
 
     /// Those that the installation lacks.

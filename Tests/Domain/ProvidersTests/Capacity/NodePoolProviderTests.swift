@@ -140,6 +140,31 @@ struct NodePoolProviderTests {
         #expect(try world.written == ["nodes": "3", "nvidia.com/gpu": "2"])
     }
 
+    @Test("a template that also allows instances without accelerators gets no limit on nodes, and loses its surplus")
+    func generalPurpose() throws {
+        var world = World(gpus: 1, types: ["g6f.large", "g6.xlarge"])
+        world.requirements[KarpenterKey.instanceType] = ["g6f.large", "g6.xlarge", "m7i.large"]
+        world.run("m7i.large", capacity: ["cpu": "2"])
+        world.run("g6f.large", capacity: [:])
+        #expect(try world.written == ["nvidia.com/gpu": "0"])
+        world.run("g6f.large", capacity: [:])
+        try world.apply()
+        #expect(try world.fleet.removesSurplus)
+        #expect(try world.fleet.machines.count == 2)
+    }
+
+    @Test("a limit on nodes that Interlock no longer needs is removed, and then belongs to the author again")
+    func releasedLimit() throws {
+        var world = World(gpus: 8, types: ["g6f.large", "g6.xlarge"])
+        try world.apply()
+        #expect(world.annotations[PoolKey.limitsBefore] == "nodes=,nvidia.com/gpu=8")
+        world.requirements[KarpenterKey.instanceType] = ["g6f.large", "g6.xlarge", "m7i.large"]
+        #expect(try world.written == ["nvidia.com/gpu": 8])
+        world.limits = ["nvidia.com/gpu": 8]
+        try world.apply()
+        #expect(world.annotations[PoolKey.limitsBefore] == "nvidia.com/gpu=8")
+    }
+
     @Test(
         "a static NodePool gets only the limit for nodes, with room for one replacement",
         arguments: [(8, "3"), (4, "1")])

@@ -14,6 +14,7 @@ struct NodePoolShapeTests {
         var limits: String?
         var nodeClass = StarterFixture.aws
         var region = "us-east-1"
+        var running: [String: Int] = [:]
         var size: Int
         /// One of the types that the pool must list, and one that it must not.
         var has: String
@@ -71,7 +72,8 @@ struct NodePoolShapeTests {
             limits: "{nvidia.com/gpu: 8}", nodeClass: "{group: karpenter.azure.com, kind: AKSNodeClass, name: default}",
             region: "eastus", size: 8, has: "Standard_NC4as_T4_v3", lacks: "Standard_NC24ads_A100_v4"),
         Shape(
-            name: "any machine, also one that Karpenter cannot limit", requirements: [], region: "us-west-2", size: 16,
+            name: "any machine, also one that Karpenter cannot limit", requirements: [], region: "us-west-2",
+            running: ["g5.xlarge": 1], size: 16,
             has: "p5.48xlarge", lacks: "m5.large"),
         Shape(
             name: "parts of a GPU, which its limit does not count",
@@ -85,7 +87,7 @@ struct NodePoolShapeTests {
     @Test("each shape becomes a pool that the gate admits without a second person", arguments: shapes)
     func admitted(shape: Shape) throws {
         let object = try Fixture.nodePool("gpu", shape.requirements, limits: shape.limits, nodeClass: shape.nodeClass)
-        let starter = try Fixture.starter(Fixture.group(object, in: shape.region))
+        let starter = try Fixture.starter(Fixture.group(object, in: shape.region, running: shape.running))
         try Fixture.expectUsable(starter)
         let spec = try #require(starter.pools.first).spec
         #expect(spec.desiredReplicas == shape.size)
@@ -136,7 +138,7 @@ struct NodePoolShapeTests {
         #expect(starter.pools.map { $0.spec.sizeText($0.spec.desiredReplicas) } == ["12 GPUs", "3 nodes"])
     }
 
-    @Test("a type without a price is not sold, unless it runs, or the template names it in a region without prices")
+    @Test("a type without any price is in notSold, unless it runs, or the template names it in a region without prices")
     func missingPrices() throws {
         let book = """
             {currency: USD, prices: [{instanceType: g5.xlarge, hourly: "1"}],

@@ -22,6 +22,11 @@ struct EarlierLimits: Sendable, Hashable {
         values[resource] = target[path: "spec", "limits", resource].map { $0.stringValue ?? $0.text() } ?? ""
     }
 
+    /// Forgets the limits that Interlock added and that no longer exist, so that the author can set them again.
+    mutating func releaseRemoved(from target: JSONValue) {
+        values = values.filter { !$0.value.isEmpty || target[path: "spec", "limits", $0.key] != nil }
+    }
+
     /// For the annotation.
     var text: String { values.sorted { $0.key < $1.key }.map { "\($0)=\($1)" }.joined(separator: ",") }
 

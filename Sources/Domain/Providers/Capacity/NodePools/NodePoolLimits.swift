@@ -35,13 +35,17 @@ struct NodePoolLimits {
                 .filter { !resources.contains($0.key) }
             let raised = Self.raising(others, for: gpus, of: kinds)
             let isCountable = !kinds.isEmpty && kinds.allSatisfy { $0.acceleratorResource != nil }
-            amounts = Self.caps(isCountable ? resources : resources.union([Self.nodes]), at: gpus, machines)
+            // A limit on nodes would also stop those without accelerators. Interlock then removes a surplus instead.
+            let limitsNodes =
+                !isCountable && NodePoolSpec(nodePool: target).requiresAccelerators(described: pool.instanceTypes)
+            amounts = Self.caps(limitsNodes ? resources.union([Self.nodes]) : resources, at: gpus, machines)
             established = resources.union(before.values.keys).sorted()
             if let cap = amounts[Self.nodes], let own = raised[Self.nodes] ?? others[Self.nodes] {
                 amounts[Self.nodes] = min(cap, own)
             }
             amounts.merge(raised) { cap, _ in cap }
         }
+        before.releaseRemoved(from: target)
         for resource in amounts.keys { before.take(resource, of: target) }
         for resource in before.values.keys.sorted() {
             let wanted = amounts[resource].map { resource == "memory" ? "\($0)Mi" : "\($0)" }
@@ -60,7 +64,7 @@ struct NodePoolLimits {
     }
 
     /// The PriceBooks' words about a type, with the resource that its class implies.
-    private static func facts(of type: String, in pool: AdmittedPool) -> InstanceTypeFacts? {
+    static func facts(of type: String, in pool: AdmittedPool) -> InstanceTypeFacts? {
         guard var facts = pool.instanceTypes[type.lowercased()] else { return nil }
         facts.resource = facts.resource ?? AcceleratorResources.resource(ofClass: facts.gpuClass)
         return facts
@@ -68,7 +72,7 @@ struct NodePoolLimits {
 
     /// What Karpenter counts of each resource for the machines that stay, plus what is free of `gpus`.
     ///
-    /// Karpenter counts no accelerator for a machine with a part of a GPU, so only the limit for nodes holds these.
+    /// Karpenter counts no accelerator for a machine with a part of a GPU, so only a limit on nodes applies to it.
     private static func caps(_ resources: Set<String>, at gpus: Int, _ machines: AcceleratorMachines) -> [String: Int] {
         func isKept(_ claim: JSONValue) -> Bool {
             KarpenterProvider.isStaying(claim)

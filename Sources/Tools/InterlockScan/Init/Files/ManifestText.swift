@@ -29,6 +29,17 @@ enum ManifestText {
         return text
     }
 
+    /// For an object that is applied. Flux and Argo CD do not delete it unasked when its file disappears, because the pools
+    /// depend on all of these objects.
+    static func protected(_ object: JSONValue, heading: [String], comments: [String: String] = [:]) -> String {
+        var object = object
+        var annotations: JSONObject = object[path: "metadata", "annotations"]?.objectValue ?? [:]
+        annotations["kustomize.toolkit.fluxcd.io/prune"] = JSONValue.string("disabled")
+        annotations["argocd.argoproj.io/sync-options"] = JSONValue.string("Prune=confirm,Delete=confirm")
+        object["metadata"]?["annotations"] = JSONValue.object(annotations)
+        return text(of: object, heading: heading, comments: comments)
+    }
+
     static func comment(_ paragraph: String, indentation: String = "") -> String {
         let mark = indentation + "# "
         return ScanText.wrapped(printable(paragraph), width: width, first: mark, indent: mark).map { $0 + "\n" }

@@ -46,25 +46,22 @@ extension Starter {
         return all.filter { !$1.isEmpty }.map { StarterFile(path: $0, text: $1.joined(separator: "---\n")) }
     }
 
-    /// A sync keeps approvals, and deletes nothing unasked.
-    private static let syncAnnotations: JSONValue = [
-        "kustomize.toolkit.fluxcd.io/ssa": "Merge", "kustomize.toolkit.fluxcd.io/prune": "disabled",
-        "argocd.argoproj.io/sync-options": "Prune=confirm,Delete=confirm",
-    ]
+    /// A sync keeps approvals.
+    private static let syncAnnotations: JSONValue = ["kustomize.toolkit.fluxcd.io/ssa": "Merge"]
 
     private var namespaceTexts: [String] {
         guard !cluster.hasNamespace, pools.contains(where: { $0.pool.namespace == nil }) else { return [] }
         var object = ManifestText.object("v1", "Namespace", name: settings.namespace)
         object["metadata"]?["annotations"] = Self.syncAnnotations
         return [
-            ManifestText.text(of: object, heading: ["NodePools have no namespace. Their pools and tasks are here."])
+            ManifestText.protected(object, heading: ["NodePools have no namespace. Their pools and tasks are here."])
         ]
     }
 
     private var givenBooks: [PriceBook] { scan.prices.origin == .files ? scan.prices.books : [] }
 
     var priceTexts: [String] {
-        givenBooks.map { ManifestText.text(of: $0.manifest, heading: ["From --book."]) }
+        givenBooks.map { ManifestText.protected($0.manifest, heading: ["From --book."]) }
             + books.map { book in
                 let heading =
                     book.spec.source == nil
@@ -73,7 +70,7 @@ extension Starter {
                     On-demand list prices of the machines that the pools can start. Without a capacityType they also count for \
                     spot and reserved nodes, which mostly cost less. Put in what you pay: these prices decide what Interlock admits.
                     """
-                return ManifestText.text(of: book.manifest, heading: [heading])
+                return ManifestText.protected(book.manifest, heading: [heading])
             }
     }
 
@@ -96,8 +93,8 @@ extension Starter {
         object["metadata"]?["annotations"] = Self.syncAnnotations
         let users =
             settings.agentUsers.isEmpty ? " Until spec.users lists the agent's users, only people can use it." : ""
-        return ManifestText.text(
-            of: object, heading: ["Each task names its agent.\(users)"],
+        return ManifestText.protected(
+            object, heading: ["Each task names its agent.\(users)"],
             comments: ["model": "Put in the agent's model, so that policies can bound it."])
     }
 
@@ -107,8 +104,8 @@ extension Starter {
         object["metadata"]?["annotations"] = Self.syncAnnotations
         let owned = pool.spec.provider.nodePool == nil ? "size" : "limits"
         let end = pool.spec.isReference ? " Deleting the pool leaves every node running." : ""
-        return ManifestText.text(
-            of: object,
+        return ManifestText.protected(
+            object,
             heading: ["Governs \(pool.group.title), of which Interlock owns only the \(owned).\(end)"]
                 + (pool.pool.warnings + pool.pool.notes).map { "Note: \($0)." },
             comments: [

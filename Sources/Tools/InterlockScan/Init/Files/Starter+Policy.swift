@@ -37,8 +37,8 @@ extension Starter {
             settings.monthlyBudget == nil
             ? "maxMonthly is a guess, twice what ran at the scan and at least half of the limits: put in your own."
             : "maxMonthly is from --monthly-budget."
-        return ManifestText.text(
-            of: ManifestText.object(GuardPolicy.kind, name: settings.name, spec: .object(spec)),
+        return ManifestText.protected(
+            ManifestText.object(GuardPolicy.kind, name: settings.name, spec: .object(spec)),
             heading: ["A first policy, from what the cluster has."],
             comments: [
                 "enforcement":
@@ -75,14 +75,14 @@ extension Starter {
                 ],
                 "approvals": [["name": "no-second-person", "when": "false"]],
             ]
-            return ManifestText.text(
-                of: ManifestText.object(
+            return ManifestText.protected(
+                ManifestText.object(
                     GuardPolicy.kind, name: "\(settings.name)-first-admission\(number)", spec: spec),
                 heading: [
                     """
                     A new pool needs the approval of a second person. This policy waives that for exactly these pools at these \
                     sizes, because they only describe what is there. It waives no rule of another policy, and nothing for a \
-                    task or a later edit. You can delete it when the pools are Ready.
+                    task or a later edit. You can delete it with kubectl when the pools are Ready.
                     """
                 ])
         }

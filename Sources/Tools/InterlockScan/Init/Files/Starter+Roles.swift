@@ -50,8 +50,8 @@ extension Starter {
         var role = ManifestText.object(
             "\(Self.rbac)/v1", "ClusterRole", name: "\(settings.name)-govern", ["rules": [rule]])
         role["metadata"]?["labels"] = ["interlock.dev/aggregate-to-controller": "true"]
-        return ManifestText.text(
-            of: role,
+        return ManifestText.protected(
+            role,
             heading: ["The API server lets the controller set the limits of these NodePools, and of no others."])
     }
 
@@ -65,6 +65,6 @@ extension Starter {
         let object = ManifestText.object(
             "\(rbac)/v1", namespace == nil ? "ClusterRoleBinding" : "RoleBinding", name: name, namespace: namespace,
             ["roleRef": subject("ClusterRole", role), "subjects": .array(subjects)])
-        return ManifestText.text(of: object, heading: [why])
+        return ManifestText.protected(object, heading: [why])
     }
 }

@@ -14,6 +14,9 @@ extension GroupPool {
         guard object[path: "metadata", "annotations", PoolKey.uid] == nil else {
             throw Obstacle("Interlock created it for a GPUNodePool; change that pool instead")
         }
+        if !template.requiresAccelerators(described: catalog.described) {
+            try Self.checkGeneralPurpose(template, runsGPUs: group.nodes > 0, size: size, name: group.name)
+        }
         guard template.regions.count <= 1 else {
             throw Obstacle(
                 "its template allows \(ScanText.list(template.regions)), and a pool has one region; narrow it")
@@ -31,7 +34,7 @@ extension GroupPool {
         let (offers, notSold) = try machines(of: template, object, group, catalog)
         spec.provider.nodePool = NodePoolReference(name: group.name)
         spec.provider.nodePool?.notSold = notSold
-        explain(notSold: notSold, catalog)
+        explainPrices(of: offers, notSold: notSold, catalog)
         spec.taints = Self.taints(of: object)
         isAutoscaled = !template.isStatic
         if !template.isStatic || Set(offers.map(\.facts.gpus)).count > 1 { spec.sizeIn = .gpus }
@@ -48,9 +51,48 @@ extension GroupPool {
         } else {
             setSize(within: template.limits, running: running, of: group.name)
         }
+        if let doubt = template.unevaluatedText { warnings.append(doubt) }
+        if Self.forbidsDisruption(object) {
+            warnings.append(
+                """
+                Interlock overrides its disruption budget of 0 nodes, which applies only to Karpenter: it drains busy \
+                nodes after a notice when the pool scales down, a lease ends or a budget runs out. With \
+                removal.busyNodes: Wait the pool waits for their pods instead, but budgets then cannot close it, and a \
+                lease has no worst-case cost
+                """)
+        }
     }
 
-    /// The types with a price, and those that the cloud does not sell in the region.
+    /// Adopting a NodePool that also starts nodes without accelerators must not affect those.
+    private static func checkGeneralPurpose(
+        _ template: NodePoolSpec, runsGPUs: Bool, size: Int?, name: String
+    ) throws(Obstacle) {
+        guard !template.isStatic else {
+            throw Obstacle(
+                "it is static and allows instance types without accelerators, which its limit on nodes would also stop; list only types with accelerators in the template"
+            )
+        }
+        let expectsGPUs: Bool = template.limits.contains { $0.value > 0 && AcceleratorResources.all.contains($0.key) }
+        guard !runsGPUs, !expectsGPUs, size == nil else { return }
+        let label: String =
+            template.clouds == [.azure]
+            ? "karpenter.azure.com/sku-family NotIn [N]"
+            : template.clouds == [.aws] ? "instance-category In [c, m, r]" : "a list of instance families"
+        throw Obstacle(
+            "it runs no GPU, and is not meant for GPUs, but its template allows them; exclude them with a requirement such as \(label), or govern them with --size \(name)=GPUS"
+        )
+    }
+
+    /// Whether a disruption budget lets Karpenter remove no node, permanently or on a schedule.
+    private static func forbidsDisruption(_ nodePool: JSONValue) -> Bool {
+        let budgets: [JSONValue] = nodePool[path: "spec", "disruption", "budgets"]?.arrayValue ?? []
+        return budgets.contains { budget in
+            let nodes: String? = budget["nodes"]?.stringValue
+            return nodes == "0" || nodes == "0%"
+        }
+    }
+
+    /// The types with a price or an upper bound, and those that the pool cannot list.
     private func machines(
         of template: NodePoolSpec, _ object: JSONValue, _ group: ScannedGroup, _ catalog: MachineCatalog
     ) throws(Obstacle) -> (offers: [MachineCatalog.Offer], notSold: [String]) {
@@ -71,7 +113,11 @@ extension GroupPool {
         var (offers, notSold, needed): ([MachineCatalog.Offer], [String], [String]) = ([], [], [])
         for type in spelled.values.sorted() {
             let facts = catalog.facts(of: type, seen: group.machines)
-            if let offer = facts.flatMap({ catalog.offer($0, in: spec.region, as: spec.allCapacityTypes) }) {
+            // Price lists lag behind the cloud, so a missing price does not mean that the type is not sold.
+            let found: MachineCatalog.Offer? = facts.flatMap {
+                catalog.offer($0, in: spec.region, as: spec.allCapacityTypes, orUpperBound: true)
+            }
+            if let offer = found {
                 if offer.facts.isLimitable {
                     offers.append(offer)
                 } else if offer.source != nil, !running.contains(type), !named.contains(type.lowercased()) {
@@ -98,11 +144,13 @@ extension GroupPool {
         return (offers, notSold)
     }
 
-    /// `notSold` keeps a type out of the worst case, so each reason to doubt it is said.
-    private mutating func explain(notSold: [String], _ catalog: MachineCatalog) {
+    /// `notSold` keeps a type out of the worst case although Karpenter may start it, so each such type is a warning.
+    private mutating func explainPrices(
+        of offers: [MachineCatalog.Offer], notSold: [String], _ catalog: MachineCatalog
+    ) {
         let free = notSold.filter { catalog.facts(of: $0)?.isLimitable == false }
-        let unknown = notSold.filter { !free.contains($0) && catalog.isNeverListed($0) }
-        let elsewhere = notSold.filter { !free.contains($0) && !unknown.contains($0) }
+        let unknown = notSold.filter { !free.contains($0) }
+        let estimated: [String] = offers.filter(\.isUpperBound).map(\.facts.name)
         if !free.isEmpty {
             warnings.append(
                 "Karpenter cannot limit \(ScanText.list(free)), so a node of one is drift; exclude them in the template"
@@ -110,12 +158,12 @@ extension GroupPool {
         }
         if !unknown.isEmpty {
             warnings.append(
-                "the program has no price for \(ScanText.list(unknown)) in any region, so a node of one is drift; add those that your cloud sells with --book"
+                "no price is known for \(ScanText.list(unknown)), which Karpenter may still start, so a node of one is drift (notSold); add prices with --book, or exclude them in the template"
             )
         }
-        if !elsewhere.isEmpty {
-            notes.append(
-                "the list has no price in \(spec.region) for \(ScanText.list(elsewhere)), so a node of one is drift (notSold)"
+        if !estimated.isEmpty {
+            warnings.append(
+                "the list has no price in \(spec.region) for \(ScanText.list(estimated)), so the highest price of any region is used as an upper bound; correct it in the PriceBook"
             )
         }
     }

@@ -12,6 +12,8 @@ package struct MachineCatalog: Sendable {
         var newPrices: [Price] = []
         /// Nil unless `newPrices` are from the list.
         var source: PriceSource?
+        /// Whether the list lacks the type in the region, so that `newPrices` are from its most expensive region.
+        var isUpperBound: Bool = false
     }
 
     /// The PriceBooks of the cluster or of `--book`.
@@ -49,7 +51,11 @@ package struct MachineCatalog: Sendable {
     }
 
     /// Nil if one of the capacity types has no price.
-    func offer(_ facts: InstanceTypeFacts, in region: String, as capacityTypes: [CapacityType]) -> Offer? {
+    ///
+    /// - Parameter orUpperBound: whether the type's highest list price counts where the region's list lacks the type.
+    func offer(
+        _ facts: InstanceTypeFacts, in region: String, as capacityTypes: [CapacityType], orUpperBound: Bool = false
+    ) -> Offer? {
         func known(_ capacityType: CapacityType) -> Money? {
             var node = GPUNodePoolSpec().with(
                 nodes: 1, of: facts.name, gpuClass: facts.gpuClass, gpusPerNode: facts.gpus, capacityType: capacityType)
@@ -60,7 +66,11 @@ package struct MachineCatalog: Sendable {
         let missing = capacityTypes.filter { known($0) == nil }
         if missing.isEmpty { return Offer(facts: facts) }
         let attached = AttachedGPUs(gpuClass: facts.gpuClass, count: facts.gpus)
-        let listed = ListPrices.builtIn.price(of: facts.name, in: region, attached: attached)
+        let local: ListPrice? = ListPrices.builtIn.price(of: facts.name, in: region, attached: attached)
+        var listed: ListPrice? = local
+        if local == nil, orUpperBound, hasList(for: facts.name, in: region) {
+            listed = Self.highestListPrice(of: facts.name, attached: attached)
+        }
         guard let hourly = known(.onDemand) ?? (currency == Self.listCurrency ? listed?.hourly : nil) else {
             return nil
         }
@@ -72,19 +82,21 @@ package struct MachineCatalog: Sendable {
             price.hourly = hourly
             return price
         }
-        return Offer(facts: facts, newPrices: prices, source: known(.onDemand) == nil ? listed?.source : nil)
+        let source: PriceSource? = known(.onDemand) == nil ? listed?.source : nil
+        return Offer(facts: facts, newPrices: prices, source: source, isUpperBound: source != nil && local == nil)
     }
 
-    /// Whether a type that has no price in the region is not sold there, for all that is known.
+    /// Whether the program has usable list prices for the type's cloud in the region.
     func hasList(for type: String, in region: String) -> Bool {
         guard currency == Self.listCurrency, let cloud = Cloud(ofInstanceType: type) else { return false }
         return ListPrices.builtIn.regions(of: cloud).contains(region)
     }
 
-    /// Whether the list has the type in no region, and so says nothing about where it is sold.
-    func isNeverListed(_ type: String) -> Bool {
-        let regions = Cloud(ofInstanceType: type).map(ListPrices.builtIn.regions) ?? []
-        return regions.allSatisfy { ListPrices.builtIn.price(of: type, in: $0) == nil }
+    /// Nil if the list has the type in no region.
+    private static func highestListPrice(of type: String, attached: AttachedGPUs) -> ListPrice? {
+        let regions: [String] = Cloud(ofInstanceType: type).map(ListPrices.builtIn.regions) ?? []
+        let prices: [ListPrice] = regions.compactMap { ListPrices.builtIn.price(of: type, in: $0, attached: attached) }
+        return prices.max { $0.hourly < $1.hourly }
     }
 
     /// What the pools need besides `existing`: a PriceBook for each source, named `name-aws` and so on.
