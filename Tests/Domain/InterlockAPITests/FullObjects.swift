@@ -427,7 +427,7 @@ enum FullObjects {
              cause: c, admittedUntil: "2026-11-21T10:09:59Z", noticeUntil: "2026-11-21T10:09:59Z", pods: [ml/train], podCount: 1,
              hourlyCost: "98.32"}
           admittedHourlyCost: "589.92"
-          idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m}
+          idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m, retiring: [u]}
           hourlyCost: "196.64"
           currency: USD
         \(decided)
