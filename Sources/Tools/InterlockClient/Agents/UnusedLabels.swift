@@ -2,8 +2,6 @@ import InterlockAPI
 
 /// The labels of objects that serve an agent's unused models and indexes.
 struct UnusedLabels {
-    private static let keys: [UnusedPart.Kind: String] = [.model: "interlock.dev/model", .index: "interlock.dev/index"]
-
     /// By the key of the label.
     private var values: [String: Set<String>] = [:]
 
@@ -12,7 +10,7 @@ struct UnusedLabels {
         let wanted: [UnusedPart.Kind: [String]] = [
             .model: specs.map(\.model), .index: specs.flatMap(\.retrieval).map(\.index),
         ]
-        for (kind, key) in Self.keys {
+        for (kind, key) in ServedPart.labelKeys {
             let unused = agent.status.unused.filter { $0.kind == kind }.map { Self.value($0.name) }
             // Different names can have the same label, and the status may be older than the spec.
             values[key] = Set(unused).subtracting((wanted[kind] ?? []).map(Self.value) + [""])
@@ -22,7 +20,7 @@ struct UnusedLabels {
     /// Nil if no label finds only what is unused.
     func selector(for part: UnusedPart) -> String? {
         let value = Self.value(part.name)
-        guard let key = Self.keys[part.kind], values[key]?.contains(value) == true else { return nil }
+        guard let key = ServedPart.labelKeys[part.kind], values[key]?.contains(value) == true else { return nil }
         return "\(key)=\(value)"
     }
 
@@ -31,11 +29,5 @@ struct UnusedLabels {
         values.allSatisfy { key, unused in labels[key].map(unused.contains) ?? true }
     }
 
-    /// A label's value has at most 63 characters, and a letter or digit at both ends.
-    private static func value(_ name: String) -> String {
-        func isPlain(_ character: Character) -> Bool { character.isASCII && (character.isLetter || character.isNumber) }
-        var text = name.prefix(63).map { isPlain($0) || "-_.".contains($0) ? $0 : "-" }.drop { !isPlain($0) }
-        while let last = text.last, !isPlain(last) { text.removeLast() }
-        return String(text)
-    }
+    private static func value(_ name: String) -> String { ServedPart(.model, named: name).value }
 }

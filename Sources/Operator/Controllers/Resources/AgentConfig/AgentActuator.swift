@@ -55,6 +55,13 @@ struct AgentActuator: Actuator {
             case .none: break
             }
         }
+        // After the sessions have the revision, so that the search for its servers delays no rollback.
+        if agent.status.rollout?.phase == .completed, release.rollout.phase == .rolledBack,
+            let earlier = release.stable?.spec, let warning = await retirementWarning(for: agent, returningTo: earlier),
+            let reason = release.rollout.message
+        {
+            release.rollout.message = "\(reason); \(warning)"
+        }
         release.record(in: &status)
         status.revision = delivery.revisionKey.name
         let unused = rollouts.unusedParts(of: agent, admitted, release.rollout, at: now)
@@ -65,6 +72,22 @@ struct AgentActuator: Actuator {
         if release.isHeld { ready = held(own.revision, by: holds, &status) }
         ready.retry = (times + [ready.retry]).compactMap(\.self).min()
         return ready
+    }
+
+    /// Nil also if the controller can read no servers: a rollback must not fail because of a warning.
+    private func retirementWarning(for agent: AgentConfig, returningTo earlier: AgentConfigSpec) async -> String? {
+        // A failed revision that was admitted again never reached the sessions, so they return to nothing.
+        guard let served = agent.status.rollout?.shares.last?.stable,
+            served != AgentRevision(earlier, of: agent.key).name
+        else { return nil }
+        var lists: [[JSONValue]] = []
+        for kind in ServedPart.serverKinds {
+            if let list = try? await context.client.list(kind, in: agent.metadata.namespace, labelled: nil) {
+                lists.append(list)
+            }
+        }
+        guard !lists.isEmpty else { return nil }
+        return agent.retirementWarning(forRollbackTo: earlier, servers: lists.flatMap { $0 })
     }
 
     /// The state while the admitted revision cannot be delivered.

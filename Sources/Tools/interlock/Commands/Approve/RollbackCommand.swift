@@ -76,6 +76,9 @@ struct RollbackCommand: AsyncParsableCommand {
     private func rollBack(
         _ agent: String, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
     ) async throws {
+        if let warning = await session.retirementWarning(forRollbackOf: agent) {
+            terminal.line("Warning: \(printable(warning)).")
+        }
         guard yes || confirmation.agrees(to: "Give all sessions of agent \(printable(agent)) its earlier revision?")
         else {
             throw CommandExit.error("nothing was written")

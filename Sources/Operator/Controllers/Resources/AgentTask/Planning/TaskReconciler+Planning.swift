@@ -134,7 +134,9 @@ extension TaskReconciler {
                         "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")
                 ]
             }
-            return try await access.planObject(change, for: request(of: task, by: agent, provenance))
+            let planned = try await access.planObject(change, for: request(of: task, by: agent, provenance))
+            return try await ServerProtection(task: task, context: context, admission: admission)
+                .checked(planned, requestedBy: provenance)
         }
         let target = task.spec.lease == nil ? try await access.plan(change) : try await access.planLease(change)
         guard case .denied(let message) = target, let kind = change.target.kind.resourceKind else { return [target] }

@@ -30,6 +30,7 @@ struct RetentionReconciler: Reconciler {
         // A policy that keeps the task longer may have been written together with the one that is in the cache.
         guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
         guard let (policy, confirmed) = deletion(of: task), confirmed <= now else { return .requeue }
+        guard try await !isFollowed(task) else { return Self.later }
         do {
             return try await delete(task, by: policy, now: now)
         } catch let error as ControllerError where error == .outdatedPolicies {
@@ -54,6 +55,16 @@ struct RetentionReconciler: Reconciler {
             return true
         }
         return isUncounted(task) || owesNotification(task.key, task.metadata.uid)
+    }
+
+    /// Whether the task with the objective is open at the API server. The cache may not show an edit that restarted it.
+    private func isFollowed(_ task: AgentTask) async throws -> Bool {
+        guard let key = ProposedTask.objective(of: task.key),
+            let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key))
+        else { return false }
+        guard let objective = try? AgentTask(json: json) else { return true }
+        return objective.status.phase?.isEnd != true
+            || objective.status.observedGeneration != objective.metadata.generation
     }
 
     /// Whether a ledger still has to count one of its Jobs, which go with the task, or one of its calls of models.

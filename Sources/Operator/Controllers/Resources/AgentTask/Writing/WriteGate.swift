@@ -39,6 +39,8 @@ struct WriteGate: Sendable {
         let confirmedAt = fresh?.at ?? context.now()
         if fresh == nil { try await confirm(task, for: prepared.purpose) }
         if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
+        // Last, so that as little time as possible passes before the deletion.
+        if let result = try await obstacle(toDeleting: write, for: task) { return result }
         let isGuarded = [GPUNodePool.kind, AgentConfig.kind].contains(prepared.reference.kind)
         // Before the write, whose watch event can be faster than its answer.
         if isGuarded, case .change = write { context.confirmedTasks.record(task, confirmedAt: confirmedAt) }
@@ -61,6 +63,30 @@ struct WriteGate: Sendable {
         guard current?[path: "metadata", "resourceVersion"]?.stringValue == task.metadata.resourceVersion else {
             throw ControllerError.outdatedRead("AgentTask \(task.key)")
         }
+    }
+
+    /// Checks again what made a deletion safe, where the preconditions of the request cannot cover it.
+    private func obstacle(toDeleting write: GatedWrite, for task: AgentTask) async throws -> WriteResult? {
+        let deleted: (target: ChangeTarget, labels: [String: String])
+        switch write {
+        case .change(let change, _, let live):
+            guard change.operation == .delete, let labels = live?.metadata.labels else { return nil }
+            deleted = (change.target, labels)
+        case .remove(let admitted, let live): deleted = (admitted.target, live.metadata.labels)
+        case .end:
+            // An edit starts the task again, and its new session can keep the sandbox and the Jobs.
+            let own = ResourceReference(kind: AgentTask.kind, key: task.key)
+            guard let current = try await context.client.get(own) else { return nil }
+            let metadata = try ObjectMeta(json: current["metadata"] ?? [:])
+            let isEdited: Bool = metadata.uid == task.metadata.uid && metadata.generation != task.metadata.generation
+            return isEdited ? WriteResult.outdated : nil
+        case .job, .sandbox, .restore, .owners, .createTask, .deleteTask: return nil
+        }
+        let protection = ServerProtection(task: task, context: context, admission: admission)
+        guard let message = try await protection.refusal(ofDeleting: deleted.target, labels: deleted.labels) else {
+            return nil
+        }
+        return .refused(message)
     }
 
     /// Returns the stored object; nil after a deletion.
