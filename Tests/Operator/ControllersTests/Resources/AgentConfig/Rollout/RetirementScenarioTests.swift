@@ -126,7 +126,7 @@ struct RetirementScenarioTests {
         try await ObjectScenario.run { objects in
             try await objects.open(.agentConfig, Self.deployments) { $0.retireUnusedAfter = .hours(3) }
             let agent = try await Self.replaceModel(objects)
-            objects.clock.advance(by: .seconds(3 * 3_600))
+            try await objects.clock.advance(by: .seconds(3 * 3_600))
             try await objects.cluster.expect(AgentConfig.self, agent, to: "name the model") {
                 $0.status.unused.contains { $0.kind == .model }
             }
