@@ -177,7 +177,7 @@ let package = Package(
             "InterlockReports",
             [
                 "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON", "KubeCore",
-                "Previews", "Summaries", "Text", "YAML",
+                "KubeRuntime", "Previews", "Summaries", "Text", "YAML",
             ], settings: quickly),
         Layer.tools.library(
             "InterlockCheck",
@@ -337,7 +337,7 @@ let package = Package(
             [
                 "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient",
                 "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Previews",
-                "RepositoryRoot", "ToolFixtures", "YAML",
+                "RepositoryRoot", "Summaries", "ToolFixtures", "YAML",
             ]),
         Layer.tools.tests(
             "InterlockClientTests",

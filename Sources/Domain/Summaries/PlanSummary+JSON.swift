@@ -14,6 +14,18 @@ extension PlanSummary {
             "budgets": .array(budgets.map(\.json)), "rules": .array(rules.map(\.json)), "approvals": approvals.json,
         ]
         object["cost"] = cost?.json
+        if !evictions.isEmpty { object["evictions"] = JSONValue.array(evictions.map { $0.json }) }
+        return .object(object)
+    }
+}
+
+extension PlanSummary.Evictions {
+    fileprivate var json: JSONValue {
+        var object: JSONObject = planned.json.objectValue ?? JSONObject()
+        object["change"] = JSONValue.string(change)
+        object["pool"] = JSONValue.string(pool)
+        object["text"] = JSONValue.string(text)
+        object["notes"] = notes.json
         return .object(object)
     }
 }

@@ -43,6 +43,9 @@ extension PlanSummary {
                 name: change.name, kind: change.kind, target: change.target, operation: change.operation,
                 impact: change.impact, headline: words.action + words.detail)
         }
+        evictions = plan.changes.compactMap { (change: PlannedChange) -> Evictions? in
+            change.evictions.map { Evictions(change: change.name, pool: change.target, planned: $0) }
+        }
         (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
         term = Term(plan, lease: explanation.lease)
         cost = plan.knownCost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)

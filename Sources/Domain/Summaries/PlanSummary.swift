@@ -14,6 +14,8 @@ package struct PlanSummary: Sendable, Hashable {
     package var impact: Impact = .none
     /// `it deletes a pool with 14 nodes`.
     package var impactCause: String = ""
+    /// One entry for each change of a pool that drains busy nodes.
+    package var evictions: [Evictions] = []
     /// Nil if the plan has no price. That is not zero.
     package var cost: Cost?
     package var term: Term = .permanent

@@ -68,6 +68,7 @@ struct HaltTests {
         for part in [
             "Halt GuardPolicy interlock-halt, which matches everything", "(2 tasks are in progress)",
             "running nodes", "because the admission policies are missing", "interlock install --apply",
+            "pauses    the drains of busy nodes; those nodes keep costing money",
         ] { #expect(text.contains(part), "\(text)") }
         #expect(text.split(separator: "\n").allSatisfy { $0.count <= 110 }, "\(text)")
     }

@@ -46,6 +46,8 @@ package struct GuardedObject: Sendable {
     var lease: DurationString?
     /// Leases and scale-downs, one line each.
     package var terms: [String] = []
+    /// Of a pool: the nodes that leave it.
+    package var drains: [NodeDrain] = []
     /// When the object got its state.
     package var since: Timestamp?
     /// When a waiting task ends by itself.
@@ -150,6 +152,7 @@ package struct GuardedObject: Sendable {
         approvals = pool.status.approvals
         admittedBy = pool.status.admittedBy
         admittedAt = admittedBy?.at
+        drains = NodeDrain.all(of: pool)
         terms = LeaseLines.lines(of: pool)
         capacity = PoolCapacity(pool.status)
         breakGlass = pool.status.breakGlass

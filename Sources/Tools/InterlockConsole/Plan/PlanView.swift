@@ -72,7 +72,11 @@ struct PlanView {
     func layout(above: [HTML], below: [HTML], side: [HTML]) -> HTML {
         let parts = summary.map { PlanParts(summary: $0, now: now) }
         let changes = zip(summary?.changes ?? [], differences).enumerated().map { change($1.0, $1.1, number: $0) }
-        let main = [parts?.tiles ?? ""] + above + changes + [parts?.budgets ?? "", parts?.rules ?? ""] + below
+        var main: [HTML] = [parts?.tiles ?? ""]
+        if let summary { main.append(EvictionsCard(summary: summary, now: object.isWaiting ? now : nil).html) }
+        main += above + changes
+        main += [parts?.budgets ?? "", parts?.rules ?? ""]
+        main += below
         let decision = summary.map {
             DecisionPanel(
                 object: object, summary: $0, reader: reader, user: user,

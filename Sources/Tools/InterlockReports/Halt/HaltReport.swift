@@ -20,6 +20,7 @@ package struct HaltReport {
             "  stops     all changes that it matches: waiting changes are held, agents cannot ask for new ones,")
         lines.append("            and admitted changes start no further step" + applying(situation))
         lines += enforcement(situation).map { "            " + $0 }
+        lines.append("  pauses    the drains of busy nodes; those nodes keep costing money until the halt ends")
         lines.append("  keeps     running nodes, delivered configurations and finished writes; users can still edit")
         lines.append("            objects, but Interlock holds the changes")
         if let enforcement = situation.policy?.spec.enforcement, enforcement != .enforce {

@@ -32,8 +32,9 @@ package enum PlanDocument {
         let shown = Set(summary.rules.map(\.name))
         let audited = preview.advisories.filter { !shown.contains($0.name.description) }
             .map { "\($0.name) is not enforced (\($0.decision.rawValue)): \($0.message)" }
+        let figures: [String] = report.facts(of: summary, at: ReportTime.now)
         let decision =
-            report.facts(of: summary) + facts.lines("rule", audited) + report.approvals(of: summary)
+            figures + facts.lines("rule", audited) + report.approvals(of: summary)
             + (preview.isDigestFinal ? report.digest(of: summary) : [])
         let heading =
             [title] + report.sentence(of: summary)

@@ -1,6 +1,7 @@
 import Differences
 import InterlockAPI
 import InterlockClient
+import KubeCore
 import Summaries
 
 /// The summary of a plan and its differences as lines. Every command that shows a plan shows these.
@@ -16,7 +17,8 @@ package struct PlanReport {
     /// The sentence, the changes and the facts; empty before the first plan.
     package func lines(of object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
         guard let summary = object.summary, let plan = object.plan else { return [] }
-        return sentence(of: summary) + changes(of: plan, differences) + facts(of: summary) + approvals(of: summary)
+        let decision: [String] = facts(of: summary, at: object.isWaiting ? ReportTime.now : nil)
+        return sentence(of: summary) + changes(of: plan, differences) + decision + approvals(of: summary)
             + digest(of: summary)
     }
 
@@ -37,11 +39,15 @@ package struct PlanReport {
         }
     }
 
-    func facts(of summary: PlanSummary) -> [String] {
+    /// - Parameter now: for the running times of evicted pods; nil if they may have ended, which shows their start times.
+    func facts(of summary: PlanSummary, at now: Timestamp?) -> [String] {
         let cause = summary.impactCause.isEmpty ? "" : ": \(summary.impactCause)"
         let cost = summary.cost.map { [$0.text] + $0.notes } ?? ["unknown: the plan has no price"]
-        return facts.lines("impact", summary.impact.rawValue + cause, style: Self.style(of: summary.impact))
-            + facts.lines("cost", cost) + facts.lines("lasts", summary.term.text)
+        var harm: [String] = facts.lines(
+            "impact", summary.impact.rawValue + cause, style: Self.style(of: summary.impact))
+        harm += facts.lines("drains", summary.drainLines, style: .yellow)
+        harm += facts.lines("evicts", summary.evictedPodLines(at: now))
+        return harm + facts.lines("cost", cost) + facts.lines("lasts", summary.term.text)
             + facts.lines("budget", summary.budgets.map(\.text))
             + facts.lines("undo", summary.undo.text, style: summary.undo.kind == .impossible ? .red : nil)
             + rules(of: summary)

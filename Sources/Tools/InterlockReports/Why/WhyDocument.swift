@@ -30,6 +30,8 @@ package enum WhyDocument {
         document["rollback"] = object.rollback?.json
         document["sandbox"] = object.sandbox?.json
         document["problem"] = object.problem?.json
+        let leaving: [LeavingNode] = object.drains.map { $0.node }
+        if !leaving.isEmpty { document["leaving"] = leaving.json }
         document["rollout"] = object.rollout?.json
         if !object.breakGlass.isEmpty { document["breakGlass"] = object.breakGlass.json }
         document["since"] = object.since?.json

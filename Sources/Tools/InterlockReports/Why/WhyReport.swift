@@ -10,6 +10,8 @@ package struct WhyReport {
     package let terminal: Terminal
     /// Without a reader, the report proposes no commands.
     package var reader: ReportReader?
+    /// For the running times of the pods that a waiting plan evicts.
+    var now: Timestamp = ReportTime.now
 
     package init(terminal: Terminal, reader: ReportReader? = nil) {
         self.terminal = terminal
@@ -21,7 +23,7 @@ package struct WhyReport {
 
     package func lines(for object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
         let summary = object.summary
-        var decision = summary.map(plan.facts) ?? []
+        var decision: [String] = planFacts(of: object, summary)
         // Of a plan that waits, the next step has the approvals, and the command to approve has the digest.
         if let summary, !object.isWaiting { decision += plan.approvals(of: summary) }
         decision += answers(of: object) + breakGlass(of: object)
@@ -32,21 +34,27 @@ package struct WhyReport {
             + rollout(of: object)
         return [
             heading(of: object, summary), next(for: object), origin(of: object),
-            object.plan.map { plan.changes(of: $0, differences) } ?? [], decision, history,
+            object.plan.map { plan.changes(of: $0, differences) } ?? [], decision, history, drains(of: object),
         ].paragraphs
     }
 
     /// What somebody reads before they answer the plan or take it back. The facts are last, just above the question.
     package func preview(of object: GuardedObject, differences: [ChangeDifference]) -> [String] {
         let summary = object.summary
-        let decision =
-            (summary.map { plan.facts(of: $0) + plan.approvals(of: $0) } ?? []) + answers(of: object)
+        let approvals: [String] = summary.map { plan.approvals(of: $0) } ?? []
+        let decision: [String] =
+            planFacts(of: object, summary) + approvals + answers(of: object)
             + breakGlass(of: object) + (summary.map(plan.digest) ?? [])
         return [
             heading(of: object, summary), origin(of: object),
             object.plan.map { plan.changes(of: $0, differences) } ?? [],
             decision,
         ].paragraphs
+    }
+
+    private func planFacts(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {
+        guard let summary else { return [] }
+        return plan.facts(of: summary, at: object.isWaiting ? now : nil)
     }
 
     private func heading(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {

@@ -96,6 +96,8 @@ struct HelpSnapshotTests {
             controller admits no change and starts no step. Nothing is undone, and what was admitted stays in
             effect: Karpenter still makes nodes up to the admitted number, and leases still end.
 
+            A halt pauses the drains of busy nodes, and those nodes keep costing money.
+
               interlock halt -m "INC-4211: agents compete for nodes"
               interlock halt gpu-guard -m "the price book is wrong"
               interlock halt --status

@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Summaries
 
 extension GuardedResource {
     /// What a pool or an agent shows to have happened.
@@ -38,11 +39,15 @@ extension GPUNodePool {
                 "Scaled", key: "\(record.at?.microTime ?? "")/\(record.from)/\(record.to)", at: record.at,
                 message: "\(record.from) → \(record.to) \(spec.sizeUnit)")
         }
-        for node in status.leaving where node.reason != .draining && node.drainAt != nil {
-            let why = node.reason == .surplus ? "is no longer admitted" : "was made for an earlier spec"
+        // The provider also removes nodes that are current, such as empty ones. That is not an act of Interlock.
+        for drain in NodeDrain.all(of: self) where !drain.isByProvider && drain.node.drainAt != nil {
+            let node: LeavingNode = drain.node
+            let state: String = node.reason == .surplus ? "is no longer admitted" : "was made for an earlier spec"
+            let why: String = node.admittedUntil.map { "is admitted until \($0)" } ?? state
+            let cause: String = node.cause.map { ": \($0)" } ?? ""
             acts.add(
                 EventReason.nodeLeaving, key: "\(node.uid)/\(node.since.microTime)", at: node.since,
-                message: "node \(node.name) \(why), and is to be drained")
+                message: "node \(node.name) \(why), and is to be drained\(cause)")
         }
         return acts.entries
     }

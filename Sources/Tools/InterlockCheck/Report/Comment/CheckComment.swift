@@ -78,7 +78,7 @@ package struct CheckComment {
         }
     }
 
-    private static func lines(of summary: PlanSummary) -> [String] {
+    static func lines(of summary: PlanSummary) -> [String] {
         var facts = summary.rules.filter { $0.isEnforced && $0.decision != .allow }.map { ("Rule", $0.sentence) }
         facts.append(("Approvals", summary.approvals.text))
         facts.append(
@@ -86,6 +86,9 @@ package struct CheckComment {
                 "Impact",
                 summary.impact.rawValue + (summary.impactCause.isEmpty ? "" : ", because \(summary.impactCause)")
             ))
+        for line in summary.drainLines { facts.append(("Drains", line)) }
+        // A comment is read long after it was written, so it has start times instead of running times.
+        for line in summary.evictedPodLines(at: nil, limit: 10) { facts.append(("Evicts", line)) }
         if let cost = summary.cost {
             let amounts = "\(cost.text) (\(cost.hourlyBefore.text) → \(cost.hourlyAfter.text) an hour)"
             facts.append(("Cost", ([amounts] + cost.notes).joined(separator: "; ")))

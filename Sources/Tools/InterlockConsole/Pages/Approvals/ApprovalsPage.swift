@@ -39,9 +39,11 @@ struct ApprovalsPage {
             "Order",
             orders.map { .init(title: $1, address: address.with("order", $0.rawValue), isCurrent: $0 == order) })
         let toolbar = HTML("div", ["class": "toolbar"], tabs, view == .decided || queue.count < 2 ? "" : sorting)
+        let drains: HTML = DrainsCard(drains: queue.drains, isOverview: true, now: now).html
         return ConsolePage(
             title: "Approvals", section: .approvals, below: HTML(headline(mine: mine)),
-            content: [toolbar] + (view == .decided ? DecidedPlan.list(decided, at: address, now: now) : list(view)),
+            content: [drains, toolbar]
+                + (view == .decided ? DecidedPlan.list(decided, at: address, now: now) : list(view)),
             waiting: queue.count)
     }
 

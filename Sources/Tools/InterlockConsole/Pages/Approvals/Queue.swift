@@ -1,6 +1,7 @@
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 
 /// What needs a person, the most dangerous first.
 struct Queue: Sendable {
@@ -39,6 +40,8 @@ struct Queue: Sendable {
 
     private(set) var entries: [Entry] = []
     private(set) var decided: [DecidedPlan] = []
+    /// The leaving nodes of all pools. They need no decision, so they are not entries.
+    private(set) var drains: [NodeDrain] = []
     /// The number of waiting plans for each object.
     private var plans: [String: Int] = [:]
 
@@ -74,6 +77,7 @@ struct Queue: Sendable {
         _ object: GuardedObject, from listed: ListedObject, eligibility: ApproverEligibility?,
         policies: [String: GuardPolicySpec]?
     ) {
+        drains += object.drains
         if let plan = DecidedPlan(object, from: listed) { decided.append(plan) }
         guard let entry = Entry(object, from: listed, eligibility: eligibility, expires: object.expiry(under: policies))
         else { return }

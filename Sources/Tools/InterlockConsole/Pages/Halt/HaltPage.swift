@@ -21,6 +21,8 @@ struct HaltPage {
     let scope: String
     let now: Timestamp
 
+    private static let pausedDrains: HTML = "Paused for busy nodes, which keep costing money."
+
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let (session, policies) = (visit.session, try await visit.all(GuardPolicy.self))
         let names = Set(policies.map(\.metadata.name))
@@ -66,6 +68,7 @@ struct HaltPage {
             ),
             ("Since", halt.at.map { ConsoleParts.time($0, now: now) } ?? ConsoleParts.unknown),
             ("By (not proven)", halt.by.map { HTML($0) } ?? ConsoleParts.unknown),
+            ("Drains", halt.enforcement == .enforce ? Self.pausedDrains : nil),
         ])
         let form = ConsoleForm.form(
             "/resume", next: ConsoleSection.halt.path,
@@ -130,6 +133,7 @@ struct HaltPage {
         let effects = [
             "Agents could ask for nothing, no change would be admitted, and no further step would start.",
             "Nothing would be undone: running nodes stay, and leases still end.",
+            "Drains of busy nodes would pause, and those nodes would keep costing money.",
             isEnforcedByServer == false
                 ? "The admission policies are missing, so only the controller would refuse requests of agents." : nil,
         ]

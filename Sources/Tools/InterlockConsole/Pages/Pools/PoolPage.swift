@@ -4,6 +4,7 @@ import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 
 /// One pool: its size now and over time, what it costs, and what bounds it.
 struct PoolPage {
@@ -53,12 +54,13 @@ struct PoolPage {
             pool: pool, history: SizeHistory(pool, tasks: known, admissions: admissions ?? []),
             hasJournal: admissions != nil, address: address, now: now)
         let parts = ObjectParts(plan: plan)
+        let drains: HTML = DrainsCard(drains: NodeDrain.all(of: pool), isOverview: false, now: now).html
 
         return ConsolePage(
             title: pool.metadata.name, section: .pools, above: parts.above("Pool"),
             below: HTML([figures.machines, figures.spec.region].filter { !$0.isEmpty }.joined(separator: " in ")),
             content: parts.notices(pool.status.conditions) + [
-                parts.edit, Tile.row(tiles(figures)),
+                parts.edit, Tile.row(tiles(figures)), drains,
                 parts.layout(main: [sizes.card, terms], side: [facts(figures), rules]),
                 parts.tasks(tasks, title: "Tasks for this pool"), timeline,
             ], binding: plan.binding)
@@ -117,12 +119,6 @@ struct PoolPage {
             return [
                 "Scaled down \(change ?? "to \(spec.sizeText(scaleDown.replicas))")", HTML(scaleDown.message),
                 scaleDown.until == nil ? time("began", scaleDown.at) : time("ends", scaleDown.until),
-            ]
-        }
-        rows += status.leaving.map { node in
-            [
-                "Node \(node.name) leaves", HTML(node.heldBy ?? node.reason.rawValue),
-                node.drainAt == nil ? time("began", node.since) : time("drained", node.drainAt),
             ]
         }
         guard !rows.isEmpty else { return "" }

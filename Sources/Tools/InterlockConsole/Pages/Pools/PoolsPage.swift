@@ -2,6 +2,7 @@ import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 import Text
 
 /// All pools, the dearest first.
@@ -40,9 +41,13 @@ struct PoolsPage {
                 .short("State"),
             ],
             rows: sorted[paging.range].map { row($0, waiting: waiting.map { [key = $0.key] in $0[key] ?? 0 }) })
+        let leaving: [NodeDrain] = pools.flatMap { NodeDrain.all(of: $0) }
+        let drains: HTML = DrainsCard(drains: leaving, isOverview: true, now: now).html
         return ConsolePage(
             title: "Pools", section: .pools, below: below,
-            content: [Tile.row(tiles), HTML("div", ["class": "pools"], table.html), PoolFigures.legend, paging.html])
+            content: [
+                Tile.row(tiles), drains, HTML("div", ["class": "pools"], table.html), PoolFigures.legend, paging.html,
+            ])
     }
 
     private var waitingTasks: [TaskOutline]? {

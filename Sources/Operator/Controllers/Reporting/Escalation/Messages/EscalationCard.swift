@@ -32,6 +32,8 @@ struct EscalationCard: Sendable, Hashable {
 
     private let room: EscalationRoom
 
+    private var maximumEntries: Int { min(max(room.entries, 1), 10) }
+
     init(_ escalation: EscalationMessage, room: EscalationRoom) {
         self.room = room
         let (object, summary) = (escalation.object, escalation.summary)
@@ -46,7 +48,7 @@ struct EscalationCard: Sendable, Hashable {
         let parts = [summary == nil ? nil : name, plan, escalation.time.description, escalation.id]
         footer = EscalationText.plain(parts.compactMap(\.self).joined(separator: " · "))
         if let summary {
-            add(summary, needs: escalation.needs)
+            add(summary, needs: escalation.needs, at: escalation.time)
         } else {
             add("Needs", escalation.needs)
             add("Impact", escalation.impact?.rawValue)
@@ -59,7 +61,7 @@ struct EscalationCard: Sendable, Hashable {
         add(list: "The agent's justification", [escalation.justification].compactMap(\.self))
     }
 
-    private mutating func add(_ summary: PlanSummary, needs: String?) {
+    private mutating func add(_ summary: PlanSummary, needs: String?, at time: Timestamp) {
         isDangerous = summary.impact == .destructive || summary.undo.kind == .impossible
         add("Impact", summary.impact.rawValue + (summary.impactCause.isEmpty ? "" : ", because \(summary.impactCause)"))
         add("Cost", summary.cost?.text ?? "not priced")
@@ -68,6 +70,13 @@ struct EscalationCard: Sendable, Hashable {
         add("Approvals", summary.approvals.text)
         // After an emergency, the plan has its approval and still needs a review.
         if summary.wasAdmitted || summary.approvals.text.isEmpty { add("Needs", needs) }
+        add(list: "Drains", summary.drainLines)
+        // The summary shortens this list, because its last line also counts the pods that the plan omits.
+        let pods: [String] = summary.evictedPodLines(at: summary.wasAdmitted ? nil : time, limit: maximumEntries)
+        if !pods.isEmpty {
+            let lines: [String] = pods.map(room.line)
+            lists.append(List(name: "Evicted pods", lines: lines))
+        }
         if summary.changes.count > 1 {
             let harmfulFirst = summary.changes.sorted { $0.impact > $1.impact }
             add(list: "Changes", harmfulFirst.map { "\($0.headline) (\($0.impact.rawValue))" })
@@ -85,7 +94,7 @@ struct EscalationCard: Sendable, Hashable {
     private mutating func add(list name: String, _ entries: [String]) {
         let entries = entries.filter { !$0.isEmpty }
         guard !entries.isEmpty else { return }
-        var lines = entries.prefix(min(max(room.entries, 1), 10)).map(room.line)
+        var lines = entries.prefix(maximumEntries).map(room.line)
         if lines.count < entries.count { lines.append("and \((entries.count - lines.count).groupedText) more") }
         lists.append(List(name: name, lines: lines))
     }

@@ -13,6 +13,8 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case drift = "ShadowChange"
     /// A node that should go stays, and costs.
     case nodesHeld = "NodesHeld"
+    /// The notice before the drain of busy nodes has started.
+    case nodesLeaving = "NodesLeaving"
     /// A budget has reached a percentage of its `alertAt`.
     case budgetAlert = "BudgetAlert"
     case budgetExhausted = "BudgetExhausted"
@@ -33,7 +35,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     var isDroppedWhenOver: Bool {
         switch self {
         case .waitingForApproval, .approvalExpiring, .deadlineNear, .reviewOverdue, .notInForce, .halted,
-            .budgetExhausted, .nodesHeld, .budgetClosing, .poolsClosed, .rolloutPaused:
+            .budgetExhausted, .nodesHeld, .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused:
             true
         case .denied, .breakGlassUsed, .drift, .budgetAlert, .circuitBreakerOpen, .rolledBack, .needsDecision: false
         }
@@ -45,7 +47,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .notInForce, .halted: true
         case .waitingForApproval, .denied, .approvalExpiring, .deadlineNear, .breakGlassUsed, .reviewOverdue,
             .drift, .budgetAlert, .budgetExhausted, .circuitBreakerOpen, .rolledBack, .needsDecision, .nodesHeld,
-            .budgetClosing, .poolsClosed, .rolloutPaused:
+            .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused:
             false
         }
     }
@@ -63,6 +65,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .halted: "Agents are halted"
         case .drift: "A provider was changed without an admission"
         case .nodesHeld: "Nodes that should go stay"
+        case .nodesLeaving: "Busy nodes will be drained"
         case .budgetAlert: "A budget has reached an alert"
         case .budgetExhausted: "A budget is exhausted"
         case .budgetClosing: "A budget is running out"

@@ -105,6 +105,7 @@ private struct ClusterEscalations: Sendable {
         let request = request(metadata, changes: [change], provenance: provenance)
         let matching = routes.filter { $0.policy.mayBeAbout(request) }
         let occasions = resource.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
+        if let pool = resource as? GPUNodePool { return occasions + pool.noticeEscalations(to: matching.map(\.route)) }
         guard let agent = resource as? AgentConfig else { return occasions }
         return occasions + agent.pauseEscalations(to: matching.map(\.route), now: now)
             // A policy's circuit breaker counts the agent's tasks, even if the policy does not match the agent itself.

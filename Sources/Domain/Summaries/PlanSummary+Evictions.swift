@@ -1,0 +1,84 @@
+import InterlockAPI
+import KubeCore
+import Text
+
+extension PlanSummary {
+    /// The running work that one change of a pool stops.
+    package struct Evictions: Sendable, Hashable {
+        /// The name of the change in its task.
+        package var change: String
+        package var pool: String
+        package var planned: PlannedEvictions
+
+        /// `up to 2 busy nodes of pool h100, with up to 16 GPUs in use`.
+        ///
+        /// The numbers are the highest that were seen while the plan waited, so they are upper bounds.
+        package var text: String {
+            guard planned.nodes > 0 else {
+                return planned.unknown == nil
+                    ? "no busy node of pool \(pool)" : "an unknown number of busy nodes of pool \(pool)"
+            }
+            let nodes: String = "up to \(NumberText.count(planned.nodes, "busy node")) of pool \(pool)"
+            guard planned.gpus > 0 else { return nodes }
+            return "\(nodes), with up to \(NumberText.count(planned.gpus, "GPU")) in use"
+        }
+
+        /// Why the listed pods may not be those that are evicted.
+        package var notes: [String] {
+            var notes: [String] = []
+            if planned.isChosenByProvider == true {
+                notes.append("the provider chooses the nodes and drains them without a notice; this is the worst case")
+            }
+            if let reason = planned.unknown {
+                let which: String = planned.pods.isEmpty ? "the pods" : "some pods"
+                notes.append("\(which) are unknown, so their nodes count as busy: \(reason)")
+            } else if planned.nodes > 0, planned.pods.isEmpty, (planned.omittedPods ?? 0) <= 0 {
+                notes.append("no pod was affected at the last check; the numbers are the highest while the plan waited")
+            }
+            return notes
+        }
+    }
+
+    /// The drained nodes of each pool, followed by the notes on them.
+    package var drainLines: [String] {
+        evictions.flatMap { (entry: Evictions) -> [String] in [entry.text] + entry.notes }
+    }
+
+    /// The pods that the plan lists, of all pools.
+    package var evictedPods: [EvictedPod] { evictions.flatMap { $0.planned.pods } }
+
+    /// The number of further pods that the plan does not list.
+    package var omittedPods: Int {
+        evictions.reduce(0) { (sum: Int, entry: Evictions) -> Int in sum &+ max(0, entry.planned.omittedPods ?? 0) }
+    }
+
+    /// `ml/train-0 on node-a: 8 GPUs, running for 3d 4h` for at most `limit` pods, and then `and 3 more`.
+    ///
+    /// - Parameter now: see `runningText(of:at:)`.
+    package func evictedPodLines(at now: Timestamp?, limit: Int = .max) -> [String] {
+        let pods: [EvictedPod] = evictedPods
+        let lines: [String] = pods.prefix(max(0, limit)).map { (pod: EvictedPod) -> String in
+            let gpus: String = NumberText.count(pod.gpus, "GPU")
+            return "\(pod.namespace)/\(pod.name) on \(pod.node): \(gpus), \(Self.runningText(of: pod, at: now))"
+        }
+        let more: Int = omittedPods &+ (pods.count - lines.count)
+        guard more > 0 else { return lines }
+        let last: String = lines.isEmpty ? NumberText.count(more, "unlisted pod") : "and \(more) more"
+        return lines + [last]
+    }
+
+    /// `running for 3d 4h`, or `started at 2026-11-03T10:00:00Z`.
+    ///
+    /// - Parameter now: nil if the pod may have ended since the plan listed it, so that a running time would be wrong.
+    package static func runningText(of pod: EvictedPod, at now: Timestamp?) -> String {
+        guard let start = pod.startedAt else { return "start time unknown" }
+        guard let now, start <= now else { return "started at \(start)" }
+        let seconds: Int64 = (now - start).components.seconds
+        let minutes: Int64 = seconds / 60
+        let hours: Int64 = minutes / 60
+        if minutes == 0 { return "running for \(seconds)s" }
+        if hours == 0 { return "running for \(minutes)m" }
+        if hours < 24 { return "running for \(hours)h \(minutes % 60)m" }
+        return "running for \(hours / 24)d \(hours % 24)h"
+    }
+}

@@ -1,0 +1,44 @@
+import HTML
+import InterlockAPI
+import KubeCore
+import Summaries
+
+/// The busy nodes that a plan drains, and their pods.
+struct EvictionsCard {
+    let summary: PlanSummary
+    /// Nil unless the plan waits: afterwards its pods may have ended, and a running time would be wrong.
+    let now: Timestamp?
+
+    /// Empty for a plan without evictions.
+    var html: HTML {
+        guard !summary.evictions.isEmpty else { return "" }
+        var content: [HTML] = []
+        for entry in summary.evictions {
+            let sentence: String = "Drains \(entry.text)."
+            content.append(HTML("p", [:], HTML("strong", [:], HTML(sentence))))
+            for note in entry.notes {
+                let text: String = "Note: \(note)."
+                content.append(ConsoleParts.notice(.wait, HTML(text)))
+            }
+        }
+        let pods: [EvictedPod] = summary.evictedPods
+        if !pods.isEmpty {
+            let table = ConsoleTable(
+                caption: "Evicted pods",
+                columns: [.title("Pod"), .text("Namespace"), .text("Node"), .number("GPUs"), .short("Time")],
+                rows: pods.map { row($0) })
+            content.append(table.html)
+        }
+        if summary.omittedPods > 0, let more = summary.evictedPodLines(at: now).last {
+            content.append(ConsoleParts.quiet(more))
+        }
+        return ConsoleParts.card("Evictions", id: "evictions", content)
+    }
+
+    private func row(_ pod: EvictedPod) -> [HTML] {
+        let texts: [String] = [
+            pod.name, pod.namespace, pod.node, String(pod.gpus), PlanSummary.runningText(of: pod, at: now),
+        ]
+        return texts.map { (text: String) -> HTML in HTML(text) }
+    }
+}
