@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -26,13 +27,34 @@ struct DeparturesTests {
         return NodePod(["metadata": .object(all), "status": status], budgets: budgets, at: now)
     }
 
+    /// A pod with GPUs that started some hours ago.
+    private static func work(gpus: Int, hours: Int, priority: Int = 0, count: Int = 1) -> NodePods {
+        let pod: JSONValue = [
+            "metadata": ["name": "p", "namespace": "n"],
+            "spec": [
+                "priority": priority.json, "containers": [["resources": ["limits": ["nvidia.com/gpu": gpus.json]]]],
+            ],
+            "status": ["phase": "Running", "startTime": .string((now + .seconds(-3_600 * hours)).description)],
+        ]
+        return .known(Array(repeating: NodePod(pod, budgets: [], at: now), count: count).compactMap(\.self))
+    }
+
+    /// The pool had this size when all machines started.
+    private static func lowered(from size: Int, approving nodes: Set<String> = []) -> RemovalTerms {
+        var terms = RemovalTerms()
+        terms.history.record(from: size, to: 0, at: now)
+        terms.approved = nodes
+        terms.approvedAt = now
+        return terms
+    }
+
     private static let busy = NodePods.known([pod()].compactMap(\.self))
     private static let protected = NodePods.known(
         [pod(["annotations": [KarpenterKey.doNotDisrupt: "true"]])].compactMap(\.self))
 
     private func leaving(
         _ machines: [Fleet.Machine], admitted: Int, pods: [String: NodePods], after earlier: [LeavingNode] = [],
-        isFailing: Bool = false,
+        isFailing: Bool = false, terms: RemovalTerms = Self.lowered(from: 10), at now: Timestamp = Self.now,
         _ change: (inout GPUNodePoolSpec) -> Void = { _ in }
     ) -> [LeavingNode] {
         var spec = CapacityFixture.karpenter { $0.replicas = admitted }.spec
@@ -40,9 +62,7 @@ struct DeparturesTests {
         var fleet = Fleet(machines: machines, removesSurplus: true)
         fleet.isFailing = isFailing
         let departures = Departures(
-            of: fleet, admitted: spec, isTemplateWritten: true,
-            after: earlier,
-            at: Self.now)
+            of: fleet, admitted: spec, terms: terms, isTemplateWritten: true, after: earlier, at: now)
         var read: [String: NodePods] = [:]
         for node in departures.nodesToRead { read[node] = pods[node] ?? .known([]) }
         return departures.leaving(with: read)
@@ -70,6 +90,106 @@ struct DeparturesTests {
         #expect(leaving(machines, admitted: 1, pods: ["b": Self.protected], after: first) == first)
     }
 
+    @Test("the node that loses the least work is drained: by priority, then by GPUs times running time")
+    func leastWork() {
+        let machines = [Self.machine("a"), Self.machine("b")]
+        let sweep = Self.work(gpus: 1, hours: 1, count: 8)
+        #expect(drained(leaving(machines, admitted: 1, pods: ["a": Self.work(gpus: 8, hours: 20), "b": sweep])) == ["b"])
+        let urgent = Self.work(gpus: 1, hours: 0, priority: 1_000)
+        #expect(drained(leaving(machines, admitted: 1, pods: ["a": urgent, "b": sweep])) == ["b"])
+    }
+
+    @Test("a node that was never admitted is drained before an admitted one, and an empty one before both")
+    func neverAdmitted() {
+        var newcomer = Self.machine("a")
+        newcomer.created = Self.now
+        let machines = [newcomer, Self.machine("b")]
+        var pods = ["a": Self.work(gpus: 8, hours: 1, priority: 9), "b": Self.work(gpus: 1, hours: 0)]
+        #expect(drained(leaving(machines, admitted: 1, pods: pods, terms: RemovalTerms())) == ["a"])
+        pods["b"] = nil
+        #expect(drained(leaving(machines, admitted: 1, pods: pods, terms: RemovalTerms())) == ["b"])
+    }
+
+    @Test("only a node that a recent approval listed is drained without the default notice")
+    func approval() {
+        let (machines, pods) = ([Self.machine("a"), Self.machine("b")], ["a": Self.busy, "b": Self.busy])
+        let terms = Self.lowered(from: 2, approving: ["a"])
+        #expect(leaving(machines, admitted: 0, pods: pods, terms: terms).map(\.drainAt) == [Self.now, Self.now + .seconds(900)])
+        let later = Self.now + .seconds(3_600)
+        #expect(leaving(machines, admitted: 0, pods: pods, terms: terms, at: later).first?.drainAt == later + .seconds(900))
+    }
+
+    @Test("a pod that lands on a chosen empty node gets the whole notice")
+    func latePod() {
+        let first = leaving([Self.machine("a")], admitted: 0, pods: [:])
+        #expect(first.map(\.drainAt) == [Self.now])
+        #expect(leaving([Self.machine("a")], admitted: 0, pods: ["a": Self.busy], after: first).map(\.drainAt) == [Self.now + .seconds(900)])
+    }
+
+    @Test("when a notice ends, a node that has become empty is removed instead")
+    func emptiedMeanwhile() {
+        let machines = [Self.machine("a"), Self.machine("b")]
+        let first = leaving(machines, admitted: 1, pods: ["a": Self.busy, "b": Self.protected])
+        #expect(drained(first) == ["a"])
+        #expect(drained(leaving(machines, admitted: 1, pods: ["a": Self.busy], after: first, at: Self.now + .seconds(900))) == ["b"])
+    }
+
+    @Test("a pod that blocks eviction keeps its node after the notice, until the pool's deadline", arguments: [false, true])
+    func blocked(hasDeadline: Bool) {
+        func change(_ spec: inout GPUNodePoolSpec) {
+            spec.removal = NodeRemoval()
+            spec.removal?.deadline = hasDeadline ? .hours(1) : nil
+        }
+        let (machines, pods, end) = ([Self.machine("a")], ["a": Self.protected], Self.now + .seconds(900))
+        let first = leaving(machines, admitted: 0, pods: pods, change)
+        let held = leaving(machines, admitted: 0, pods: pods, after: first, at: end, change)
+        #expect(held.first?.heldBy?.contains("do-not-disrupt") == true)
+        #expect(held.map(\.drainAt) == [hasDeadline ? end + .seconds(3_600) : nil])
+        let released = leaving(machines, admitted: 0, pods: ["a": Self.busy], after: held, at: end + .seconds(60), change)
+        #expect(released.map(\.drainAt) == [end] && released.first?.heldBy == nil)
+    }
+
+    @Test("a notice runs before a foreseen closing, and no node is due while the closing is overdue")
+    func foreseen() {
+        var terms = Self.lowered(from: 1)
+        terms.foreseen = ForeseenEnd(at: Self.now + .seconds(900), size: 0, cause: "the budget runs out")
+        let (machines, pods, end) = ([Self.machine("a")], ["a": Self.busy], Self.now + .seconds(960))
+        let first = leaving(machines, admitted: 1, pods: pods, terms: terms)
+        #expect(first.map(\.drainAt) == [Self.now + .seconds(900)])
+        let overdue = leaving(machines, admitted: 1, pods: pods, after: first, terms: terms, at: end)
+        #expect(overdue.first?.drainAt ?? end > end)
+        #expect(leaving(machines, admitted: 0, pods: pods, after: overdue, at: end).first?.drainAt == first.first?.drainAt)
+    }
+
+    @Test("an idle node leaves although the pool has room for it")
+    func retiring() {
+        var terms = RemovalTerms()
+        terms.retiring = ["b"]
+        #expect(drained(leaving([Self.machine("a"), Self.machine("b")], admitted: 4, pods: [:], terms: terms)) == ["b"])
+    }
+
+    @Test("where the provider chooses the nodes, a plan shows those that lose the most work", arguments: [false, true])
+    func worstCase(isChosenByProvider: Bool) throws {
+        let before = CapacityFixture.karpenter { $0.provider.karpenter?.sizing = isChosenByProvider ? .fixed : .limits }.spec
+        var after = before
+        after.replicas = 2
+        let pods = ["a": Self.work(gpus: 8, hours: 9), "b": Self.work(gpus: 1, hours: 1), "c": NodePods.known([])]
+        let evictions = try #require(EvictionSurvey(from: before, to: after, of: GPUNodePoolStatus()))
+            .evictions(among: ["a", "b", "c"].map { Self.machine($0) }, with: pods, at: Self.now)
+        #expect(evictions?.nodeNames == (isChosenByProvider ? ["a"] : nil))
+        #expect(evictions?.isChosenByProvider == (isChosenByProvider ? true : nil))
+    }
+
+    @Test("a lease of the pool's own counts as the scale-down that follows it, and unknown pods as busy")
+    func ownLease() throws {
+        let before = CapacityFixture.karpenter { $0.provider.karpenter?.sizing = .limits }.spec
+        var after = before
+        after.lease = .minutes(1)
+        let evictions = try #require(EvictionSurvey(from: before, to: after, of: GPUNodePoolStatus()))
+            .evictions(among: ["a", "b", "c"].map { Self.machine($0) }, with: [:], at: Self.now)
+        #expect(evictions?.nodes == 2 && evictions?.gpus == 16 && evictions?.unknown != nil)
+    }
+
     @Test("the empty replacement of a node that Karpenter disrupts is no surplus")
     func replacement() {
         let machines = [Self.machine("old", .beingReplaced), Self.machine("new")]
@@ -91,18 +211,20 @@ struct DeparturesTests {
     func noReplacement() {
         let pods = ["a": Self.busy, "b": Self.busy]
         let rest = [Self.machine("b", .ofEarlierType)]
-        let first = leaving([Self.machine("a", .ofEarlierType)] + rest, admitted: 2, pods: pods)
+        let terms = Self.lowered(from: 2, approving: ["a", "b"])
+        let first = leaving([Self.machine("a", .ofEarlierType)] + rest, admitted: 2, pods: pods, terms: terms)
         #expect(first.map(\.drainAt) == [Self.now, nil])
-        let second = leaving(rest, admitted: 2, pods: pods, after: first)
+        let second = leaving(rest, admitted: 2, pods: pods, after: first, terms: terms)
         #expect(second.map(\.drainAt) == [Self.now + .seconds(30)])
         let stopped = leaving(rest, admitted: 2, pods: pods, after: second, isFailing: true)
         #expect(drained(stopped).isEmpty && stopped.first?.heldBy == "the provider cannot make its replacement")
     }
 
-    @Test("a node whose pods cannot be read is not empty")
+    @Test("a node whose pods cannot be read is not drained")
     func unknownPods() {
         let pods = ["a": NodePods.unknown("forbidden")]
-        #expect(drained(leaving([Self.machine("a")], admitted: 0, pods: pods)) == ["a"])
+        let held = leaving([Self.machine("a")], admitted: 0, pods: pods)
+        #expect(drained(held).isEmpty && held.first?.heldBy == "its pods are unknown (forbidden)")
         let waiting = leaving([Self.machine("a")], admitted: 0, pods: pods) {
             $0.removal = NodeRemoval()
             $0.removal?.busyNodes = .wait

@@ -9,6 +9,47 @@ import Testing
 extension ContractSuite {
     @Suite("Machines of others")
     struct ForeignMachines {
+        @Test("the controller can taint the nodes of GPUNodePools, and change nothing else of any Node")
+        func taints() async throws {
+            try await AdmissionFixture.open { fixture in
+                let sandbox = fixture.sandbox
+                let (own, foreign) = (sandbox.name("own"), sandbox.name("foreign"))
+                let labels: JSONValue = [PoolKey.name: "pool", PoolKey.namespace: .string(sandbox.namespace)]
+                let leaving: JSONValue = ["key": "interlock.dev/leaving", "effect": "NoSchedule"]
+                // A real API server adds this taint to a Node without it.
+                let other: JSONValue = ["key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"]
+                for (name, labels) in [(own, labels), (foreign, [KarpenterKey.nodePool: "theirs"])] {
+                    let metadata: JSONValue = ["name": .string(name), "labels": labels]
+                    _ = try await sandbox.client.create(
+                        .node,
+                        object: ["apiVersion": "v1", "kind": "Node", "metadata": metadata, "spec": ["taints": [other]]])
+                }
+                let policy = "interlock-controller-nodes"
+                let onlyTaint = ExpectedResponse.denied(
+                    policy, "the controller may change only the NoSchedule taint interlock.dev/leaving of a Node")
+                let evicting: JSONValue = ["key": "interlock.dev/leaving", "effect": "NoExecute"]
+                let rows: [(String, String, [JSONValue], JSONValue, ExpectedResponse)] = [
+                    ("a taint", own, [leaving], [:], .allowed()),
+                    (
+                        "another's node", foreign, [leaving], [:],
+                        .denied(policy, "the controller may taint only the nodes of GPUNodePools")
+                    ),
+                    ("a taint that evicts", own, [evicting], [:], onlyTaint),
+                    ("another taint", own, [["key": "x", "effect": "NoSchedule"]], [:], onlyTaint),
+                    ("a cordon", own, [], ["spec": ["unschedulable": true]], onlyTaint),
+                    ("it adopts a node", foreign, [], ["metadata": ["labels": labels]], onlyTaint),
+                ]
+                for (title, node, added, rest, response) in rows {
+                    // The node lifecycle controller of a real cluster changes taints, too.
+                    let taints = try await sandbox.client.get(.node, name: node)[path: "spec", "taints"]?.arrayValue ?? []
+                    let kept = taints.filter { $0["key"] != leaving["key"] }
+                    let patch = rest.merging(patch: added.isEmpty ? [:] : ["spec": ["taints": .array(kept + added)]])
+                    try await fixture.check(AdmissionRow(title, .controller, .merge(.node, node, patch), response))
+                }
+                for name in [own, foreign] { try await sandbox.client.delete(.node, name: name) }
+            }
+        }
+
         @Test("the controller can delete the NodeClaims and NodePools of GPUNodePools, and no others")
         func deletion() async throws {
             try await AdmissionFixture.open { fixture in

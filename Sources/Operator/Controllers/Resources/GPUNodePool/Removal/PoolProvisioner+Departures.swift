@@ -46,11 +46,16 @@ extension PoolProvisioner {
     }
 
     private static let podInterval: Duration = .seconds(10)
+    private static let idlenessLife: Duration = .seconds(300)
 
     /// What the pool's history, its leases, and the enforced policies that match it mean for its nodes.
     var removalTerms: RemovalTerms {
         let (cluster, metadata) = (providers.context.cluster, pool.metadata)
         var terms = RemovalTerms(of: pool.status)
+        // After a downtime, the nodes may have been in use for long.
+        if let idle = pool.status.idle, idle.observedAt.map({ now - $0 <= Self.idlenessLife }) == true {
+            terms.retiring = Set(idle.retiring)
+        }
         var ends = [pool.status.endOfLeases(at: now)]
         let labels = cluster.labels(ofNamespace: metadata.namespace)
         for policy in cluster.policySetNow.policies where policy.enforcement == .enforce {

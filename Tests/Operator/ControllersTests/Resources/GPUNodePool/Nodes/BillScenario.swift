@@ -178,12 +178,13 @@ final class BillScenario: Sendable {
     /// The most machines that were not leaving at any time.
     func mostStaying() -> Int { takeLaunches().map { $0.count { !$0.isLeaving } }.max() ?? 0 }
 
-    func addPod(_ name: String, on node: String, isProtected: Bool = false) async throws {
+    func addPod(_ name: String, on node: String, gpus: Int = 0, isProtected: Bool = false) async throws {
         let annotations: JSONValue = isProtected ? ["karpenter.sh/do-not-disrupt": "true"] : [:]
+        let resources: JSONValue = gpus > 0 ? ["limits": ["nvidia.com/gpu": .string("\(gpus)")]] : [:]
         let pod: JSONValue = [
             "apiVersion": "v1", "kind": "Pod",
             "metadata": ["name": .string(name), "labels": ["app": .string(name)], "annotations": annotations],
-            "spec": ["nodeName": .string(node), "containers": [["name": "main", "image": "work"]]],
+            "spec": ["nodeName": .string(node), "containers": [["name": "main", "image": "work", "resources": resources]]],
         ]
         _ = try await cluster.access.create(.pod, in: Scenario.namespace, pod)
         _ = try await cluster.access.merge(

@@ -22,7 +22,10 @@ struct NodeRemovalTests {
             for (index, pods) in [0, 1, 3, 2].enumerated() {
                 for pod in 0..<pods { try await bill.addPod("pod-\(index)-\(pod)", on: nodes[index]) }
             }
-            try await bill.cluster.expectPhase(.succeeded, of: try await bill.ask("shrink", for: ["replicas": 2]).key)
+            let task = try await bill.ask("shrink", for: ["replicas": 2])
+            try await bill.expect("give notice") { $0.nodes == 3 && $0.leaving.contains { $0.noticeUntil != nil } }
+            try await bill.scenario.skip(.seconds(901))
+            try await bill.cluster.expectPhase(.succeeded, of: task.key)
             try await bill.expectNodes(2)
             #expect(try await bill.machines().map(\.name) == [nodes[2], nodes[3]])
             let note = try await bill.cluster.expectEvent("NodesRemoved", about: GPUNodePool.self, bill.key("gpus"))
@@ -44,18 +47,16 @@ struct NodeRemovalTests {
             ]
             _ = try await bill.cluster.access.create(.podDisruptionBudget, in: Scenario.namespace, budget)
             try await bill.cluster.edit(GPUNodePool.self, bill.key("gpus"), ["spec": ["floor": 0]])
+            try await bill.expect("give notice") { $0.leaving.first?.noticeUntil != nil }
+            try await bill.scenario.skip(.seconds(901))
             let status = try await bill.expect("be held") { $0.conditions[ConditionType.nodesHeld] != nil }
             let reason = "PodDisruptionBudget keep allows no eviction of pod checkout-prod/server"
             #expect(status.leaving.map(\.heldBy) == [reason])
-            #expect(status.message?.hasSuffix("node \(node) stays and costs: \(reason)") == true)
+            #expect(try await bill.machines().map(\.isLeaving) == [false])
+            #expect(status.message?.hasSuffix("node \(node) stays and costs 72.00 USD per hour: \(reason)") == true)
             #expect(status.conditions[ConditionType.ready]?.reason == "Draining")
             #expect(status.hourlyCost == .whole(72) && status.admittedHourlyCost == .zero)
-            // The draining node takes no place, so it counts also in its own pool.
-            for pool in ["other", "gpus"] {
-                #expect(
-                    try await bill.ask("to-\(pool)", for: ["replicas": 1], in: pool).status.verdict?.decision == .deny)
-                try await bill.delete(AgentTask.kind, "to-\(pool)")
-            }
+            #expect(try await bill.ask("more", for: ["replicas": 1], in: "other").status.verdict?.decision == .deny)
             let pool = try #require(try await bill.cluster.read(GPUNodePool.self, bill.key("gpus")))
             let destination = EscalationDestination(source: .url("https://pager.example/hook"), format: .interlock)
             let route = EscalationRoute(policy: "guard", destination: destination, after: .seconds(900))
@@ -63,6 +64,7 @@ struct NodeRemovalTests {
             #expect(occasion.escalation.reason == .nodesHeld && occasion.escalation.message.contains(reason))
             #expect(occasion.receivers.values.map { $0.due - occasion.escalation.time } == [.seconds(120)])
             try await bill.delete(.podDisruptionBudget, "keep")
+            try await bill.scenario.skip(.seconds(11))
             let end = try await bill.expectNodes(0)
             #expect(end.conditions[ConditionType.nodesHeld] == nil && end.leaving.isEmpty)
         }
