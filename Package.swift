@@ -301,7 +301,8 @@ let package = Package(
             "InterlockAPITests", ["InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "YAML"]),
         Layer.domain.tests("SummariesTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries", "YAML"]),
         Layer.domain.tests("MachinesTests", ["InterlockAPI", "JSON", "Machines", "RepositoryRoot", "Seeds"]),
-        Layer.domain.tests("ProvidersTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "RepositoryRoot", "Seeds"]),
+        Layer.domain.tests(
+            "ProvidersTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "RepositoryRoot", "Seeds"]),
         Layer.domain.tests(
             "TerraformTests", ["InterlockAPI", "JSON", "Machines", "Seeds", "Terraform"],
             exclude: ["Fixtures"]),
@@ -377,7 +378,12 @@ let package = Package(
             ]),
         Layer.system.tests(
             "Contract",
-            ["CEL", "Controllers", "Cryptography", "DevCluster", "Gate", "HTTPServer", "InterlockAgentTools", "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Kueue", "MCP", "Programs", "Providers", "RepositoryRoot", "Seeds", "YAML", log]),
+            [
+                "CEL", "Controllers", "Cryptography", "DevCluster", "Gate", "HTTPServer", "InterlockAgentTools",
+                "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockTestKit", "JSON", "KubeClient",
+                "KubeCore", "KubeRuntime", "Kueue", "MCP", "Programs", "Providers", "RepositoryRoot", "Seeds", "YAML",
+                log,
+            ]),
         Layer.system.tests(
             "Faults",
             [

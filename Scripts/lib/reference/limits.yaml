@@ -235,10 +235,10 @@ Requests to Interlock:
 
 Pools:
 - what: surplus nodes that are chosen at once
-  source: [Departures.swift, 'maximumChosen = ']
+  source: [Departures.swift, 'maximumChosen: Int = ']
   past: the next ones follow when these drain
 - what: other leaving nodes whose pods are read at once
-  source: [Departures.swift, 'maximumWatched = ']
+  source: [Departures.swift, 'maximumWatched: Int = ']
   past: the next ones follow when these are gone
 
 Responses to Interlock:

@@ -98,10 +98,11 @@ public struct GPUNodePoolSpec: SchemaObject {
             "lease", \.lease, "How long the pool lasts after Interlock admitted it. Then it scales down to its floor."),
         .optional(
             "retireAfterIdle", \.retireAfterIdle,
-            "The pool scales down to its floor after its GPUs were idle for this time. GPUs without metrics are not idle."
+            "The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle."
         ),
         .optional(
-            "removal", \.removal, "How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice."),
+            "removal", \.removal,
+            "How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice."),
         .required("provider", \.provider, "Provider that makes the nodes. Set exactly one member."),
     ]
 

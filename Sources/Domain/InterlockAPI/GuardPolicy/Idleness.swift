@@ -11,7 +11,7 @@ public struct Idleness: SchemaObject {
     public static let fields: [Field<Self>] = [
         .optional(
             "retireAfter", \.retireAfter,
-            "Pools scale down to their floor after their GPUs were idle for this time. If a pool has its own retireAfterIdle, the shorter time applies."
+            "Pools lose their nodes above the floor after their GPUs were idle for this time. Autoscaled pools keep their size. If a pool has its own retireAfterIdle, the shorter time applies."
         ),
         .optional(
             "query", \.query,

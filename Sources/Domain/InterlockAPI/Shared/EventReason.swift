@@ -44,7 +44,7 @@ public enum EventReason {
     public static let scaledDown = "Restrained"
     /// Normal on a pool: a budget had closed the pool, and the pool has its admitted size again.
     public static let reopened: String = "Reopened"
-    /// Normal on a pool: a node will be drained. Each pod of the node gets this event as a warning.
+    /// Normal on a pool: a node will be drained. Each pod of the node gets this event as a warning, when its notice starts.
     public static let nodeLeaving = "NodeLeaving"
     /// Warning on a pool: a node that should go stays. The message names what keeps it.
     public static let nodesHeld = "NodesHeld"

@@ -94,7 +94,8 @@ struct DeparturesTests {
     func leastWork() {
         let machines = [Self.machine("a"), Self.machine("b")]
         let sweep = Self.work(gpus: 1, hours: 1, count: 8)
-        #expect(drained(leaving(machines, admitted: 1, pods: ["a": Self.work(gpus: 8, hours: 20), "b": sweep])) == ["b"])
+        #expect(
+            drained(leaving(machines, admitted: 1, pods: ["a": Self.work(gpus: 8, hours: 20), "b": sweep])) == ["b"])
         let urgent = Self.work(gpus: 1, hours: 0, priority: 1_000)
         #expect(drained(leaving(machines, admitted: 1, pods: ["a": urgent, "b": sweep])) == ["b"])
     }
@@ -114,16 +115,23 @@ struct DeparturesTests {
     func approval() {
         let (machines, pods) = ([Self.machine("a"), Self.machine("b")], ["a": Self.busy, "b": Self.busy])
         let terms = Self.lowered(from: 2, approving: ["a"])
-        #expect(leaving(machines, admitted: 0, pods: pods, terms: terms).map(\.drainAt) == [Self.now, Self.now + .seconds(900)])
+        #expect(
+            leaving(machines, admitted: 0, pods: pods, terms: terms).map(\.drainAt) == [
+                Self.now, Self.now + .seconds(900),
+            ])
         let later = Self.now + .seconds(3_600)
-        #expect(leaving(machines, admitted: 0, pods: pods, terms: terms, at: later).first?.drainAt == later + .seconds(900))
+        #expect(
+            leaving(machines, admitted: 0, pods: pods, terms: terms, at: later).first?.drainAt == later + .seconds(900))
     }
 
     @Test("a pod that lands on a chosen empty node gets the whole notice")
     func latePod() {
         let first = leaving([Self.machine("a")], admitted: 0, pods: [:])
         #expect(first.map(\.drainAt) == [Self.now])
-        #expect(leaving([Self.machine("a")], admitted: 0, pods: ["a": Self.busy], after: first).map(\.drainAt) == [Self.now + .seconds(900)])
+        #expect(
+            leaving([Self.machine("a")], admitted: 0, pods: ["a": Self.busy], after: first).map(\.drainAt) == [
+                Self.now + .seconds(900)
+            ])
     }
 
     @Test("when a notice ends, a node that has become empty is removed instead")
@@ -131,10 +139,14 @@ struct DeparturesTests {
         let machines = [Self.machine("a"), Self.machine("b")]
         let first = leaving(machines, admitted: 1, pods: ["a": Self.busy, "b": Self.protected])
         #expect(drained(first) == ["a"])
-        #expect(drained(leaving(machines, admitted: 1, pods: ["a": Self.busy], after: first, at: Self.now + .seconds(900))) == ["b"])
+        #expect(
+            drained(leaving(machines, admitted: 1, pods: ["a": Self.busy], after: first, at: Self.now + .seconds(900)))
+                == ["b"])
     }
 
-    @Test("a pod that blocks eviction keeps its node after the notice, until the pool's deadline", arguments: [false, true])
+    @Test(
+        "a pod that blocks eviction keeps its node after the notice, until the pool's deadline",
+        arguments: [false, true])
     func blocked(hasDeadline: Bool) {
         func change(_ spec: inout GPUNodePoolSpec) {
             spec.removal = NodeRemoval()
@@ -145,7 +157,8 @@ struct DeparturesTests {
         let held = leaving(machines, admitted: 0, pods: pods, after: first, at: end, change)
         #expect(held.first?.heldBy?.contains("do-not-disrupt") == true)
         #expect(held.map(\.drainAt) == [hasDeadline ? end + .seconds(3_600) : nil])
-        let released = leaving(machines, admitted: 0, pods: ["a": Self.busy], after: held, at: end + .seconds(60), change)
+        let released = leaving(
+            machines, admitted: 0, pods: ["a": Self.busy], after: held, at: end + .seconds(60), change)
         #expect(released.map(\.drainAt) == [end] && released.first?.heldBy == nil)
     }
 
@@ -158,19 +171,22 @@ struct DeparturesTests {
         #expect(first.map(\.drainAt) == [Self.now + .seconds(900)])
         let overdue = leaving(machines, admitted: 1, pods: pods, after: first, terms: terms, at: end)
         #expect(overdue.first?.drainAt ?? end > end)
-        #expect(leaving(machines, admitted: 0, pods: pods, after: overdue, at: end).first?.drainAt == first.first?.drainAt)
+        #expect(
+            leaving(machines, admitted: 0, pods: pods, after: overdue, at: end).first?.drainAt == first.first?.drainAt)
     }
 
     @Test("an idle node leaves although the pool has room for it")
     func retiring() {
         var terms = RemovalTerms()
         terms.retiring = ["b"]
-        #expect(drained(leaving([Self.machine("a"), Self.machine("b")], admitted: 4, pods: [:], terms: terms)) == ["b"])
+        #expect(
+            drained(leaving([Self.machine("a"), Self.machine("b")], admitted: 4, pods: [:], terms: terms)) == ["b"])
     }
 
     @Test("where the provider chooses the nodes, a plan shows those that lose the most work", arguments: [false, true])
     func worstCase(isChosenByProvider: Bool) throws {
-        let before = CapacityFixture.karpenter { $0.provider.karpenter?.sizing = isChosenByProvider ? .fixed : .limits }.spec
+        let before = CapacityFixture.karpenter { $0.provider.karpenter?.sizing = isChosenByProvider ? .fixed : .limits }
+            .spec
         var after = before
         after.replicas = 2
         let pods = ["a": Self.work(gpus: 8, hours: 9), "b": Self.work(gpus: 1, hours: 1), "c": NodePods.known([])]

@@ -149,7 +149,9 @@ private struct RemovalWorld {
             nodes[index].notice = nodes[index].notice ?? (now, length)
         }
         let deleted = status.leaving.filter { due.contains($0.uid) && $0.drainAt.map { $0 <= now } ?? false }
-        for node in nodes where deleted.contains(where: { $0.uid == node.machine.uid }) { try check(drainOf: node, seed) }
+        for node in nodes where deleted.contains(where: { $0.uid == node.machine.uid }) {
+            try check(drainOf: node, seed)
+        }
         nodes.removeAll { node in deleted.contains { $0.uid == node.machine.uid } }
         #expect(deleted.isEmpty || nodes.count >= size, "only the surplus is removed; \(seed)")
         checkOvershoot(hasDeleted: !deleted.isEmpty, seed)

@@ -41,7 +41,8 @@ extension ContractSuite {
                 ]
                 for (title, node, added, rest, response) in rows {
                     // The node lifecycle controller of a real cluster changes taints, too.
-                    let taints = try await sandbox.client.get(.node, name: node)[path: "spec", "taints"]?.arrayValue ?? []
+                    let taints =
+                        try await sandbox.client.get(.node, name: node)[path: "spec", "taints"]?.arrayValue ?? []
                     let kept = taints.filter { $0["key"] != leaving["key"] }
                     let patch = rest.merging(patch: added.isEmpty ? [:] : ["spec": ["taints": .array(kept + added)]])
                     try await fixture.check(AdmissionRow(title, .controller, .merge(.node, node, patch), response))

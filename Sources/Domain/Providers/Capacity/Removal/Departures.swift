@@ -50,10 +50,12 @@ package struct Departures: Sendable {
     /// The nodes that should leave. Those with a `drainAt` that has passed must be deleted.
     package func leaving(with pods: [String: NodePods]) -> [LeavingNode] {
         let lease = terms.leasedSince.map { (since: $0, sizeAfter: lowestSize) }
-        let ranked = RemovalOrder(staying, admitted: spec.desiredReplicas, history: terms.history, lease: lease, at: now)
-            .sorted(
-                with: pods, settled: Set(staying.filter(isSettled).map(\.uid)),
-                preferred: Set(staying.filter(wasChosen).map(\.uid)))
+        let ranked = RemovalOrder(
+            staying, admitted: spec.desiredReplicas, history: terms.history, lease: lease, at: now
+        )
+        .sorted(
+            with: pods, settled: Set(staying.filter(isSettled).map(\.uid)),
+            preferred: Set(staying.filter(wasChosen).map(\.uid)))
         var leaving = Array(chosen(among: ranked, pods).prefix(Self.maximumChosen))
         var isNext = leaving.isEmpty && isCalm
         let others = Set(watched.map(\.uid)).subtracting(leaving.map(\.uid))

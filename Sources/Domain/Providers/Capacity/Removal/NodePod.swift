@@ -87,7 +87,9 @@ public enum NodePods: Sendable, Hashable {
     func loss(at now: Timestamp) -> [Int] {
         guard case .known(let pods) = self else { return [.max, .max, .max, .max] }
         let users = pods.filter { $0.gpus > 0 }
-        let work = users.reduce(Int128(0)) { $0 + Int128($1.gpus) * Int128(max(0, (now - ($1.started ?? now)).components.seconds)) }
+        let work = users.reduce(Int128(0)) {
+            $0 + Int128($1.gpus) * Int128(max(0, (now - ($1.started ?? now)).components.seconds))
+        }
         return [users.map(\.priority).max() ?? .min, Int(clamping: work), users.reduce(0) { $0 + $1.gpus }, pods.count]
     }
 

@@ -19,7 +19,8 @@ extension ControllerContext {
                     if budgets[namespace] == nil {
                         budgets[namespace] = try await client.list(.podDisruptionBudget, in: namespace, labelled: nil)
                     }
-                    pods += [NodePod(pod, budgets: budgets[namespace] ?? [], prices: prices, at: now)].compactMap(\.self)
+                    pods += [NodePod(pod, budgets: budgets[namespace] ?? [], prices: prices, at: now)].compactMap(
+                        \.self)
                 }
                 found[node] = .known(pods)
             } catch let answer as Status where (400..<429).contains(answer.code) {

@@ -15,7 +15,7 @@ public struct NodePoolReference: SchemaObject {
             .maximumLength(253)),
         .collection(
             "notSold", \.notSold,
-            "Instance types that the template allows, and that have no price because the cloud does not sell them in the region. A node of one is drift.",
+            "Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift.",
             .maximumItems(256), .setItems, .eachItem([.minimumLength(1), .maximumLength(63)])),
     ]
 }

@@ -10,7 +10,7 @@ enum LeavingEvents {
         let chosen = after.leaving.filter { $0.isChosen && $0.drainAt != nil && !announced.contains($0.uid) }
         if let last = chosen.compactMap(\.drainAt).max(), let cause = chosen.first?.cause {
             let note = "drained at \(last.withoutFraction): \(names(of: chosen)); \(cause)"
-            events.append(ResourceEvent(EventReason.nodeLeaving, note, isWarning: chosen.contains { $0.podCount != nil }))
+            events.append(ResourceEvent(EventReason.nodeLeaving, note))
         }
         if let held = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {
             events.append(ResourceEvent(EventReason.nodesHeld, held.message, isWarning: true))
@@ -33,8 +33,8 @@ extension GPUNodePoolStatus {
     /// Whether nodes that the pool gave up still exist. The provider's routine replacements count only if they are held.
     var isRemovingNodes: Bool {
         leaving.contains {
- $0.reason == .surplus && $0.admittedUntil == nil || $0.reason == .draining && $0.heldBy != nil
-}
+            $0.reason == .surplus && $0.admittedUntil == nil || $0.reason == .draining && $0.heldBy != nil
+        }
     }
 
     /// What keeps nodes that should go; nil if nothing does.

@@ -81,7 +81,8 @@ extension PoolProvisioner {
     private func price(_ leaving: inout [LeavingNode], _ observed: CapacityObservation) {
         guard !leaving.isEmpty else { return }
         let prices = providers.context.cluster.prices(at: now)
-        let machines = Dictionary(provider.machines(of: admitted, observed: observed).map { ($0.uid, $0) }) { first, _ in
+        let machines = Dictionary(provider.machines(of: admitted, observed: observed).map { ($0.uid, $0) }) {
+            first, _ in
             first
         }
         for index in leaving.indices {

@@ -184,7 +184,9 @@ final class BillScenario: Sendable {
         let pod: JSONValue = [
             "apiVersion": "v1", "kind": "Pod",
             "metadata": ["name": .string(name), "labels": ["app": .string(name)], "annotations": annotations],
-            "spec": ["nodeName": .string(node), "containers": [["name": "main", "image": "work", "resources": resources]]],
+            "spec": [
+                "nodeName": .string(node), "containers": [["name": "main", "image": "work", "resources": resources]],
+            ],
         ]
         _ = try await cluster.access.create(.pod, in: Scenario.namespace, pod)
         _ = try await cluster.access.merge(

@@ -85,7 +85,8 @@ struct RunningWorkTests {
     func rule() async throws {
         try await Self.run { bill, _ in
             let rule: JSONValue = [
-                "name": "keep-training", "expression": .string("!('\(Scenario.namespace)' in plan.evictions.namespaces)"),
+                "name": "keep-training",
+                "expression": .string("!('\(Scenario.namespace)' in plan.evictions.namespaces)"),
             ]
             try await bill.cluster.edit(GuardPolicy.self, ObjectKey(name: "guard"), ["spec": ["validations": [rule]]])
             let task = try await bill.ask("trim", for: ["replicas": 1])
@@ -120,7 +121,8 @@ struct RunningWorkTests {
             try await Self.setBudget("1", bill)
             let closed = try await bill.expect("give notice") { $0.leaving.count { $0.noticeUntil != nil } == 2 }
             #expect(closed.replicas == 0 || closed.leaving.allSatisfy { $0.admittedUntil != nil })
-            #expect(closed.leaving.allSatisfy { $0.noticeUntil.map { [since = $0.since] in $0 - since } == .seconds(900) })
+            #expect(
+                closed.leaving.allSatisfy { $0.noticeUntil.map { [since = $0.since] in $0 - since } == .seconds(900) })
             for node in nodes { try await Self.expectTaint(true, on: node, bill) }
             try await Self.setBudget("1000000", bill)
             try await bill.expect("open") { $0.replicas == 2 && $0.leaving.isEmpty }
