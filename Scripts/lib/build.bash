@@ -22,8 +22,8 @@ if [ -L .build ]; then
     touch "$BUILD_FOLDER" # Its age is the time since its last use.
 fi
 
-# The index is for editors, which make their own; a build takes a quarter longer with it.
-BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" --disable-index-store --disable-default-traits)
+# SwiftPM cannot link tests without an index, but it needs none of the system's modules.
+BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" -Xswiftc -index-ignore-system-modules --disable-default-traits)
 
 # The folder with the programs that were built: the link that a build leaves, because SwiftPM takes a second to say it.
 PROGRAMS_FOLDER=$BUILD_FOLDER/debug
