@@ -769,6 +769,72 @@ spec:
                           description: 'For a workload with GPUs: their number after the change, if it is known.'
                           type: integer
                           format: int64
+                        evictions:
+                          description: 'For a pool: the busy nodes that the change drains, and their pods.'
+                          type: object
+                          properties:
+                            nodes:
+                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              type: integer
+                              format: int64
+                            gpus:
+                              description: GPUs that their pods request. If the pods are unknown, all GPUs of these nodes.
+                              type: integer
+                              format: int64
+                            nodeNames:
+                              description: Busy nodes that would be drained now.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            namespaces:
+                              description: Namespaces of the pods on these nodes.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            pods:
+                              description: Pods on these nodes, starting with those that lose the most work.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  namespace:
+                                    description: Namespace of the pod.
+                                    type: string
+                                  name:
+                                    description: Name of the pod.
+                                    type: string
+                                  node:
+                                    description: Node on which it runs.
+                                    type: string
+                                  gpus:
+                                    description: Accelerators that it requests.
+                                    type: integer
+                                    format: int64
+                                  startedAt:
+                                    description: When it started.
+                                    type: string
+                                    format: date-time
+                                required:
+                                - namespace
+                                - name
+                                - node
+                                - gpus
+                              x-kubernetes-list-type: atomic
+                            omittedPods:
+                              description: Number of further pods that are not listed.
+                              type: integer
+                              format: int64
+                            providerChooses:
+                              description: True if the provider chooses the nodes and drains them without a notice. The plan then shows the worst case.
+                              type: boolean
+                            unknown:
+                              description: Why the pods are unknown. A node with unknown pods counts as busy.
+                              type: string
+                          required:
+                          - nodes
+                          - gpus
                         unlisted:
                           description: Fields that make the impact High, because they are not known to be harmless.
                           type: array
@@ -2845,7 +2911,7 @@ spec:
                 type: object
                 properties:
                   retireAfter:
-                    description: Pools scale down to their floor after their GPUs were idle for this time. If a pool has its own retireAfterIdle, the shorter time applies.
+                    description: Pools lose their nodes above the floor after their GPUs were idle for this time. Autoscaled pools keep their size. If a pool has its own retireAfterIdle, the shorter time applies.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
@@ -4158,14 +4224,14 @@ spec:
                 - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                   message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
               retireAfterIdle:
-                description: The pool scales down to its floor after its GPUs were idle for this time. GPUs without metrics are not idle.
+                description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                   message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
               removal:
-                description: 'How nodes go that are no longer admitted. Default: they are drained at once.'
+                description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                 type: object
                 properties:
                   busyNodes:
@@ -4176,7 +4242,14 @@ spec:
                     - Wait
                     default: Drain
                   notice:
-                    description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: no time.'
+                    description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: 15m, or none for a node that an approved plan listed.'
+                    type: string
+                    maxLength: 32
+                    x-kubernetes-validations:
+                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                  deadline:
+                    description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
@@ -4375,7 +4448,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                       notSold:
-                        description: 'Instance types that the template allows, and that have no price because the cloud does not sell them in the region. A node of one is drift. Maximum: 256 entries.'
+                        description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
                         type: array
                         items:
                           type: string
@@ -4591,14 +4664,14 @@ spec:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                   retireAfterIdle:
-                    description: The pool scales down to its floor after its GPUs were idle for this time. GPUs without metrics are not idle.
+                    description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                   removal:
-                    description: 'How nodes go that are no longer admitted. Default: they are drained at once.'
+                    description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
                     properties:
                       busyNodes:
@@ -4609,7 +4682,14 @@ spec:
                         - Wait
                         default: Drain
                       notice:
-                        description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: no time.'
+                        description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: 15m, or none for a node that an approved plan listed.'
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      deadline:
+                        description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -4808,7 +4888,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           notSold:
-                            description: 'Instance types that the template allows, and that have no price because the cloud does not sell them in the region. A node of one is drift. Maximum: 256 entries.'
+                            description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
                             type: array
                             items:
                               type: string
@@ -5016,14 +5096,14 @@ spec:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                   retireAfterIdle:
-                    description: The pool scales down to its floor after its GPUs were idle for this time. GPUs without metrics are not idle.
+                    description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
                       message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                   removal:
-                    description: 'How nodes go that are no longer admitted. Default: they are drained at once.'
+                    description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
                     properties:
                       busyNodes:
@@ -5034,7 +5114,14 @@ spec:
                         - Wait
                         default: Drain
                       notice:
-                        description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: no time.'
+                        description: 'How long pods keep running after the event NodeLeaving, before their node is drained. Default: 15m, or none for a node that an approved plan listed.'
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      deadline:
+                        description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -5233,7 +5320,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           notSold:
-                            description: 'Instance types that the template allows, and that have no price because the cloud does not sell them in the region. A node of one is drift. Maximum: 256 entries.'
+                            description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
                             type: array
                             items:
                               type: string
@@ -5318,6 +5405,12 @@ spec:
                   approved:
                     description: True if a person approved the plan.
                     type: boolean
+                  drains:
+                    description: 'For a pool: busy nodes that the approved plan listed. They are drained without the default notice.'
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
                   generation:
                     description: Generation of the admitted spec.
                     type: integer
@@ -5410,6 +5503,32 @@ spec:
                     heldBy:
                       description: What keeps it, such as a pod that cannot be evicted.
                       type: string
+                    cause:
+                      description: Why Interlock removes it, and how to keep it.
+                      type: string
+                    admittedUntil:
+                      description: 'Set while the node is still admitted: when its lease ends, or when its budget expects to close the pool.'
+                      type: string
+                      format: date-time
+                    noticeUntil:
+                      description: When the notice that its pods received ends.
+                      type: string
+                      format: date-time
+                    pods:
+                      description: Pods that a drain evicts, as namespace/name. At most 8 are listed.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                    podCount:
+                      description: Number of all these pods. Empty if there are none, or they are unknown.
+                      type: integer
+                      format: int64
+                    hourlyCost:
+                      description: Hourly cost of the node.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
                   required:
                   - name
                   - uid
@@ -5533,6 +5652,10 @@ spec:
                       description: Size after the change.
                       type: integer
                       format: int64
+                    leasedSince:
+                      description: 'If the end of a lease lowered the size: when that lease started.'
+                      type: string
+                      format: date-time
                   required:
                   - from
                   - to
@@ -5617,6 +5740,11 @@ spec:
                   message:
                     description: Result of the last check.
                     type: string
+                  retiring:
+                    description: UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change.
+                    type: array
+                    items:
+                      type: string
               hourlyCost:
                 description: Hourly cost of the existing nodes, each at its own price. Without a provider, of the admitted nodes.
                 type: string
@@ -5738,6 +5866,72 @@ spec:
                           description: 'For a workload with GPUs: their number after the change, if it is known.'
                           type: integer
                           format: int64
+                        evictions:
+                          description: 'For a pool: the busy nodes that the change drains, and their pods.'
+                          type: object
+                          properties:
+                            nodes:
+                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              type: integer
+                              format: int64
+                            gpus:
+                              description: GPUs that their pods request. If the pods are unknown, all GPUs of these nodes.
+                              type: integer
+                              format: int64
+                            nodeNames:
+                              description: Busy nodes that would be drained now.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            namespaces:
+                              description: Namespaces of the pods on these nodes.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            pods:
+                              description: Pods on these nodes, starting with those that lose the most work.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  namespace:
+                                    description: Namespace of the pod.
+                                    type: string
+                                  name:
+                                    description: Name of the pod.
+                                    type: string
+                                  node:
+                                    description: Node on which it runs.
+                                    type: string
+                                  gpus:
+                                    description: Accelerators that it requests.
+                                    type: integer
+                                    format: int64
+                                  startedAt:
+                                    description: When it started.
+                                    type: string
+                                    format: date-time
+                                required:
+                                - namespace
+                                - name
+                                - node
+                                - gpus
+                              x-kubernetes-list-type: atomic
+                            omittedPods:
+                              description: Number of further pods that are not listed.
+                              type: integer
+                              format: int64
+                            providerChooses:
+                              description: True if the provider chooses the nodes and drains them without a notice. The plan then shows the worst case.
+                              type: boolean
+                            unknown:
+                              description: Why the pods are unknown. A node with unknown pods counts as busy.
+                              type: string
+                          required:
+                          - nodes
+                          - gpus
                         unlisted:
                           description: Fields that make the impact High, because they are not known to be harmless.
                           type: array
@@ -7240,6 +7434,12 @@ spec:
                   approved:
                     description: True if a person approved the plan.
                     type: boolean
+                  drains:
+                    description: 'For a pool: busy nodes that the approved plan listed. They are drained without the default notice.'
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
                   generation:
                     description: Generation of the admitted spec.
                     type: integer
@@ -8127,6 +8327,72 @@ spec:
                           description: 'For a workload with GPUs: their number after the change, if it is known.'
                           type: integer
                           format: int64
+                        evictions:
+                          description: 'For a pool: the busy nodes that the change drains, and their pods.'
+                          type: object
+                          properties:
+                            nodes:
+                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              type: integer
+                              format: int64
+                            gpus:
+                              description: GPUs that their pods request. If the pods are unknown, all GPUs of these nodes.
+                              type: integer
+                              format: int64
+                            nodeNames:
+                              description: Busy nodes that would be drained now.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            namespaces:
+                              description: Namespaces of the pods on these nodes.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            pods:
+                              description: Pods on these nodes, starting with those that lose the most work.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  namespace:
+                                    description: Namespace of the pod.
+                                    type: string
+                                  name:
+                                    description: Name of the pod.
+                                    type: string
+                                  node:
+                                    description: Node on which it runs.
+                                    type: string
+                                  gpus:
+                                    description: Accelerators that it requests.
+                                    type: integer
+                                    format: int64
+                                  startedAt:
+                                    description: When it started.
+                                    type: string
+                                    format: date-time
+                                required:
+                                - namespace
+                                - name
+                                - node
+                                - gpus
+                              x-kubernetes-list-type: atomic
+                            omittedPods:
+                              description: Number of further pods that are not listed.
+                              type: integer
+                              format: int64
+                            providerChooses:
+                              description: True if the provider chooses the nodes and drains them without a notice. The plan then shows the worst case.
+                              type: boolean
+                            unknown:
+                              description: Why the pods are unknown. A node with unknown pods counts as busy.
+                              type: string
+                          required:
+                          - nodes
+                          - gpus
                         unlisted:
                           description: Fields that make the impact High, because they are not known to be harmless.
                           type: array
@@ -9269,6 +9535,63 @@ spec:
                 type: string
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
+              breakdown:
+                description: The committed cost by namespace, pool and agent.
+                type: object
+                properties:
+                  parts:
+                    description: 'Committed cost of each pool and agent. The amounts add up to status.committed. Maximum: 1502 entries.'
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        namespace:
+                          description: Namespace of the pool. Empty for several namespaces.
+                          type: string
+                        pool:
+                          description: Name of the pool, or kind/name of a workload. Empty for several pools.
+                          type: string
+                        agent:
+                          description: Agent that added the nodes. * means several agents.
+                          type: string
+                        amount:
+                          description: Expected cost from status.through until the end of the period.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                      required:
+                      - namespace
+                      - pool
+                      - amount
+                    maxItems: 1502
+                    x-kubernetes-list-type: atomic
+                  unpricedPools:
+                    description: 'Pools that the forecast leaves out because they have no price, as namespace/name. Maximum: 100 entries.'
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 100
+                    x-kubernetes-list-type: atomic
+              ungoverned:
+                description: 'Only in the ledger of the whole cluster: running GPU nodes that no pool governs. No other field includes them.'
+                type: object
+                properties:
+                  nodes:
+                    description: Number of nodes that are known to run.
+                    type: integer
+                    format: int64
+                  hourly:
+                    description: Cost per hour of those that have a price.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  complete:
+                    description: False if a price is missing, or if the nodes of an object could not be read.
+                    type: boolean
+                required:
+                - nodes
+                - hourly
+                - complete
               budget:
                 description: The policy's budget.maxMonthly, if it is one amount for everything.
                 type: string
@@ -9359,6 +9682,9 @@ spec:
                     task:
                       description: Task that added the nodes. For several tasks, * and the common part of their names.
                       type: string
+                    assumed:
+                      description: 'Whether the amounts are assumed: for nodes that may have run unobserved, or at an upper bound for a missing price. They can block increases, but never remove nodes.'
+                      type: boolean
                     month:
                       description: Amount in the period.
                       type: object
@@ -9426,6 +9752,45 @@ spec:
                   - namespace
                   - pool
                   - month
+                x-kubernetes-list-type: atomic
+              prices:
+                description: 'Only in the ledger of the whole cluster: the last known node prices, which apply while the PriceBooks have none. Maximum: 1024 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    instanceType:
+                      description: Instance type of the node.
+                      type: string
+                    gpuClass:
+                      description: GPU class of the node.
+                      type: string
+                    gpusPerNode:
+                      description: Number of GPUs in the node.
+                      type: integer
+                      format: int64
+                    capacityType:
+                      description: Capacity type of the node.
+                      type: string
+                      enum:
+                      - OnDemand
+                      - Spot
+                      - Reserved
+                    region:
+                      description: Region of the node.
+                      type: string
+                    hourly:
+                      description: Price of one node per hour.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                  required:
+                  - gpuClass
+                  - gpusPerNode
+                  - capacityType
+                  - region
+                  - hourly
+                maxItems: 1024
                 x-kubernetes-list-type: atomic
               reservations:
                 description: All reservations.
@@ -9641,7 +10006,7 @@ spec:
                       type: string
                       format: date-time
                     amount:
-                      description: Amount of the budget at that time; a higher one opens the pools. Empty if they closed because the spending is unknown.
+                      description: Amount of the budget at that time; a higher one opens the pools.
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
@@ -9659,7 +10024,7 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: atomic
               conditions:
-                description: 'Conditions: Ready, Stalled, Exhausted, Closing, PoolsClosed.'
+                description: 'Conditions: Ready, Stalled, Exhausted, Closing, PoolsClosed, PriceMissing.'
                 type: array
                 items:
                   type: object

@@ -25,7 +25,7 @@ package struct ReleaseOutline: Sendable {
 
 extension AgentRevision {
     /// Nil if all sessions change at once.
-    func rollout(replacing stable: AgentRevision?, guards: [AgentRollout]) -> AgentRollout? {
+    package func rollout(replacing stable: AgentRevision?, guards: [AgentRollout]) -> AgentRollout? {
         guard let stable, stable.content != content else { return nil }
         return AgentRollout(strictestOf: ([stable.spec.rollout] + guards + [spec.rollout]).compactMap(\.self))
     }

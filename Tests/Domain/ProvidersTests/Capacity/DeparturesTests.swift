@@ -1,9 +1,9 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import Testing
 
+@testable import Gate
 @testable import Providers
 
 @Suite("Which nodes go")

@@ -111,7 +111,8 @@ private struct RemovalWorld {
         let shown = EvictionSurvey(from: before, to: after, of: status)?
             .evictions(among: nodes.map(\.machine), with: pods, at: now)
         status.admittedBy?.at = now
-        status.admittedBy?.drains = chance(50) ? shown?.nodeNames ?? [] : []
+        let isApproved = chance(50)
+        status.admittedBy?.drains = isApproved ? shown?.nodeNames ?? [] : []
         status.admit(after, broughtBy: nil, at: now)
     }
 

@@ -18,7 +18,7 @@ extension ContractSuite {
                 let leaving: JSONValue = ["key": "interlock.dev/leaving", "effect": "NoSchedule"]
                 // A real API server adds this taint to a Node without it.
                 let other: JSONValue = ["key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"]
-                for (name, labels) in [(own, labels), (foreign, [KarpenterKey.nodePool: "theirs"])] {
+                for (name, labels) in [(own, labels), (foreign, [KarpenterKey.nodePool: "theirs"] as JSONValue)] {
                     let metadata: JSONValue = ["name": .string(name), "labels": labels]
                     _ = try await sandbox.client.create(
                         .node,

@@ -59,7 +59,7 @@ final class LatePriceWatch: InformerFactory {
         return Informer(name: kind.plural, source: Source(watch: self), indexes: indexes, decode: decode)
     }
 
-    private func forward(_ change: Change<JSONValue>) {
+    private func forward(_ change: KubeRuntime.Change<JSONValue>) {
         let event: ObjectEvent =
             switch change {
             case .added(let object), .updated(_, let object): .applied(object.document)

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Providers
 
 /// Taking a content back from its sessions, and what people ask of a release.
 extension AgentRelease {

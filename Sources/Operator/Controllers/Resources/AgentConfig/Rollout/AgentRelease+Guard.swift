@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Providers
 
 /// What a release has to pass: all that was in force at any time since the stable revision. So no edit loosens it.
 extension AgentRelease {

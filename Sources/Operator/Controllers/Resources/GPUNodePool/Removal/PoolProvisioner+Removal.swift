@@ -63,8 +63,8 @@ extension PoolProvisioner {
         // The target takes its machines with it, unless somebody deleted it without them.
         if current != nil { fleet.removesSurplus = false }
         // A node that was only chosen loses its taint, because a target that the pool releases keeps it.
-        let draining = Set(fleet.machines.filter(\.isDraining).map(\.uid))
-        let earlier = pool.status.leaving.filter { fleet.removesSurplus || !$0.isChosen || draining.contains($0.uid) }
+        let deleted = Set(fleet.machines.filter(\.isDraining).map(\.uid))
+        let earlier = pool.status.leaving.filter { fleet.removesSurplus || !$0.isChosen || deleted.contains($0.uid) }
         let next = try await removeLeaving(
             fleet, observed, admitted: emptied.spec, terms: RemovalTerms(), isTemplateWritten: false, after: earlier,
             &status)
