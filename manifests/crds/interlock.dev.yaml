@@ -5745,6 +5745,7 @@ spec:
                     type: array
                     items:
                       type: string
+                    x-kubernetes-list-type: atomic
               hourlyCost:
                 description: Hourly cost of the existing nodes, each at its own price. Without a provider, of the admitted nodes.
                 type: string

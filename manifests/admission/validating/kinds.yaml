@@ -50,6 +50,11 @@ spec:
   matchConditions:
   - name: the-controller
     expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock'
+  # The policy interlock-controller-nodes limits these updates to one taint.
+  - name: not-an-update-of-a-node
+    expression: |-
+      !(request.operation == 'UPDATE' && request.resource.group == '' && request.resource.resource == 'nodes'
+        && request.?subResource.orValue('') == '')
   validations:
   - expression: "false"
     message: Interlock may never write this kind, because it protects the cluster

@@ -7,6 +7,8 @@ public struct JournalPart: Sendable, Hashable {
     public var bytes: [UInt8]
     /// The number of its first line. All earlier lines of the file are in the bucket.
     public let firstLine: Int
+    /// Whether it reached the end that the file had when it was read.
+    package let isLast: Bool
     let file: String
     let end: Int
 }
@@ -32,6 +34,7 @@ extension JournalFolder {
         try descriptor.seek(to: start)
         var bytes: [UInt8] = []
         while bytes.count < Self.maximumPart, try descriptor.read(1 << 20, into: &bytes) > 0 {}
+        let isLast = bytes.count < Self.maximumPart
         // One line can be longer than a part.
         while !bytes.contains(UInt8(ascii: "\n")), try descriptor.read(1 << 20, into: &bytes) > 0 {
             guard bytes.count <= JournalReader.maximumLine + 1 << 20 else {
@@ -46,7 +49,7 @@ extension JournalFolder {
         }
         let number = NumberText.padded(line.number, width: 10)
         return JournalPart(
-            name: "\(file)/\(number)\(Self.suffix)", bytes: bytes, firstLine: line.number, file: file,
+            name: "\(file)/\(number)\(Self.suffix)", bytes: bytes, firstLine: line.number, isLast: isLast, file: file,
             end: start + bytes.count)
     }
 

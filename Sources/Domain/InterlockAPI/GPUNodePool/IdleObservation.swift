@@ -19,6 +19,7 @@ public struct IdleObservation: SchemaObject {
         .optional("message", \.message, "Result of the last check."),
         .collection(
             "retiring", \.retiring,
-            "UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change."),
+            "UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change.",
+            .atomicItems),
     ]
 }

@@ -18,6 +18,8 @@ struct JournalCopies: Sendable {
                 while let part = try await files.nextPart(of: file) {
                     try await bucket.put(part.name, part.bytes)
                     try await files.markCopied(part)
+                    // Lines can arrive faster than a bucket answers. They wait for the next update, so that this one ends.
+                    if part.isLast { break }
                 }
             } catch let problem as EvidenceError {
                 problems[file] = problem

@@ -64,7 +64,7 @@ struct RetirementScenarioTests {
     func rolledBackMeanwhile() async throws {
         try await ObjectScenario.run { objects in
             try await objects.open(.agentConfig, Self.deployments) {
-                $0.approvals = [ApprovalRule.make(quorum: 1, when: "plan.impact == 'Destructive'")]
+                $0.approvals += [ApprovalRule.make(quorum: 1, when: "plan.impact == 'Destructive'")]
             }
             let agent = try await Self.replaceModel(objects)
             let key = try await objects.scenario.submit([Self.deletion])

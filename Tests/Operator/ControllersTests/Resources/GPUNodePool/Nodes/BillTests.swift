@@ -25,10 +25,16 @@ struct BillTests {
         }
     }
 
+    /// Nobody approves the replacements in these tests, so each busy node would wait for the default notice.
+    private static func withoutNotice(_ spec: inout GPUNodePoolSpec) {
+        spec.removal = NodeRemoval()
+        spec.removal?.notice = .seconds(0)
+    }
+
     @Test("a change to a smaller type never has more than the admitted nodes", arguments: [true, false])
     func smallerType(isHeld: Bool) async throws {
         try await Bill.run(busy: 1, pace: .quick) { bill, karpenter in
-            try await bill.addPool(of: Bill.large, floor: 1)
+            try await bill.addPool(of: Bill.large, floor: 1, Self.withoutNotice)
             try await bill.expectNodes(1)
             let old = try #require(try await bill.machines().first).name
             try await bill.addPod("trainer", on: old, isProtected: isHeld)
@@ -55,7 +61,7 @@ struct BillTests {
     @Test("a change to a larger type replaces every node, and never has more than the admitted ones")
     func largerType() async throws {
         try await Bill.run(busy: 30, pace: .quick) { bill, _ in
-            try await bill.addPool(of: Bill.small, floor: 3)
+            try await bill.addPool(of: Bill.small, floor: 3, Self.withoutNotice)
             try await bill.expectNodes(3)
             for machine in try await bill.machines() { try await bill.addPod("on-\(machine.name)", on: machine.name) }
             try await bill.cluster.expectPhase(.succeeded, of: try await bill.ask("larger", for: Bill.large.fields).key)

@@ -24,6 +24,10 @@ struct RunningWorkTests {
         }
     }
 
+    private static func requireApprovals(_ bill: Bill) async throws {
+        try await bill.cluster.apply(GuardPolicy.make("guard") { $0.approvals = [.make(quorum: 1)] })
+    }
+
     private static func expectTaint(_ isSet: Bool, on node: String, _ bill: Bill) async throws {
         _ = try await bill.cluster.expectObject(.node, ObjectKey(name: node), to: "have the taint: \(isSet)") {
             ($0?[path: "spec", "taints"]?.arrayValue ?? []).contains { $0["key"] == "interlock.dev/leaving" } == isSet
@@ -38,6 +42,7 @@ struct RunningWorkTests {
     @Test("a task that evicts a pod with GPUs is High and lists it; after the approval the node is drained at once")
     func approved() async throws {
         try await Self.run { bill, nodes in
+            try await Self.requireApprovals(bill)
             let task = try await bill.ask("trim", for: ["replicas": 1])
             let plan = try #require(task.status.plan)
             let evictions = try #require(plan.changes.first?.evictions)
@@ -57,6 +62,7 @@ struct RunningWorkTests {
     @Test("an approval does not cover one more busy node than it showed")
     func moreNodes() async throws {
         try await Self.run { bill, nodes in
+            try await Self.requireApprovals(bill)
             try await bill.delete(.pod, "train-1")
             let task = try await bill.ask("empty", for: ["replicas": 0])
             let shown = try #require(task.status.plan)
@@ -73,6 +79,7 @@ struct RunningWorkTests {
     @Test("lowering an unused limit evicts nothing and needs nobody")
     func unusedLimit() async throws {
         try await Self.run { bill, nodes in
+            try await Self.requireApprovals(bill)
             try await bill.cluster.expectPhase(.succeeded, of: try await bill.ask("grow", for: ["replicas": 3]).key)
             let task = try await bill.ask("trim", for: ["replicas": 2])
             #expect(task.status.plan?.impact == .medium && task.status.plan?.changes.first?.evictions == nil)
@@ -88,7 +95,8 @@ struct RunningWorkTests {
                 "name": "keep-training",
                 "expression": .string("!('\(Scenario.namespace)' in plan.evictions.namespaces)"),
             ]
-            try await bill.cluster.edit(GuardPolicy.self, ObjectKey(name: "guard"), ["spec": ["validations": [rule]]])
+            try await bill.cluster.edit(
+                GuardPolicy.self, ObjectKey(name: "guard"), ["spec": ["rules": ["validations": [rule]]]])
             let task = try await bill.ask("trim", for: ["replicas": 1])
             #expect(task.status.verdict?.rules.filter { $0.decision == .deny }.map(\.rule) == ["keep-training"])
         }
