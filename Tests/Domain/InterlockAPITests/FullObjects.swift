@@ -2,9 +2,9 @@
 enum FullObjects {
     static let yaml = task + policy + pool + agent + prices + ledger + schedule
 
-    private static let digest = "sha256:" + String(repeating: "3f", count: 32)
+    static let digest = "sha256:" + String(repeating: "3f", count: 32)
 
-    private static let metadata = """
+    static let metadata = """
           name: full
           namespace: checkout-prod
           uid: 4901eaf0-d0f8-4c7c-997b-aab3c00ff21c
@@ -481,86 +481,6 @@ enum FullObjects {
           breakers:
           - {policy: gpu-guard, openedAt: "2026-11-21T10:09:59Z", until: "2026-11-21T10:39:59Z", closedAt: "2026-11-21T10:42:59Z"}
         \(decided)
-
-        """
-
-    private static let prices = """
-        ---
-        apiVersion: interlock.dev/v1alpha1
-        kind: PriceBook
-        metadata:
-        \(metadata)
-        spec:
-          currency: USD
-          source: {name: AWS Price List, url: "https://example.com/prices", date: "2026-07-20"}
-          prices:
-          - {gpuClass: nvidia-l4, instanceType: g6.xlarge, region: eu-west-1, capacityType: Spot, hourly: "0.8048",
-             from: "2026-11-01T00:00:00Z", until: "2027-01-01T00:00:00Z"}
-          instanceTypes: [{name: g6.xlarge, gpuClass: nvidia-l4, gpus: 2, gpuName: l4, resource: nvidia.com/gpu}]
-          devices: [{name: example.com/npu, gpus: "0.50"}]
-          models: [{model: large-*, input: "2.50", cachedInput: "0.25", cacheWrite: "3.125", output: "10"}]
-        status:
-          observedGeneration: 5
-          prices: 1
-          conditions:
-          - type: Ready
-            status: Unknown
-            reason: Ready
-            message: can be used
-            observedGeneration: 5
-            lastTransitionTime: "2026-11-21T10:08:59Z"
-
-        """
-
-    private static let ledger = """
-        ---
-        apiVersion: interlock.dev/v1alpha1
-        kind: SpendLedger
-        metadata:
-        \(metadata)
-        spec: {policy: gpu-guard, currency: USD, start: "2026-11-01T00:00:00Z", end: "2026-12-01T00:00:00Z",
-            timeZone: Europe/Berlin}
-        status:
-          observedGeneration: 5
-          reserved: "393.28"
-          spent: "12"
-          through: "2026-11-21T10:08:59Z"
-          committed: "288"
-          forecast: "300"
-          breakdown: {parts: [{namespace: ns, pool: p, agent: a, amount: "288"}], unpricedPools: [ns/q]}
-          ungoverned: {nodes: 3, hourly: "12", complete: false}
-          budget: "1000"
-          left: "700"
-          daily: [{namespace: shop, pool: h100, agent: scaler, amounts: ["0", "10"], remainders: [0, 5]}]
-          days: [{amount: "10", remainder: 5, since: "2026-11-20T00:00:00Z"}]
-          accounts:
-          - namespace: ns
-            pool: p
-            agent: a
-            task: t
-            assumed: true
-            month: {amount: "12", remainder: 7, since: "2026-11-01T00:00:00Z"}
-            day: {amount: "2", remainder: 8, since: "2026-11-21T00:00:00Z"}
-            hour: {amount: "1", remainder: 9, since: "2026-11-21T10:00:00Z"}
-          prices: [{instanceType: p5.48xlarge, gpuClass: nvidia-h100-80gb, gpusPerNode: 8, capacityType: Spot, region: eu-west-1, hourly: "80"}]
-          closings:
-          - {window: Month, of: ns, closed: true, at: "2026-11-21T10:08:59Z", until: "2026-12-01T00:00:00Z", amount: "1000",
-             warnedAt: "2026-11-20T10:08:59Z", message: m}
-          alerts: [{window: Day, since: "2026-11-21T00:00:00Z", of: ns, percent: 80, at: "2026-11-21T10:08:59Z"}]
-          workloads:
-          - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
-             scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
-             unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
-             endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20"}]}
-          reservations:
-          - {holder: AgentTask/n/t, uid: u, digest: "\(digest)", hourly: "393.28", at: "2026-11-21T10:08:59Z"}
-          conditions:
-          - type: Ready
-            status: "True"
-            reason: Ready
-            message: can be used
-            observedGeneration: 5
-            lastTransitionTime: "2026-11-21T10:08:59Z"
 
         """
 

@@ -169,11 +169,12 @@ extension ReadyState {
     /// Says why pods that need another node stay pending. A pool that a budget has closed is not Ready.
     mutating func follow(limitOf status: GPUNodePoolStatus) {
         guard progress == .ready, let spec = status.admitted else { return }
-        if let closure = status.scaleDowns.last(where: \.isClosure) {
+        if status.scaleDowns.contains(where: \.isClosure) {
             progress = .paused
             reason = ConditionReason.closedByBudget
-            message = closure.message
-        } else if spec.isKarpenterLimit, spec.desiredReplicas > 0, status.existingSize ?? 0 >= spec.desiredReplicas {
+        } else if status.leaving.isEmpty, spec.isKarpenterLimit, spec.desiredReplicas > 0,
+            status.existingSize ?? 0 >= spec.desiredReplicas
+        {
             message += "; the pool is at its size: for more nodes, raise spec.replicas with an edit or an AgentTask"
         }
     }
