@@ -35,8 +35,9 @@ use_test_flags() {
     BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER/tests" --configuration release --disable-default-traits -Xswiftc -enable-testing)
     # Nobody waits for the interface of a module alone, and the compiler would check each module twice to write it first.
     BUILD_FLAGS+=(-Xswiftc -no-emit-module-separately-wmo)
-    # Enough for a backtrace. A debugger needs the build of `make test T=…`.
-    BUILD_FLAGS+=(-debug-info-format none -Xswiftc -gline-tables-only)
+    # Backtraces still name functions. `make test T=…` has the debug information, and the release build the compiler's self-checks.
+    BUILD_FLAGS+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
+    BUILD_FLAGS+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
     PROGRAMS_FOLDER=$BUILD_FOLDER/tests/release
     # Package.swift looks at it, and so do scripts that this one starts.
     export INTERLOCK_TESTS=1

@@ -198,8 +198,9 @@ struct RemovalPropertyTests {
     @Test("no busy node is drained without an approval or a full notice, and a lease takes back its own nodes")
     func sequences() throws {
         var total = (approved: 0, noticed: 0, leased: 0)
-        for _ in 0..<30 {
-            var world = RemovalWorld(seed: SeededGenerator().seed)
+        // The fixed seeds have rare cases: two notices that overlap, and a lease that keeps the nodes of an earlier one.
+        for start in [480_960_570, 409_343_321] + (0..<28).map({ _ in SeededGenerator().seed }) {
+            var world = RemovalWorld(seed: start)
             let seed: Comment = "seed \(world.random.seed)"
             for _ in 0..<400 {
                 world.now = world.now + RemovalWorld.step

@@ -16,36 +16,46 @@ extension ContractSuite {
                 let (own, foreign) = (sandbox.name("own"), sandbox.name("foreign"))
                 let labels: JSONValue = [PoolKey.name: "pool", PoolKey.namespace: .string(sandbox.namespace)]
                 let leaving: JSONValue = ["key": "interlock.dev/leaving", "effect": "NoSchedule"]
-                // A real API server adds this taint to a Node without it.
-                let other: JSONValue = ["key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"]
+                let other: JSONValue = ["key": "nvidia.com/gpu", "effect": "NoSchedule"]
                 for (name, labels) in [(own, labels), (foreign, [KarpenterKey.nodePool: "theirs"] as JSONValue)] {
                     let metadata: JSONValue = ["name": .string(name), "labels": labels]
                     _ = try await sandbox.client.create(
                         .node,
                         object: ["apiVersion": "v1", "kind": "Node", "metadata": metadata, "spec": ["taints": [other]]])
                 }
-                let policy = "interlock-controller-nodes"
-                let onlyTaint = ExpectedResponse.denied(
-                    policy, "the controller may change only the NoSchedule taint interlock.dev/leaving of a Node")
+                let onlyTaint = "the controller may change only the NoSchedule taint interlock.dev/leaving of a Node"
                 let evicting: JSONValue = ["key": "interlock.dev/leaving", "effect": "NoExecute"]
-                let rows: [(String, String, [JSONValue], JSONValue, ExpectedResponse)] = [
-                    ("a taint", own, [leaving], [:], .allowed()),
+                let rows: [(title: String, node: String, taints: [JSONValue], rest: JSONValue, refusal: String?)] = [
                     (
                         "another's node", foreign, [leaving], [:],
-                        .denied(policy, "the controller may taint only the nodes of GPUNodePools")
+                        "the controller may taint only the nodes of GPUNodePools"
                     ),
                     ("a taint that evicts", own, [evicting], [:], onlyTaint),
                     ("another taint", own, [["key": "x", "effect": "NoSchedule"]], [:], onlyTaint),
                     ("a cordon", own, [], ["spec": ["unschedulable": true]], onlyTaint),
                     ("it adopts a node", foreign, [], ["metadata": ["labels": labels]], onlyTaint),
+                    ("a taint", own, [leaving], [:], nil),
                 ]
-                for (title, node, added, rest, response) in rows {
-                    // The node lifecycle controller of a real cluster changes taints, too.
-                    let taints =
-                        try await sandbox.client.get(.node, name: node)[path: "spec", "taints"]?.arrayValue ?? []
-                    let kept = taints.filter { $0["key"] != leaving["key"] }
-                    let patch = rest.merging(patch: added.isEmpty ? [:] : ["spec": ["taints": .array(kept + added)]])
-                    try await fixture.check(AdmissionRow(title, .controller, .merge(.node, node, patch), response))
+                for row in rows {
+                    var refusal: String?
+                    // Kubernetes' own controllers change the taints of a new Node, too.
+                    try await eventually("a patch without a conflict") {
+                        let node = try await sandbox.client.get(.node, name: row.node)
+                        let taints = (node[path: "spec", "taints"]?.arrayValue ?? []) + row.taints
+                        let patch = row.rest.merging(patch: [
+                            "metadata": ["resourceVersion": node[path: "metadata", "resourceVersion"] ?? ""],
+                            "spec": ["taints": .array(taints)],
+                        ])
+                        do throws(APIError) {
+                            _ = try await sandbox.server.controller.mergePatch(.node, name: row.node, patch: patch)
+                        } catch {
+                            if error.isConflict { return false }
+                            refusal = "\(error.status?.message ?? "\(error)")"
+                        }
+                        return true
+                    }
+                    let isExpected = row.refusal.map { refusal?.hasSuffix($0) == true } ?? (refusal == nil)
+                    #expect(isExpected, "\(row.title): \(refusal ?? "allowed")")
                 }
                 for name in [own, foreign] { try await sandbox.client.delete(.node, name: name) }
             }

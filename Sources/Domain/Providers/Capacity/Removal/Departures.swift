@@ -42,20 +42,21 @@ package struct Departures: Sendable {
 
     /// The nodes whose pods `leaving(with:)` needs.
     package var nodesToRead: Set<String> {
-        let isDecided = staying.filter { isSettled($0) || isRetiring($0) }.size >= surplus
         let candidates = isDecided ? staying.filter { wasChosen($0) || isRetiring($0) } : staying
         return Set((candidates + watched).compactMap(\.node))
     }
 
     /// The nodes that should leave. Those with a `drainAt` that has passed must be deleted.
     package func leaving(with pods: [String: NodePods]) -> [LeavingNode] {
+        let chosenBefore = Set(staying.filter(wasChosen).map(\.uid))
         let lease = terms.leasedSince.map { (since: $0, sizeAfter: lowestSize) }
         let ranked = RemovalOrder(
             staying, admitted: spec.desiredReplicas, history: terms.history, lease: lease, at: now
         )
         .sorted(
-            with: pods, settled: Set(staying.filter(isSettled).map(\.uid)),
-            preferred: Set(staying.filter(wasChosen).map(\.uid)))
+            with: pods, settled: isDecided ? chosenBefore : [],
+            notices: earlier.compactMapValues(\.noticeUntil),
+            preferred: chosenBefore)
         var leaving = Array(chosen(among: ranked, pods).prefix(Self.maximumChosen))
         var isNext = leaving.isEmpty && isCalm
         let others = Set(watched.map(\.uid)).subtracting(leaving.map(\.uid))
@@ -125,6 +126,9 @@ package struct Departures: Sendable {
     }
 
     private func wasChosen(_ machine: Fleet.Machine) -> Bool { earlier[machine.uid]?.isChosen == true }
+
+    /// Whether the earlier choice covers the surplus, so that the pods of the other nodes need not be read.
+    private var isDecided: Bool { staying.filter { isSettled($0) || isRetiring($0) }.size >= surplus }
 
     /// Whether the choice needs no second look. When a notice ends, a node that has become empty can still take its place.
     private func isSettled(_ machine: Fleet.Machine) -> Bool {

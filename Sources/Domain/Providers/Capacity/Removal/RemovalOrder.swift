@@ -8,7 +8,11 @@ import KubeCore
 struct RemovalOrder: Sendable {
     /// Why a node exists. The earlier cases have the weaker claim to stay.
     private enum Origin: Int {
-        case neverAdmitted, leased, admitted
+        case neverAdmitted, leased
+        /// It looks older than the lease, but the pool has no room for it without that lease. This also covers a difference
+        /// between the clocks of the API server and the controller.
+        case keptByLease
+        case admitted
     }
 
     private let machines: [Fleet.Machine]
@@ -31,9 +35,10 @@ struct RemovalOrder: Sendable {
             let highest = history.filter { $0.at.map { $0 >= machine.created } ?? true }.map(\.from).reduce(size, max)
             if filled > highest {
                 origins[machine.uid] = .neverAdmitted
-            } else if let lease, machine.isCreated(since: lease.since) || filled > lease.sizeAfter {
-                // The second test needs no clock, and the API server's can differ from the controller's.
+            } else if let lease, machine.isCreated(since: lease.since) {
                 origins[machine.uid] = .leased
+            } else if let lease, filled > lease.sizeAfter {
+                origins[machine.uid] = .keptByLease
             }
         }
     }
@@ -42,14 +47,19 @@ struct RemovalOrder: Sendable {
     ///
     /// - Parameters:
     ///   - settled: UIDs that come before all others.
+    ///   - notices: when each ends, by UID. Only an empty node comes before these, so that no second notice follows the first.
     ///   - preferred: UIDs that come first among their origin, so that a choice does not change with every new pod.
-    func sorted(with pods: [String: NodePods], settled: Set<String> = [], preferred: Set<String> = []) -> [Fleet
+    func sorted(
+        with pods: [String: NodePods], settled: Set<String> = [], notices: [String: Timestamp] = [:],
+        preferred: Set<String> = []
+    ) -> [Fleet
         .Machine]
     {
         let ranked = machines.map { machine in
             let pods = machine.pods(in: pods)
             let choice = [
                 settled.contains(machine.uid) ? 0 : 1, pods.isEmpty ? 0 : 1,
+                notices[machine.uid].map { Int(clamping: $0.microseconds) } ?? .max,
                 (origins[machine.uid] ?? .admitted).rawValue, preferred.contains(machine.uid) ? 0 : 1,
                 pods.obstacle == nil ? 0 : 1,
             ]
