@@ -88,7 +88,10 @@ class Checks(ProjectTest):
         super().setUp()
         self.stand_in(
             "swift",
-            """[ "$1" = test ] || exec echo "${INTERLOCK_TEST_TARGETS:-all} ${INTERLOCK_TESTS:+optimised}" >>builds
+            """if [ "$1" != test ]; then
+                echo "${INTERLOCK_TEST_TARGETS:-all} ${INTERLOCK_TESTS:+optimised}" >>builds
+                exit
+            fi
             while [ "$1" != --xunit-output ]; do shift; done
             echo '➜ Test "all cases" skipped: "the conformance data is not there"'
             echo '<testsuites><testcase name="a()"/></testsuites>' >"${2%.xml}-swift-testing.xml" """,
