@@ -175,6 +175,16 @@ struct DeparturesTests {
             leaving(machines, admitted: 0, pods: pods, after: overdue, at: end).first?.drainAt == first.first?.drainAt)
     }
 
+    @Test("a node that started just before a lease, in the same second, stays although it loses less work")
+    func sameSecond() {
+        var terms = Self.lowered(from: 2)
+        terms.foreseen = ForeseenEnd(at: Self.now + .seconds(60), size: 1, cause: "the lease ends")
+        terms.foreseen?.leasedSince = Timestamp(seconds: 0) + .milliseconds(500)
+        let pods = ["a": Self.work(gpus: 1, hours: 1), "b": Self.work(gpus: 8, hours: 1)]
+        let chosen = leaving([Self.machine("a"), Self.machine("b")], admitted: 2, pods: pods, terms: terms)
+        #expect(chosen.map(\.name) == ["b"])
+    }
+
     @Test("an idle node leaves although the pool has room for it")
     func retiring() {
         var terms = RemovalTerms()

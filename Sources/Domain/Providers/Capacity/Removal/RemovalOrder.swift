@@ -35,10 +35,11 @@ struct RemovalOrder: Sendable {
             let highest = history.filter { $0.at.map { $0 >= machine.created } ?? true }.map(\.from).reduce(size, max)
             if filled > highest {
                 origins[machine.uid] = .neverAdmitted
-            } else if let lease, machine.isCreated(since: lease.since) {
-                origins[machine.uid] = .leased
             } else if let lease, filled > lease.sizeAfter {
-                origins[machine.uid] = .keptByLease
+                origins[machine.uid] = machine.isCreated(since: lease.since) ? .leased : .keptByLease
+            } else if let lease, machine.created > lease.since {
+                // A node of the lease's own second may be older than the lease, and the pool has room for it without one.
+                origins[machine.uid] = .leased
             }
         }
     }
