@@ -71,11 +71,13 @@ struct CapacityScenario: Sendable {
     }
 
     func withController<Result: Sendable>(
-        timeout: Duration = .seconds(3_600), access: (any ClusterClient)? = nil, _ body: () async throws -> Result
+        timeout: Duration = .seconds(3_600), access: (any ClusterClient)? = nil, prometheus: String? = nil,
+        _ body: () async throws -> Result
     ) async throws -> Result {
         var configuration = InterlockController.Configuration(
             trustsUnverifiedApprovals: true, staleAfter: .seconds(100_000), admissionGrace: .zero)
         configuration.provisioningTimeout = timeout
+        configuration.prometheus = prometheus.map { PrometheusAccess(url: $0) }
         return try await cluster.withController(
             access: access, configuration: configuration, clock: clock, now: { [clock] in clock.time }
         ) {

@@ -62,7 +62,7 @@ final class BillScenario: Sendable {
 
     /// - Parameter nodes: how many nodes the pods of each pool need.
     static func run(
-        busy nodes: Int, maxHourly: String? = nil, pace: CapacityScenario.Pace = .real,
+        busy nodes: Int, maxHourly: String? = nil, pace: CapacityScenario.Pace = .real, prometheus: String? = nil,
         _ body: @Sendable (BillScenario, SimulatedKarpenter) async throws -> Void
     ) async throws {
         try await CapacityScenario.prepared(.karpenter, pace: pace) { scenario in
@@ -78,7 +78,7 @@ final class BillScenario: Sendable {
             }
             let karpenter = SimulatedKarpenter(TestCluster(admin: admin), supply: supply(busy: nodes))
             try await karpenter.serving {
-                try await scenario.withController {
+                try await scenario.withController(prometheus: prometheus) {
                     let agent = scenario.base.key(scenario.base.agent)
                     try await scenario.cluster.expectReason("Delivered", of: AgentConfig.self, agent)
                     try await body(bill, karpenter)
