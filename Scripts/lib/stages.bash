@@ -42,6 +42,11 @@ stage_beside() {
     background[started]=$!
 }
 
+# when_idle COMMAND…: leaves the processors to tests with time limits. `nice` is not enough: for root, SwiftPM resets it.
+when_idle() {
+    if chrt --idle 0 true 2>/dev/null; then chrt --idle 0 "$@"; else nice -n 19 "$@"; fi
+}
+
 # join_stages [TITLE]: waits for this stage, or for all.
 join_stages() {
     local index file status seconds

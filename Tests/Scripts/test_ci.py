@@ -25,10 +25,11 @@ class Stages(ProjectTest):
         self.assertEqual(status, 0)
         self.assertRegex(lines[-2], "^total time")
         expected = {"make verify", "api-check ", "make test", "contract 1.34.3", "contract newest", "e2e 1.30.3"}
-        self.assertLessEqual(expected | {"test ", "make test-release"}, set(self.calls()))
+        self.assertLessEqual(expected | {"test ", "make demo ARGS=--once"}, set(self.calls()))
 
     def test_the_parts_on_github_run_each_stage_once(self):
         self.shell(".ci/run")
+        self.shell(".ci/run release")
         whole = sorted(call for call in self.calls() if call != "bootstrap ")
         self.write("calls", "")
         workflow = (ROOT / ".github/workflows/ci.yml").read_text()
@@ -46,7 +47,7 @@ class Stages(ProjectTest):
         self.stand_in("make", 'echo "make $*" >>calls; [ $1 != test ]')
         status, lines = self.shell(".ci/run")
         self.assertEqual((status, lines[-2]), (1, "failed: make test"))
-        self.assertIn("make test-release", self.calls())
+        self.assertIn("e2e 1.30.3", self.calls())
 
     def test_what_cannot_run_is_named_in_the_last_lines(self):
         self.stand_in("Scripts/e2e", "echo 'skipped: no node'; exit 77")
