@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 
 extension PoolMachine {
@@ -65,4 +66,18 @@ public struct MachineDeviation: Sendable, Hashable {
     public var admitted: String
 
     public var message: String { "node \(node) has \(field) \(found), and \(admitted) is admitted" }
+}
+
+extension PoolMachine {
+    /// `priced(as:knowing:)` with the instance types of these PriceBooks.
+    package func priced(as pool: GPUNodePoolSpec, at prices: PriceTable) -> GPUNodePoolSpec {
+        priced(as: pool) { type in
+            if case .success(let facts) = prices.facts(of: type) { facts } else { nil }
+        }
+    }
+
+    /// Nil if the PriceBooks have no price for it.
+    package func hourlyCost(as pool: GPUNodePoolSpec, at prices: PriceTable) -> Money? {
+        if case .success(let cost) = prices.hourly(of: priced(as: pool, at: prices)) { cost } else { nil }
+    }
 }

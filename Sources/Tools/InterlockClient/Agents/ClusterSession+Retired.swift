@@ -15,13 +15,7 @@ extension ClusterSession {
             let text = map[path: "data", "config.json"]?.stringValue,
             let earlier = try? AgentConfigSpec(json: JSONValue(parsing: text))
         else { return nil }
-        var lists: [[JSONValue]] = []
-        for kind in ServedPart.serverKinds {
-            if let list = try? await APIClusterClient(client).list(kind, in: namespace, labelled: nil) {
-                lists.append(list)
-            }
-        }
-        guard !lists.isEmpty else { return nil }
-        return agent.retirementWarning(forRollbackTo: earlier, servers: lists.flatMap { $0 })
+        guard let servers = await APIClusterClient(client).servers(in: namespace) else { return nil }
+        return agent.retirementWarning(forRollbackTo: earlier, servers: servers)
     }
 }

@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Text
 
 /// The GPU nodes that no pool governs. No ledger counts their spend, so only their future cost is known.
 package struct UngovernedCost: Hashable {
@@ -25,10 +26,9 @@ package struct UngovernedCost: Hashable {
 
     /// One sentence for people, without a period.
     package var message: String {
-        let count = nodes.nodes == 0 ? "an unknown number of GPU nodes" : "\(nodes.nodes) GPU node"
-        let plural = nodes.nodes > 1 ? "s" : ""
+        let count = nodes.nodes == 0 ? "an unknown number of GPU nodes" : NumberText.count(nodes.nodes, "GPU node")
         let rate = (nodes.isComplete ? "" : "at least ") + "\(nodes.hourly.text) \(row.currency) an hour"
         let cost = row.committed == nil ? "an unknown cost" : rate
-        return "no pool governs \(count)\(plural) at \(cost), which no total or budget includes"
+        return "no pool governs \(count) at \(cost), which no total or budget includes"
     }
 }

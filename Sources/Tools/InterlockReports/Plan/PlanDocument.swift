@@ -4,6 +4,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import KubeRuntime
 import Previews
 import Summaries
 
@@ -32,7 +33,7 @@ package enum PlanDocument {
         let shown = Set(summary.rules.map(\.name))
         let audited = preview.advisories.filter { !shown.contains($0.name.description) }
             .map { "\($0.name) is not enforced (\($0.decision.rawValue)): \($0.message)" }
-        let figures: [String] = report.facts(of: summary, at: ReportTime.now)
+        let figures: [String] = report.facts(of: summary, at: Timestamp.systemNow())
         let decision =
             figures + facts.lines("rule", audited) + report.approvals(of: summary)
             + (preview.isDigestFinal ? report.digest(of: summary) : [])

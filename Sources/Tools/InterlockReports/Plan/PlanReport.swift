@@ -2,6 +2,7 @@ import Differences
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// The summary of a plan and its differences as lines. Every command that shows a plan shows these.
@@ -17,7 +18,7 @@ package struct PlanReport {
     /// The sentence, the changes and the facts; empty before the first plan.
     package func lines(of object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
         guard let summary = object.summary, let plan = object.plan else { return [] }
-        let decision: [String] = facts(of: summary, at: object.isWaiting ? ReportTime.now : nil)
+        let decision: [String] = facts(of: summary, at: object.isWaiting ? Timestamp.systemNow() : nil)
         return sentence(of: summary) + changes(of: plan, differences) + decision + approvals(of: summary)
             + digest(of: summary)
     }

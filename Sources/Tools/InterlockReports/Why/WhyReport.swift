@@ -2,6 +2,7 @@ import Differences
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import KubeRuntime
 import Summaries
 import Text
 
@@ -11,7 +12,7 @@ package struct WhyReport {
     /// Without a reader, the report proposes no commands.
     package var reader: ReportReader?
     /// For the running times of the pods that a waiting plan evicts.
-    var now: Timestamp = ReportTime.now
+    var now: Timestamp = Timestamp.systemNow()
 
     package init(terminal: Terminal, reader: ReportReader? = nil) {
         self.terminal = terminal

@@ -53,9 +53,7 @@ struct RemovalOrder: Sendable {
     func sorted(
         with pods: [String: NodePods], settled: Set<String> = [], notices: [String: Timestamp] = [:],
         preferred: Set<String> = []
-    ) -> [Fleet
-        .Machine]
-    {
+    ) -> [Fleet.Machine] {
         let ranked = machines.map { machine in
             let pods = machine.pods(in: pods)
             let choice = [

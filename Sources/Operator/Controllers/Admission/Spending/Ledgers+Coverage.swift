@@ -40,13 +40,8 @@ extension Ledgers {
         let (policy, prices) = (
             owner.policy.flatMap { context.cluster.compiledPolicy($0) }, context.cluster.prices(at: now)
         )
-        return context.cluster.pools(inNamespacesOf: policy).compactMap { pool in
-            guard
-                policy?.covers(
-                    .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
-                    namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace)) ?? true
-            else { return nil }
-            return PoolUsage(forecasting: pool.status, of: pool.key, from: now, until: end, at: prices)
+        return context.cluster.pools(coveredBy: policy).compactMap { pool in
+            PoolUsage(forecasting: pool.status, of: pool.key, from: now, until: end, at: prices)
         }
     }
 }

@@ -80,14 +80,8 @@ struct AgentActuator: Actuator {
         guard let served = agent.status.rollout?.shares.last?.stable,
             served != AgentRevision(earlier, of: agent.key).name
         else { return nil }
-        var lists: [[JSONValue]] = []
-        for kind in ServedPart.serverKinds {
-            if let list = try? await context.client.list(kind, in: agent.metadata.namespace, labelled: nil) {
-                lists.append(list)
-            }
-        }
-        guard !lists.isEmpty else { return nil }
-        return agent.retirementWarning(forRollbackTo: earlier, servers: lists.flatMap { $0 })
+        guard let servers = await context.client.servers(in: agent.metadata.namespace) else { return nil }
+        return agent.retirementWarning(forRollbackTo: earlier, servers: servers)
     }
 
     /// The state while the admitted revision cannot be delivered.

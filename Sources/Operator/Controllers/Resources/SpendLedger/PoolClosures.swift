@@ -82,18 +82,12 @@ struct PoolClosures: Sendable {
     /// A policy that cannot be read may still have its budget.
     private func binds(_ policy: CompiledPolicy, _ pool: GPUNodePool) -> Bool {
         guard let spec = policy.spec else { return true }
-        return policy.enforcement == .enforce && spec.budget != nil && matches(policy, pool)
-    }
-
-    private func matches(_ policy: CompiledPolicy, _ pool: GPUNodePool) -> Bool {
-        policy.covers(
-            .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace))
+        return policy.enforcement == .enforce && spec.budget != nil && context.cluster.covers(pool, policy)
     }
 
     private func open(_ pool: GPUNodePool, from policy: String, because reason: String) async throws {
         let halting = context.cluster.policySetNow.policies.first {
-            $0.enforcement == .enforce && $0.spec?.halt != false && matches($0, pool)
+            $0.enforcement == .enforce && $0.spec?.halt != false && context.cluster.covers(pool, $0)
         }
         if let halting {
             return try await editClosure(of: pool, by: policy) {

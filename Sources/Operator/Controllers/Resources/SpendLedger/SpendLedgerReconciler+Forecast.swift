@@ -13,7 +13,7 @@ extension SpendLedgerReconciler {
             return
         }
         let prices = context.cluster.prices(at: now)
-        let pools = coveredPools(of: owner.policy.flatMap { context.cluster.compiledPolicy($0) })
+        let pools = context.cluster.pools(coveredBy: owner.policy.flatMap { context.cluster.compiledPolicy($0) })
         var forecast = SpendForecast(usage, from: start, until: end)
         let unpriced: [GPUNodePool] = pools.filter {
             !forecast.includes($0.key)
@@ -22,12 +22,13 @@ extension SpendLedgerReconciler {
         let closable: [GPUNodePool] = pools.filter { $0.status.isClosable && forecast.includes($0.key) }
         for policy in context.cluster.policySetNow.policies {
             guard policy.enforcement == .enforce, let budget = policy.spec?.budget, budget.chargesRunning,
-                let zone = policy.budgetZone, closable.contains(where: { isCovered($0, by: policy) }),
+                let zone = policy.budgetZone, closable.contains(where: { context.cluster.covers($0, policy) }),
                 let count = currentCount(of: policy, for: update, until: end)
             else { continue }
             var closed = SpendForecast(count.usage, from: start, until: end)
             closed.close(
-                coveredPools(of: policy), under: budget, ledger: count.status.ofNodes, zone: zone, prices: prices)
+                context.cluster.pools(coveredBy: policy), under: budget, ledger: count.status.ofNodes, zone: zone,
+                prices: prices)
             forecast.limit(to: closed)
         }
         forecast.store(in: &update.status, unpriced: unpriced.map(\.key))
@@ -55,14 +56,4 @@ extension SpendLedgerReconciler {
         return (status, usage)
     }
 
-    /// - Parameter policy: nil for the whole cluster.
-    private func coveredPools(of policy: CompiledPolicy?) -> [GPUNodePool] {
-        context.cluster.pools(inNamespacesOf: policy).filter { isCovered($0, by: policy) }
-    }
-
-    private func isCovered(_ pool: GPUNodePool, by policy: CompiledPolicy?) -> Bool {
-        policy?.covers(
-            .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace)) ?? true
-    }
 }

@@ -16,13 +16,10 @@ extension SpendLedgerReconciler {
         let exhausted = update.exhaustedByNodes
         if exhausted.isEmpty { return }
         var failure: (any Error)?
-        for pool in context.cluster.pools(inNamespacesOf: policy) {
+        for pool in context.cluster.pools(coveredBy: policy) {
             guard !pool.isDeletionAdmitted,
                 // Such a pool is closed already, and opens again.
-                !(owner.budget?.chargesRunning == true && pool.status.isClosable),
-                policy.covers(
-                    .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
-                    namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace))
+                !(owner.budget?.chargesRunning == true && pool.status.isClosable)
             else { continue }
             do {
                 try await applyScaleDown(pool, exhausted, for: owner, by: name, at: now)

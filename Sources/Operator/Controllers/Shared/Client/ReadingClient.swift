@@ -17,6 +17,7 @@ struct ReadingClient: Sendable {
     }
 
     func pods(onNode node: String) async throws -> [JSONValue] { try await client.pods(onNode: node) }
+    func servers(in namespace: String) async -> [JSONValue]? { await client.servers(in: namespace) }
 
     func resourceKind(_ kind: String, apiVersion: String) async throws -> ResourceKind? {
         try await client.resourceKind(kind, apiVersion: apiVersion)

@@ -25,4 +25,18 @@ extension ClusterCache {
         }
         return wanted.lazy.compactMap { $0.value }
     }
+
+    /// The readable pools that a policy covers now.
+    ///
+    /// - Parameter policy: nil for all pools.
+    func pools(coveredBy policy: CompiledPolicy?) -> [GPUNodePool] {
+        pools(inNamespacesOf: policy).filter { pool in policy.map { covers(pool, $0) } ?? true }
+    }
+
+    /// Whether a policy covers a pool with the labels that it and its namespace have now.
+    func covers(_ pool: GPUNodePool, _ policy: CompiledPolicy) -> Bool {
+        policy.covers(
+            .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
+            namespaceLabels: labels(ofNamespace: pool.metadata.namespace))
+    }
 }

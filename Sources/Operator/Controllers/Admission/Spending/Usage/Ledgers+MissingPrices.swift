@@ -51,14 +51,7 @@ extension Ledgers {
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
         let pricing = PoolPricing(
             prices: context.cluster.prices(at: context.now()), known: knownPrices(in: owner.currency, at: now))
-        var missing: [MissingPrice] = []
-        for pool in context.cluster.pools(inNamespacesOf: policy) {
-            let isCovered: Bool? = policy?.covers(
-                .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
-                namespaceLabels: context.cluster.labels(ofNamespace: pool.metadata.namespace))
-            if isCovered != false { missing += pricing.missingPrices(of: pool, in: owner.currency) }
-        }
-        return missing
+        return context.cluster.pools(coveredBy: policy).flatMap { pricing.missingPrices(of: $0, in: owner.currency) }
     }
 }
 

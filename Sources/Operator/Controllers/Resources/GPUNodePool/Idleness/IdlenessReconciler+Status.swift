@@ -3,6 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Providers
+import Text
 
 extension ConditionType {
     /// On a pool: its GPUs are idle, and it will scale down.
@@ -29,17 +30,13 @@ extension IdlenessMachine.Finding {
     /// omitted if a price is unknown.
     func retirementNote(for admitted: GPUNodePoolSpec, at prices: PriceTable) -> String? {
         guard !newlyRetiring.isEmpty, let since = observation.since else { return nil }
-        var costs: [Money] = []
-        for machine in newlyRetiring {
-            let node: GPUNodePoolSpec = machine.priced(as: admitted) { type in try? prices.facts(of: type).get() }
-            if case .success(let cost) = prices.hourly(of: node) { costs.append(cost) }
-        }
+        let costs: [Money] = newlyRetiring.compactMap { $0.hourlyCost(as: admitted, at: prices) }
         var saving: String = ""
         if costs.count == newlyRetiring.count, let currency = prices.currency {
             let sum: Money = costs.reduce(Money.zero) { $0 + $1 }
             saving = ", -\(sum.text) \(currency) per hour once they are gone"
         }
-        let nodes: String = newlyRetiring.count == 1 ? "1 node" : "\(newlyRetiring.count) nodes"
+        let nodes: String = NumberText.count(newlyRetiring.count, "node")
         return """
             \(ScaleDownReason.idle.rawValue): removes \(nodes)\(saving): its GPUs have been idle since \(since); it keeps \
             its size of \(admitted.sizeText(admitted.desiredReplicas)), so pods can start new nodes

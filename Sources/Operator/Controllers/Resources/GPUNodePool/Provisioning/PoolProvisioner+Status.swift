@@ -85,9 +85,7 @@ extension PoolProvisioner {
         var counts: [MachineGroup: Int] = [:]
         var order: [MachineGroup] = []
         for machine in machines ?? [] {
-            let spec = machine.priced(as: madeFor[machine.uid] ?? admitted.spec) { type in
-                if case .success(let facts) = prices.facts(of: type) { facts } else { nil }
-            }
+            let spec = machine.priced(as: madeFor[machine.uid] ?? admitted.spec, at: prices)
             var group = MachineGroup(nodes: 0, like: spec)
             group.zone = machine.isConfirmed ? machine.zone : nil
             group.isDraining = machine.isDraining

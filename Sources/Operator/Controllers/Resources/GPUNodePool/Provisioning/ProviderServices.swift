@@ -16,12 +16,9 @@ struct ProviderServices: Sendable {
 
     /// The strictest reaction to drift of all enforced policies that match the pool.
     func driftHandling(for pool: GPUNodePool) -> DriftHandling {
-        let metadata = pool.metadata
-        let labels = context.cluster.labels(ofNamespace: metadata.namespace)
         let isCorrected = context.cluster.policySetNow.policies.contains { policy in
             policy.enforcement == .enforce && policy.spec?.driftHandling == .correct
-                && policy.covers(
-                    .gpuNodePool, labels: metadata.labels, namespace: metadata.namespace, namespaceLabels: labels)
+                && context.cluster.covers(pool, policy)
         }
         return isCorrected ? .correct : .report
     }

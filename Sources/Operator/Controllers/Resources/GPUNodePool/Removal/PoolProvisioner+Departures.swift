@@ -46,25 +46,20 @@ extension PoolProvisioner {
     }
 
     private static let podInterval: Duration = .seconds(10)
-    private static let idlenessLife: Duration = .seconds(300)
 
     /// What the pool's history, its leases, and the enforced policies that match it mean for its nodes.
     var removalTerms: RemovalTerms {
         let (cluster, metadata) = (providers.context.cluster, pool.metadata)
         var terms = RemovalTerms(of: pool.status)
         // After a downtime, the nodes may have been in use for long.
-        if let idle = pool.status.idle, idle.observedAt.map({ now - $0 <= Self.idlenessLife }) == true {
+        if let idle = pool.status.idle, idle.observedAt.map({ now - $0 <= IdlenessMachine.longestGap }) == true {
             terms.retiring = Set(idle.retiring)
         }
         var ends = [pool.status.endOfLeases(at: now)]
-        let labels = cluster.labels(ofNamespace: metadata.namespace)
         for policy in cluster.policySetNow.policies where policy.enforcement == .enforce {
             let closes = policy.spec?.budget?.chargesRunning == true
             // A policy that cannot be read may have a halt.
-            guard closes || policy.spec?.halt != false,
-                policy.covers(
-                    .gpuNodePool, labels: metadata.labels, namespace: metadata.namespace, namespaceLabels: labels)
-            else { continue }
+            guard closes || policy.spec?.halt != false, cluster.covers(pool, policy) else { continue }
             if policy.spec?.halt != false {
                 let state = policy.spec == nil ? "cannot be read" : "has a halt"
                 terms.halt = terms.halt ?? "policy \(policy.name) \(state), which pauses drains"
@@ -86,10 +81,7 @@ extension PoolProvisioner {
             first
         }
         for index in leaving.indices {
-            let spec = machines[leaving[index].uid]?.priced(as: admitted.spec) { type in
-                if case .success(let facts) = prices.facts(of: type) { facts } else { nil }
-            }
-            if let spec, case .success(let cost) = prices.hourly(of: spec) { leaving[index].hourlyCost = cost }
+            leaving[index].hourlyCost = machines[leaving[index].uid]?.hourlyCost(as: admitted.spec, at: prices)
         }
     }
 
