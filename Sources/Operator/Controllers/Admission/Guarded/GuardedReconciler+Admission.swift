@@ -82,6 +82,8 @@ extension GuardedReconciler {
     func adopt(
         _ resource: Resource, _ earlier: Resource.Status, by source: AdmittedBy, now: Timestamp
     ) async throws -> Outcome {
+        // The task can learn of the adoption from the API server, and give up its reservation before the cache of pools shows it.
+        if let entry = entry(admitting: resource, by: source, at: now) { admission.lock.assumed.add(entry.uncertain) }
         var status = admittedStatus(of: resource, earlier, by: source, now: now)
         guard let ready = actuator.immediateEffect(on: resource, &status), let admitted = status.admitted else {
             return try await admit(resource, earlier, by: source, now: now).outcome

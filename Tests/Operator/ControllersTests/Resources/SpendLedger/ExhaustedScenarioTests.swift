@@ -48,7 +48,7 @@ struct ExhaustedScenarioTests {
     @Test("the clock waits for a late watch of prices, so that the ledger reports a price that has ended")
     func lateWatch() async throws {
         try await SpendStage.open(at: Self.friday) { direct in
-            try await LatePriceWatch.run(on: direct.cluster) { watch, cluster in
+            try await LateWatch.run(of: PriceBook.kind, on: direct.cluster) { watch, cluster in
                 let stage = SpendStage(scenario: Scenario(cluster: cluster), time: direct.time)
                 try await stage.withController { try await playWeekend(stage, watch: watch) }
             }
@@ -58,7 +58,7 @@ struct ExhaustedScenarioTests {
     @Test("the clock does not move while the controller has not seen a write")
     func stuckWatch() async throws {
         try await SpendStage.open(at: Self.friday) { stage in
-            try await LatePriceWatch.run(on: stage.cluster) { watch, cluster in
+            try await LateWatch.run(of: PriceBook.kind, on: stage.cluster) { watch, cluster in
                 var impatient = cluster
                 impatient.patience = .seconds(1)
                 let start = stage.time.now
@@ -77,7 +77,7 @@ struct ExhaustedScenarioTests {
     /// The price ends after an hour, and a pool is deleted on each of the next two days.
     ///
     /// - Parameter watch: delays the end of the price, and has the ledger updated after the first day.
-    private func playWeekend(_ stage: SpendStage, watch: LatePriceWatch? = nil) async throws {
+    private func playWeekend(_ stage: SpendStage, watch: LateWatch? = nil) async throws {
         try await stage.setUp { $0.maxMonthly = Money(1_000_000) }
         try await stage.scenario.addPool("a")
         try await stage.scenario.addPool("b", floor: 1)

@@ -1,13 +1,12 @@
 import Controllers
-import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
 import KubeRuntime
 import Synchronization
 
-/// Creates a controller's caches, with a watch of PriceBooks whose events a test can delay.
-final class LatePriceWatch: InformerFactory {
+/// Creates a controller's caches, with a watch of one kind whose events a test can delay.
+final class LateWatch: InformerFactory {
     enum Delay: Sendable {
         /// Until the cache is compared with the API server.
         case untilListed
@@ -19,17 +18,23 @@ final class LatePriceWatch: InformerFactory {
         var delayed: [ObjectEvent] = []
     }
 
+    private let kind: ResourceKind
     private let base: TestCluster.Connection
     private let channel = AsyncStream.makeStream(of: ObjectEvent.self)
     // A mutex, held while events are sent, so that they stay in order.
     private let state = Mutex(State())
 
-    private init(_ base: TestCluster.Connection) { self.base = base }
+    private init(of kind: ResourceKind, _ base: TestCluster.Connection) {
+        self.kind = kind
+        self.base = base
+    }
 
     /// Runs `body` with a copy of `cluster` whose controller uses this watch.
-    static func run(on cluster: TestCluster, _ body: (LatePriceWatch, TestCluster) async throws -> Void) async throws {
-        let watch = LatePriceWatch(cluster.controller)
-        let upstream = cluster.sources.informer(PriceBook.kind, indexes: []) { json throws(DecodingFailure) in json }
+    static func run(
+        of kind: ResourceKind, on cluster: TestCluster, _ body: (LateWatch, TestCluster) async throws -> Void
+    ) async throws {
+        let watch = LateWatch(of: kind, cluster.controller)
+        let upstream = cluster.sources.informer(kind, indexes: []) { json throws(DecodingFailure) in json }
         upstream.onChange { watch.forward($0) }
         let running = Task { await upstream.run() }
         defer { running.cancel() }
@@ -53,7 +58,7 @@ final class LatePriceWatch: InformerFactory {
         _ kind: ResourceKind, labelled label: String?, indexes: [Index<Object>],
         decode: @escaping @Sendable (JSONValue) throws(DecodingFailure) -> Object
     ) -> Informer<Object> {
-        guard kind == PriceBook.kind else {
+        guard kind == self.kind else {
             return base.sources.informer(kind, labelled: label, indexes: indexes, decode: decode)
         }
         return Informer(name: kind.plural, source: Source(watch: self), indexes: indexes, decode: decode)
@@ -72,7 +77,7 @@ final class LatePriceWatch: InformerFactory {
     }
 
     private func list() async throws -> ObjectPage {
-        let items = try await base.access.list(PriceBook.kind, in: "", labelled: nil)
+        let items = try await base.access.list(kind, in: "", labelled: nil)
         let versions: [Int] = items.compactMap { Int($0[path: "metadata", "resourceVersion"]?.stringValue ?? "") }
         let delay = state.withLock { $0.delay }
         if delay == .untilListed { release() }
@@ -80,7 +85,7 @@ final class LatePriceWatch: InformerFactory {
     }
 
     private struct Source: ObjectSource {
-        let watch: LatePriceWatch
+        let watch: LateWatch
 
         func page(after continueToken: String?) async throws -> ObjectPage { try await watch.list() }
 
