@@ -70,18 +70,15 @@ struct BudgetTests {
             ])
     }
 
-    @Test("an unknown price in the total denies only changes that cost more")
+    @Test("another pool without a price counts at an upper bound, and denies only changes that cost more")
     func unknownPrice() {
         let unpriced = Fixture.committed("b", Fixture.pool { $0.gpuClass = "nvidia-b200" })
-        let context = Fixture.context([Self.policy(hourly: 100_000)], commitments: [unpriced])
-        let messages = Gate.assess(Fixture.request(), in: context).messages(of: "guard/budget.maxHourly")
-        #expect(messages.count == 1)
-        #expect(
-            messages.first?.hasPrefix(
-                "the cost that budget.maxHourly of policy guard limits is unknown: GPUNodePool shop/b: no price")
-                == true
-        )
-        #expect(Gate.assess(Fixture.request([Self.scale(3, 2)]), in: context).verdict.decision == .allow)
+        let wide = Fixture.context([Self.policy(hourly: 100_000)], commitments: [unpriced])
+        #expect(Gate.assess(Fixture.request(), in: wide).verdict.decision == .allow)
+        // The changed pool alone costs 240.
+        let tight = Fixture.context([Self.policy(hourly: 250)], commitments: [unpriced])
+        #expect(Gate.assess(Fixture.request(), in: tight).messages(of: "guard/budget.maxHourly").count == 1)
+        #expect(Gate.assess(Fixture.request([Self.scale(3, 2)]), in: tight).verdict.decision == .allow)
     }
 
     @Test("two changes that balance each other do not raise the total")

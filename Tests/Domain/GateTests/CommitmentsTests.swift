@@ -99,18 +99,36 @@ struct CommitmentsTests {
         #expect(commitments.prepared(for: policies, at: PriceTable.none).appraisals == before + 1 + 1000)
     }
 
-    @Test("the first pool by name without a price is reported, unless the request changes it")
-    func unpriced() {
+    @Test("a pool without a price counts at an upper bound, and blocks only its own growth")
+    func assumed() {
         let unknown = Fixture.pool { $0.gpuClass = "nvidia-b200" }
-        let pools = ["c", "b", "a"].map { Fixture.committed($0, unknown) }
-        let context = Fixture.context([BudgetTests.policy(hourly: 100_000)], commitments: pools)
+        func decision(_ change: TargetChange, limit: Int, beside pools: [Commitments.Pool]) -> Decision {
+            let context = Fixture.context([BudgetTests.policy(hourly: .init(limit))], commitments: pools)
+            return Gate.assess(Fixture.request([change]), in: context).verdict.decision
+        }
+        let (other, priced) = ([Fixture.committed("a", unknown)], Fixture.change(to: Fixture.pool(replicas: 3)))
+        #expect(decision(priced, limit: 100_000, beside: other) != .deny)
+        #expect(decision(priced, limit: 300, beside: []) != .deny)
+        #expect(decision(priced, limit: 300, beside: other) == .deny)
+        var larger = unknown
+        larger.replicas = unknown.desiredReplicas + 1
+        #expect(
+            decision(Fixture.change(target: "a", from: unknown, to: larger), limit: 100_000, beside: other) == .deny)
+    }
+
+    @Test("without an upper bound, the first pool by name without a price is reported, unless the request changes it")
+    func unpriced() {
+        let pools = ["c", "b", "a"].map { Fixture.committed($0, Fixture.pool()) }
+        let policies = Fixture.context([BudgetTests.policy(hourly: 100_000)]).policies
+        let context = GateContext(
+            policies: policies, prices: .none, commitments: Commitments(pools: pools), now: Fixture.now)
         func problem(_ target: String) -> String? {
-            let request = Fixture.request([Fixture.change(target: target, to: Fixture.pool(replicas: 3))])
+            let request = Fixture.request([Fixture.change(target: target, to: Fixture.pool(replicas: 0))])
             return PolicyTotal(
                 of: context.policies.policies[0], .cost, for: .all, input: GateInput(request, in: context)
             ).problem
         }
-        #expect(problem("h100")?.hasPrefix("GPUNodePool shop/a: no price") == true)
-        #expect(problem("a")?.hasPrefix("GPUNodePool shop/b: no price") == true)
+        #expect(problem("h100")?.hasPrefix("GPUNodePool shop/a: ") == true)
+        #expect(problem("a")?.hasPrefix("GPUNodePool shop/b: ") == true)
     }
 }

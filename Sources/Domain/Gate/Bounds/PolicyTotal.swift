@@ -45,6 +45,9 @@ struct PolicyTotal {
                 namespace: pool.key.namespace, namespaceLabels: input.request.namespaceLabels)
             if isCounted { add(pool) }
         }
+        var changed: Set<ObjectKey> { Set(input.pools.map(\.key)) }
+        let unknown =
+            unpriced > 0 ? addUpperBounds(of: context.commitments.unpriced(without: changed, ledger), to: &others) : nil
         forecastBefore.add(others)
         forecastAfter.add(others)
         // Closing lowers only pools.
@@ -59,16 +62,27 @@ struct PolicyTotal {
                 ChargedCost(forecastAfter, closable: closable.forecastAfter, closing: closing.forecastAfter)
             )
         }
-        var changed: Set<ObjectKey> { Set(input.pools.map(\.key)) }
         if let index = endings.firstIndex(where: { $0 > 0 }),
             let (key, problem) = context.commitments.ending(index, without: changed, ledger)
         {
             note(context.commitments.dates[index], Self.message(key, problem))
         }
-        if problem == nil, unpriced > 0, let (key, first) = context.commitments.firstUnpriced(without: changed, ledger)
-        {
-            problem = Self.message(key, first)
+        problem = problem ?? unknown
+    }
+
+    /// Counts other pools without a price at an upper bound, so that they do not block the pools that have one.
+    ///
+    /// - Returns: the problem of the first pool that has no upper bound either.
+    private func addUpperBounds(of pools: some Sequence<Commitments.Entry>, to total: inout CostForecast) -> String? {
+        if case .count = measure { return nil }
+        for entry in pools {
+            guard let assumed = entry.assumed else {
+                return entry.cost.problems.min { $0.message < $1.message }.map { Self.message(entry.pool.key, $0) }
+            }
+            total.add(assumed.forecast(measure, of: scope))
+            total.add(entry.forecast(measure, of: scope), times: -1)
         }
+        return nil
     }
 
     /// Workloads count with today's prices on later dates, too.

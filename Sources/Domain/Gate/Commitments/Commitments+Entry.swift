@@ -9,19 +9,26 @@ extension Commitments {
         let cost: PoolCost
         /// With the prices of each later date.
         let laterCosts: [PoolCost]
+        /// The pool at an upper bound for its missing prices; nil if none is missing, or there is no bound. The totals leave
+        /// it out, because closings read them, and an assumed price must not close a pool.
+        let assumed: Entry?
         /// When each of the prices begins.
         private let dates: [Timestamp]
         /// Each with its forecast for all scopes together, which every policy adds up.
         private let counts: [(count: PoolCount, amounts: PoolAmounts, whole: CostForecast)]
         private let wholeCost: CostForecast
 
-        /// - Parameter timeline: the prices from now on; with none, everything costs nothing.
-        init(_ pool: Pool, _ timeline: [PriceTable]) {
+        /// - Parameters:
+        ///   - timeline: the prices from now on; with none, everything costs nothing.
+        ///   - assumesPrices: whether a missing price counts at an upper bound, and not as zero.
+        init(_ pool: Pool, _ timeline: [PriceTable], assumesPrices: Bool = false) {
             let dates = timeline.map(\.instant)
             self.pool = pool
             self.dates = dates
-            cost = PoolCost(of: pool, prices: timeline.first)
-            laterCosts = timeline.dropFirst().map { PoolCost(of: pool, prices: $0) }
+            cost = PoolCost(of: pool, prices: timeline.first, assumesPrices: assumesPrices)
+            laterCosts = timeline.dropFirst().map { PoolCost(of: pool, prices: $0, assumesPrices: assumesPrices) }
+            let bounded = assumesPrices || cost.problems.isEmpty ? nil : Entry(pool, timeline, assumesPrices: true)
+            assumed = bounded?.cost.isUnknown == false ? bounded : nil
             wholeCost = CostForecast([cost.amounts.hourly()] + laterCosts.map { $0.amounts.hourly() }, from: dates)
             counts = PoolCount.allCases.map { count in
                 let amounts = PoolAmounts(of: pool, value: count.value)

@@ -128,11 +128,9 @@ public struct Commitments: Sendable {
         return Entry(pool, timeline)
     }
 
-    /// The first pool by name that has no price now, so that a message does not depend on the order of pools.
-    func firstUnpriced(without changed: Set<ObjectKey>, _ ledger: PolicyLedger) -> (ObjectKey, PriceProblem)? {
-        first(of: unpriced, without: changed, ledger).flatMap { entry in
-            entry.cost.problems.min { $0.message < $1.message }.map { (entry.pool.key, $0) }
-        }
+    /// The pools that have no price now, by name, so that a message does not depend on the order of pools.
+    func unpriced(without changed: Set<ObjectKey>, _ ledger: PolicyLedger) -> some Sequence<Entry> {
+        unpriced.keys.lazy.filter { !changed.contains($0) }.compactMap { entries[$0] }.filter(ledger.counts)
     }
 
     /// The first pool by name that has no price from a date on.

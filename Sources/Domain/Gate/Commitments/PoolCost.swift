@@ -9,14 +9,19 @@ struct PoolCost: Sendable {
     /// Of the admitted spec alone; zero where its price is missing.
     let admitted: Int128
     let isAdmittedPriced: Bool
-    /// Prices that are missing; what they are for counts as zero.
+    /// Prices that are missing. What they are for counts as zero, or at an upper bound if that was asked for.
     let problems: [PriceProblem]
+    /// Whether something counts as zero, so that a total with this pool is unknown.
+    let isUnknown: Bool
     /// For a later date: the price that ends before it, which counts on.
     let ending: PriceProblem?
 
-    /// - Parameter prices: nil before the commitments are prepared; everything then costs nothing.
-    init(of pool: Commitments.Pool, prices: PriceTable?) {
+    /// - Parameters:
+    ///   - prices: nil before the commitments are prepared; everything then costs nothing.
+    ///   - assumesPrices: whether a missing price counts at an upper bound.
+    init(of pool: Commitments.Pool, prices: PriceTable?, assumesPrices: Bool = false) {
         var problems: [PriceProblem] = []
+        var isUnknown = false
         var ending: PriceProblem?
         func cost(of spec: GPUNodePoolSpec) -> Int128 {
             guard let prices else { return 0 }
@@ -25,7 +30,9 @@ struct PoolCost: Sendable {
             case .success(let cost): return Int128(cost.millionths)
             case .failure(let problem):
                 if !problems.contains(problem) { problems.append(problem) }
-                return 0
+                let bound = assumesPrices ? prices.substitute(for: spec, known: []) : nil
+                if bound == nil { isUnknown = true }
+                return Int128(bound?.hourly.millionths ?? 0)
             }
         }
         let admitted = pool.admitted.map(cost) ?? 0
@@ -35,6 +42,7 @@ struct PoolCost: Sendable {
         }
         closable = ClosableAmounts(of: pool, amounts, value: cost)
         self.admitted = admitted
+        self.isUnknown = isUnknown
         self.problems = problems
         self.ending = ending
     }

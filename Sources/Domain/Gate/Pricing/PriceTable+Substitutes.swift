@@ -7,7 +7,7 @@ package struct SubstitutePrice: Sendable, Hashable {
     package let isUpperBound: Bool
 }
 
-/// Prices for counting spend only. The gate admits nothing at a substitute price.
+/// Prices for counting pools that exist. The gate admits no change of a pool at a substitute price.
 extension PriceTable {
     /// The hourly cost of all nodes of a spec that has no price. Nil if no node has any price, here or in `known`.
     package func substitute(for spec: GPUNodePoolSpec, known: [KnownPrice]) -> SubstitutePrice? {
