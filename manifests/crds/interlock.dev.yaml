@@ -5506,6 +5506,9 @@ spec:
                     cause:
                       description: Why Interlock removes it, and how to keep it.
                       type: string
+                    chosenByProvider:
+                      description: True if the provider chooses the node when the notice ends. This one is then only the worst case.
+                      type: boolean
                     admittedUntil:
                       description: 'Set while the node is still admitted: when its lease ends, or when its budget expects to close the pool.'
                       type: string
@@ -5535,6 +5538,9 @@ spec:
                   - reason
                   - since
                 x-kubernetes-list-type: atomic
+              deletionApproved:
+                description: True if a person approved the deletion of the pool. Its nodes are then drained without the default notice.
+                type: boolean
               overlays:
                 description: 'Active leases. Each of them adds nodes until it ends. Maximum: 64 entries.'
                 type: array

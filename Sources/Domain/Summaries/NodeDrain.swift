@@ -40,7 +40,9 @@ package struct NodeDrain: Sendable, Hashable {
 
     /// Why the node leaves, and how to keep it.
     package var cause: String {
-        node.cause ?? (isByProvider ? "the provider removes it" : "the pool has more nodes than are admitted")
+        let cause: String =
+            node.cause ?? (isByProvider ? "the provider removes it" : "the pool has more nodes than are admitted")
+        return node.isChosenByProvider == true ? "\(cause); the provider can choose another node instead" : cause
     }
 
     /// `ml/train-0, ml/train-1 and 3 more`; nil if the status lists none, which can also mean that they are unknown.

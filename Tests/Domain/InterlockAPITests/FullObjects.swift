@@ -425,7 +425,8 @@ enum FullObjects {
           leaving:
           - {name: node, uid: u, reason: Outdated, since: "2026-11-21T10:08:59Z", drainAt: "2026-11-21T10:09:59Z", heldBy: h,
              cause: c, admittedUntil: "2026-11-21T10:09:59Z", noticeUntil: "2026-11-21T10:09:59Z", pods: [ml/train], podCount: 1,
-             hourlyCost: "98.32"}
+             hourlyCost: "98.32", chosenByProvider: true}
+          deletionApproved: true
           admittedHourlyCost: "589.92"
           idle: {since: "2026-11-21T10:08:59Z", observedAt: "2026-11-21T10:09:59Z", percent: 3, message: m, retiring: [u]}
           hourlyCost: "196.64"

@@ -11,6 +11,7 @@ public struct GPUNodePoolStatus: SchemaObject {
     public var nodes: Int?
     public var machines: [MachineGroup] = []
     public var leaving: [LeavingNode] = []
+    public var isDeletionApproved: Bool?
     public var activeLeases: [ActiveLease] = []
     public var scaleDowns: [ScaleDown] = []
     public var scaling: [ScaleRecord] = []
@@ -46,6 +47,10 @@ public struct GPUNodePoolStatus: SchemaObject {
         .optional("nodes", \.nodes, "Existing nodes. They include nodes that are not ready and nodes that drain."),
         .collection("machines", \.machines, "The existing nodes, by what decides their price.", .atomicItems),
         .collection("leaving", \.leaving, "Nodes that should go and still exist.", .atomicItems),
+        .optional(
+            "deletionApproved", \.isDeletionApproved,
+            "True if a person approved the deletion of the pool. Its nodes are then drained without the default notice."
+        ),
         .collection(
             "overlays", \.activeLeases, "Active leases. Each of them adds nodes until it ends.", .maximumItems(64),
             .itemsByKey(["taskUID"])),

@@ -20,6 +20,7 @@ public struct LeavingNode: SchemaObject {
     public var drainAt: Timestamp?
     public var heldBy: String?
     public var cause: String?
+    public var isChosenByProvider: Bool?
     public var admittedUntil: Timestamp?
     public var noticeUntil: Timestamp?
     public var pods: [String] = []
@@ -40,6 +41,9 @@ public struct LeavingNode: SchemaObject {
             "drainAt", \.drainAt, "When Interlock has it drained. Empty if it waits for pods or for the provider."),
         .optional("heldBy", \.heldBy, "What keeps it, such as a pod that cannot be evicted."),
         .optional("cause", \.cause, "Why Interlock removes it, and how to keep it."),
+        .optional(
+            "chosenByProvider", \.isChosenByProvider,
+            "True if the provider chooses the node when the notice ends. This one is then only the worst case."),
         .optional(
             "admittedUntil", \.admittedUntil,
             "Set while the node is still admitted: when its lease ends, or when its budget expects to close the pool."),

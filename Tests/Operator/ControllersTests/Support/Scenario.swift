@@ -3,6 +3,7 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import Providers
 import Testing
 
 /// A namespace with prices, an agent, a pool of 2 nodes (80 USD per node and hour), and a policy without rules.
@@ -66,6 +67,12 @@ struct Scenario: Sendable {
 
     func approve(_ task: ObjectKey, by user: String, digest: String, _ answer: String = "approve") async throws {
         try await cluster.note(answer, by: user, digest: digest, on: AgentTask.self, task)
+    }
+
+    func delete<Resource: CustomResource>(_ type: Resource.Type, _ key: ObjectKey) async throws {
+        let uid = try #require(try await cluster.read(type, key)).metadata.uid
+        try await cluster.access.delete(
+            ResourceReference(kind: Resource.kind, key: key), uid: uid, resourceVersion: nil)
     }
 
     func admittedReplicas(_ name: String = "h100") async throws -> Int? {

@@ -47,7 +47,7 @@ extension ContractSuite {
             try await ProviderFixture.both { fixture, _, _ in
                 let start = try await fixture.client.list(.nodePool).resourceVersion
                 try await fixture.addMachines()
-                try await fixture.addKarpenterPool()
+                try await fixture.addKarpenterPool { $0.removal = ProviderFixture.withoutNotice }
                 for _ in 0..<4 {
                     try await fixture.move(["karpenter": .null, "clusterAPI": ["name": "workers"]])
                     try await fixture.expectAdmitted { $0.provider.clusterAPI != nil }

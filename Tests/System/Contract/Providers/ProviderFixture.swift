@@ -128,6 +128,7 @@ struct ProviderFixture: Sendable {
             clusterAPI.kind = kind
             clusterAPI.name = "workers"
             $0.provider.clusterAPI = clusterAPI
+            $0.removal = Self.withoutNotice
             change(&$0)
         }
     }
@@ -139,6 +140,13 @@ struct ProviderFixture: Sendable {
                 pool.spec.provider.none = nil
                 change(&pool.spec)
             })
+    }
+
+    /// The machines of Cluster API always count as busy, and these tests run on the real clock.
+    static var withoutNotice: NodeRemoval {
+        var removal = NodeRemoval()
+        removal.notice = .seconds(0)
+        return removal
     }
 
     func scale(to replicas: Int) async throws {

@@ -29,8 +29,7 @@ public struct ClusterAPIProvider: MachineProvider {
     }
 
     public func errors(in spec: GPUNodePoolSpec) -> [String] {
-        guard spec.removal?.isDefault == false else { return [] }
-        return ["spec.removal needs Karpenter, because Cluster API drains surplus machines at once; remove it"]
+        [spec.removal?.error(whereChosenBy: "Cluster API")].compactMap(\.self)
     }
 
     /// An autoscaler may do so. Interlock cannot see whether it is running.

@@ -34,10 +34,7 @@ public struct NodeGroupProvider: MachineProvider {
 
     public func errors(in spec: GPUNodePoolSpec) -> [String] {
         var errors: [String] = []
-        if spec.removal?.isDefault == false {
-            errors.append(
-                "spec.removal needs Karpenter, because \(layout.service) removes surplus nodes at once; remove it")
-        }
+        if let error = spec.removal?.error(whereChosenBy: layout.service) { errors.append(error) }
         if spec.capacityTypes.count > 1 {
             errors.append("a node group buys all nodes in one way; set spec.capacityType instead of spec.capacityTypes")
         }

@@ -15,8 +15,6 @@ package struct Departures: Sendable {
 
     /// The time that the provider gets to report a failure, before the next node of an earlier type is drained.
     private static let pause: Duration = .seconds(30)
-    /// A surplus that appears later than this after an approval is not the one that the approver saw.
-    private static let approvalLife: Duration = .seconds(600)
 
     private let fleet: Fleet
     private let spec: GPUNodePoolSpec
@@ -36,7 +34,9 @@ package struct Departures: Sendable {
         self.spec = spec
         self.terms = terms
         self.isTemplateWritten = isTemplateWritten
-        self.earlier = Dictionary(earlier.map { ($0.uid, $0) }) { first, _ in first }
+        self.earlier = Dictionary(earlier.filter { $0.isChosenByProvider != true }.map { ($0.uid, $0) }) { first, _ in
+            first
+        }
         self.now = now
     }
 
@@ -142,14 +142,7 @@ package struct Departures: Sendable {
     // MARK: Describing
 
     private func entry(_ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods) -> LeavingNode {
-        var node = LeavingNode()
-        node.name = machine.name
-        node.uid = machine.uid
-        node.reason = reason
-        node.since = earlier[machine.uid]?.since ?? now
-        node.pods = pods.pods.map(\.key.description).sorted().prefix(LeavingNode.maximumPods).map(\.self)
-        node.podCount = pods.pods.isEmpty ? nil : pods.pods.count
-        return node
+        LeavingNode(machine, reason, pods, since: earlier[machine.uid]?.since ?? now)
     }
 
     /// A node that Interlock removes.
@@ -195,7 +188,7 @@ package struct Departures: Sendable {
     private func notice(for machine: Fleet.Machine, _ reason: LeavingReason, before end: ForeseenEnd?) -> Duration {
         let pause = reason == .outdated && earlier[machine.uid] != nil ? Self.pause : .zero
         if let stated = spec.removal?.notice { return max(stated.duration, pause) }
-        let isRecent = terms.approvedAt.map { now - $0 <= Self.approvalLife } ?? false
+        let isRecent = terms.hasRecentApproval(at: now)
         if end == nil, terms.approved.contains(machine.name), isRecent || reason == .outdated { return pause }
         // A short lease has a short notice, but it must not shorten that of a node which ran before it.
         if let end, let since = end.leasedSince, machine.isCreated(since: since) { return end.notice }
@@ -231,10 +224,24 @@ package struct Departures: Sendable {
 
 extension LeavingNode {
     /// Whether Interlock has chosen the node, and does not only report what its provider does.
-    package var isChosen: Bool { cause != nil }
+    package var isChosen: Bool { cause != nil && isChosenByProvider != true }
+
+    init(_ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods, since: Timestamp) {
+        self.init()
+        name = machine.name
+        uid = machine.uid
+        self.reason = reason
+        self.since = since
+        self.pods = pods.pods.map(\.key.description).sorted().prefix(Self.maximumPods).map(\.self)
+        podCount = pods.pods.isEmpty ? nil : pods.pods.count
+    }
 }
 
 extension NodeRemoval {
-    /// Whether it asks for no more than a provider does by itself.
-    var isDefault: Bool { busyNodes == .drain && (notice?.milliseconds ?? 0) == 0 && deadline == nil }
+    /// The error if it asks for what needs Interlock to choose the nodes.
+    func error(whereChosenBy provider: String) -> String? {
+        guard busyNodes != .drain || deadline != nil else { return nil }
+        return
+            "spec.removal can have only a notice, because \(provider) chooses and drains the nodes; remove busyNodes and deadline"
+    }
 }

@@ -14,8 +14,14 @@ package struct RemovalTerms: Sendable {
     /// The busy nodes that the last admitted plan listed, if a person approved it.
     var approved: Set<String> = []
     var approvedAt: Timestamp?
+    /// The size of that plan, if it is the latest change of the size.
+    private var approvedSize: Int?
+    private var isDeletionApproved: Bool = false
     /// Why the pool has a surplus, and how to keep a node.
     var cause: String = "the pool has more nodes than are admitted; to keep the node, raise the pool's size"
+
+    /// A surplus that appears later than this after an approval is not the one that the approver saw.
+    private static let approvalLife: Duration = .seconds(600)
 
     package init() {}
 
@@ -23,6 +29,7 @@ package struct RemovalTerms: Sendable {
         history = status.scaling
         approved = Set(status.admittedBy?.drains ?? [])
         approvedAt = status.admittedBy?.at
+        if status.admittedBy?.isApproved == true, history.first?.at == approvedAt { approvedSize = history.first?.to }
         if let scaleDown = status.scaleDowns.last {
             let remedy =
                 scaleDown.reason == .budgetExhausted && scaleDown.isClosure
@@ -31,6 +38,26 @@ package struct RemovalTerms: Sendable {
         } else if history.first?.leasedSince != nil {
             cause = "a lease has ended; to keep the node, request a new lease or raise the pool's size"
         }
+    }
+
+    /// These terms for a pool that removes all its nodes: it is deleted, or moves to another provider.
+    package func removingAll(of status: GPUNodePoolStatus, isDeleted: Bool) -> RemovalTerms {
+        var terms = self
+        terms.foreseen = nil
+        terms.approvedSize = !isDeleted && status.admittedBy?.isApproved == true ? 0 : nil
+        terms.isDeletionApproved = isDeleted && status.isDeletionApproved == true
+        terms.cause =
+            isDeleted
+            ? "the pool is deleted; a halt keeps the node"
+            : "the pool moves to another provider; to keep the node, restore the earlier one"
+        return terms
+    }
+
+    func hasRecentApproval(at now: Timestamp) -> Bool { approvedAt.map { now - $0 <= Self.approvalLife } ?? false }
+
+    /// The size down to which an approver has seen the worst case; nil if none has.
+    func approvedSize(at now: Timestamp) -> Int? {
+        isDeletionApproved ? 0 : hasRecentApproval(at: now) ? approvedSize : nil
     }
 
     /// When the earliest of the leases started that end soon, or that ended since the pool last grew.

@@ -104,6 +104,7 @@ struct CapacityScenario: Sendable {
         }
     }
 
+    /// It has no notice: its machines always count as busy, and `DelayedShrinkTests` covers what that means.
     func clusterAPIPool(_ replicas: Int) -> GPUNodePool {
         GPUNodePool.make("gpus", in: Scenario.namespace, floor: 0) { pool in
             pool.spec.replicas = replicas
@@ -112,6 +113,8 @@ struct CapacityScenario: Sendable {
             var target = ClusterAPIPool()
             target.name = "workers"
             pool.spec.provider.clusterAPI = target
+            pool.spec.removal = NodeRemoval()
+            pool.spec.removal?.notice = .seconds(0)
         }
     }
 

@@ -14,6 +14,7 @@ extension PoolDeletion {
             return try await admit(
                 earlier,
                 message: "the deletion is admitted with plan \(PlanName.short(task.digest)) of task \(task.name)",
+                isApproved: task.isApproved,
                 now: now)
         }
         if let reason = context.cluster.notReadyReason() {
@@ -44,19 +45,21 @@ extension PoolDeletion {
             status.record(result.breakGlass, generation: pool.metadata.generation, at: now)
             let plan = PlanName.short(result.assessment.plan.digest)
             let outcome = try await admit(
-                status, message: "the deletion is admitted with plan \(plan)\(result.emergency)", now: now)
+                status, message: "the deletion is admitted with plan \(plan)\(result.emergency)",
+                isApproved: result.assessment.verdict.decision == .requireApproval, now: now)
             return (outcome, nil)
         }
     }
 
     private func admit(
-        _ earlier: GPUNodePoolStatus, message: String, now: Timestamp
+        _ earlier: GPUNodePoolStatus, message: String, isApproved: Bool, now: Timestamp
     ) async throws -> Outcome {
         guard context.role.contains(.admitting) else {
             throw TerminalError(ControllerError.notAdmitting("\(GPUNodePool.kind.kind) \(pool.key)"))
         }
         var status = earlier
         status.withdrawPlan()
+        status.isDeletionApproved = isApproved ? true : nil
         let release = reference.map { "; Interlock lets go of \($0), whose nodes keep running and count to no budget" }
         let message = message + (release ?? "")
         let generation = pool.metadata.generation
@@ -112,7 +115,7 @@ extension PoolDeletion {
         """
 
     /// The task whose admitted plan deletes this pool with its current admitted spec.
-    private func admittedTask() async throws -> (name: ObjectKey, digest: String)? {
+    private func admittedTask() async throws -> (name: ObjectKey, digest: String, isApproved: Bool)? {
         for key in context.cluster.openTasks(for: .gpuNodePool, pool.key)
         where context.cluster.tasks.store[key]?.deletesSomething == true {
             // The cache may be older than an edit of the task.
@@ -120,7 +123,11 @@ extension PoolDeletion {
             guard let json = try await context.client.get(reference) else { continue }
             do {
                 let task = try AgentTask(json: json)
-                if let digest = TaskAdoption.deletion(of: pool, by: task) { return (key, digest) }
+                if let digest = TaskAdoption.deletion(of: pool, by: task) {
+                    // The plan of a task that is rolled back showed no evictions from the pool that it created.
+                    let isApproved = task.status.phase == .applying && task.status.verdict?.decision == .requireApproval
+                    return (key, digest, isApproved)
+                }
             } catch {
                 context.logger.warning(
                     "cannot read a task", metadata: ["task": "\(key)", "error": "\(error)"])

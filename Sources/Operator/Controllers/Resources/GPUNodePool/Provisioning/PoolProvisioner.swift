@@ -68,9 +68,17 @@ struct PoolProvisioner: Sendable {
         case .success(let value): observed = value
         }
         let result: ProviderApplier.Result
-        var size = admitted.spec.desiredReplicas
+        let terms = removalTerms
+        var delayed: [LeavingNode] = []
+        var given = admitted
+        if !admitted.spec.isKarpenterLimit, let written = admitted.writtenSize {
+            let delay = try await delay(of: admitted.spec, written: written, terms: terms, observed, at: target)
+            delayed = delay.leaving
+            if delay.size > admitted.spec.desiredReplicas { given.spec.replicas = delay.size }
+        }
+        var size = given.spec.desiredReplicas
         let conflict = current.flatMap { providers.context.cluster.conflict(over: $0, at: target, with: pool) }
-        switch conflict.map(DesiredCapacity.blocked) ?? provider.desired(for: admitted, observed: observed) {
+        switch conflict.map(DesiredCapacity.blocked) ?? provider.desired(for: given, observed: observed) {
         case .nothing: result = .applied(current)
         case .blocked(let error): result = .blocked(error)
         case .object(let object):
@@ -85,14 +93,14 @@ struct PoolProvisioner: Sendable {
         }
         if case .applied(let object) = result {
             observed.target = object
-        } else if let lowered = try await lower(observed, after: result, &status) {
+        } else if let lowered = try await lower(to: given, observed, after: result, &status) {
             observed.target = lowered
         }
         let state = provider.status(of: admitted, observed: observed)
         var ready = record(result, size: size, state: state, object: observed.target, at: target, status: &status)
         let next = try await removeLeaving(
-            provider.fleet(of: admitted, observed: observed), observed, admitted: admitted.spec, terms: removalTerms,
-            isTemplateWritten: result.isApplied, after: pool.status.leaving, &status)
+            provider.fleet(of: admitted, observed: observed), observed, admitted: admitted.spec, terms: terms,
+            isTemplateWritten: result.isApplied, after: pool.status.leaving, delayed: delayed, &status)
         ready.follow(leavingOf: status, again: next, at: now)
         ready.follow(limitOf: status)
         if let end = provisioningEnd(status) { ready.retry = min(ready.retry ?? end, max(end, .seconds(1))) }
@@ -104,17 +112,18 @@ struct PoolProvisioner: Sendable {
     ///
     /// - Returns: the target afterwards; nil if nothing was written.
     private func lower(
-        _ observed: CapacityObservation, after result: ProviderApplier.Result, _ status: inout GPUNodePoolStatus
+        to given: AdmittedPool, _ observed: CapacityObservation, after result: ProviderApplier.Result,
+        _ status: inout GPUNodePoolStatus
     ) async throws -> JSONValue? {
         if case .outdated = result { return nil }
-        guard let written = status.provider?.replicas, admitted.spec.desiredReplicas < written,
-            let size = provider.lowering(of: admitted, observed: observed),
+        guard let written = status.provider?.replicas, given.spec.desiredReplicas < written,
+            let size = provider.lowering(of: given, observed: observed),
             status.provider?.names(size.reference) == true,
             case .applied(let target) = try await ProviderApplier(
                 provisioner: self, wanted: size, found: observed.target
             ).writeOverOwnFields()
         else { return nil }
-        status.provider?.replicas = admitted.spec.desiredReplicas
+        status.provider?.replicas = given.spec.desiredReplicas
         return target
     }
 

@@ -7,9 +7,10 @@ enum LeavingEvents {
     static func between(_ before: GPUNodePoolStatus, _ after: GPUNodePoolStatus) -> [ResourceEvent] {
         var events: [ResourceEvent] = []
         let announced = Set(before.leaving.filter { $0.drainAt != nil }.map(\.uid))
-        let chosen = after.leaving.filter { $0.isChosen && $0.drainAt != nil && !announced.contains($0.uid) }
+        let chosen = after.leaving.filter { $0.cause != nil && $0.drainAt != nil && !announced.contains($0.uid) }
         if let last = chosen.compactMap(\.drainAt).max(), let cause = chosen.first?.cause {
-            let note = "drained at \(last.withoutFraction): \(names(of: chosen)); \(cause)"
+            let others = chosen.allSatisfy(\.isChosen) ? "" : ", or others that the provider chooses"
+            let note = "drained at \(last.withoutFraction): \(names(of: chosen))\(others); \(cause)"
             events.append(ResourceEvent(EventReason.nodeLeaving, note))
         }
         if let held = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {

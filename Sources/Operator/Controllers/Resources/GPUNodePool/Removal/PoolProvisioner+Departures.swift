@@ -12,25 +12,31 @@ extension PoolProvisioner {
     /// A machine is deleted only after the pool's status has named it. Otherwise a reconcile with an old cache, or after a
     /// restart, could choose a second one for the same surplus.
     ///
-    /// - Parameter earlier: the nodes that were leaving, if their notices continue.
+    /// - Parameters:
+    ///   - earlier: the nodes that were leaving, if their notices continue.
+    ///   - delayed: the nodes that stand for those which the provider will choose.
     /// - Returns: when to look again; nil if no node leaves.
     func removeLeaving(
         _ fleet: Fleet, _ observed: CapacityObservation, admitted spec: GPUNodePoolSpec, terms: RemovalTerms,
-        isTemplateWritten: Bool, after earlier: [LeavingNode], _ status: inout GPUNodePoolStatus
+        isTemplateWritten: Bool, after earlier: [LeavingNode], delayed: [LeavingNode], _ status: inout GPUNodePoolStatus
     ) async throws -> Duration? {
         let departures = Departures(
             of: fleet, admitted: spec, terms: terms, isTemplateWritten: isTemplateWritten, after: earlier, at: now)
         let pods = try await providers.context.pods(onNodes: departures.nodesToRead, at: now)
-        status.leaving = departures.leaving(with: pods)
+        let listed = Set(delayed.map(\.uid))
+        status.leaving = departures.leaving(with: pods).filter { !listed.contains($0.uid) } + delayed
         price(&status.leaving, observed)
         let isTainted = try await taint(Set(status.leaving.filter(\.isChosen).map(\.name)), among: observed.nodes)
         var next: Duration? = status.leaving.isEmpty && isTainted ? nil : Self.podInterval
         let machines = Dictionary(fleet.machines.map { ($0.uid, $0) }) { first, _ in first }
         let noticed = Set(earlier.filter { $0.noticeUntil != nil }.map(\.uid))
-        for (index, node) in status.leaving.enumerated() {
+        for time in delayed.compactMap(\.drainAt) where time > now { next = min(next ?? time - now, time - now) }
+        for (index, node) in status.leaving.enumerated() where !listed.contains(node.uid) {
             guard let machine = machines[node.uid], !machine.isDraining else { continue }
             if let end = node.noticeUntil, !noticed.contains(node.uid) {
-                notify(pods[node.name]?.pods ?? [], of: node, at: node.drainAt ?? end)
+                let time = (node.drainAt ?? end).withoutFraction
+                let note = "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time)"
+                notify(pods[node.name]?.pods ?? [], note: note, cause: node.cause)
             }
             guard let drainAt = node.drainAt, fleet.removesSurplus else { continue }
             if drainAt <= now, admitted.leaving.contains(node.uid) {
@@ -99,10 +105,8 @@ extension PoolProvisioner {
         }
     }
 
-    private func notify(_ pods: [NodePod], of node: LeavingNode, at time: Timestamp) {
-        let note =
-            "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time.withoutFraction)"
-            + (node.cause.map { ": \($0)" } ?? "")
+    func notify(_ pods: [NodePod], note: String, cause: String?) {
+        let note = note + (cause.map { ": \($0)" } ?? "")
         for pod in pods {
             var metadata = ObjectMeta(name: pod.key.name, namespace: pod.key.namespace)
             metadata.uid = pod.uid

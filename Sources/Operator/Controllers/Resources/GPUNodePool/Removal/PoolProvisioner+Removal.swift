@@ -55,7 +55,14 @@ extension PoolProvisioner {
         status.readyReplicas = state.readyReplicas
         var emptied = admitted
         emptied.spec.replicas = 0
-        // Deleting the target gives no notice either.
+        let removal = provider.removal(of: admitted, observed: observed)
+        var delay = Delay(size: 0)
+        // A target that the pool lets go of keeps its nodes.
+        if removal.isWrite, pool.status.provider?.isReference != true {
+            let terms = removalTerms.removingAll(of: pool.status, isDeleted: pool.isDeletionAdmitted)
+            delay = try await self.delay(of: emptied.spec, written: .max, terms: terms, observed, at: target)
+        }
+        // The machines of a target that somebody else has deleted get no notice: Kubernetes is deleting them.
         emptied.spec.removal = NodeRemoval()
         emptied.spec.removal?.notice = .seconds(0)
         emptied.spec.removal?.deadline = .seconds(0)
@@ -67,8 +74,12 @@ extension PoolProvisioner {
         let earlier = pool.status.leaving.filter { fleet.removesSurplus || !$0.isChosen || deleted.contains($0.uid) }
         let next = try await removeLeaving(
             fleet, observed, admitted: emptied.spec, terms: RemovalTerms(), isTemplateWritten: false, after: earlier,
-            &status)
-        switch provider.removal(of: admitted, observed: observed) {
+            delayed: delay.leaving, &status)
+        if delay.size > 0 {
+            let note = status.heldMessage ?? status.noticeMessage(at: now) ?? ""
+            return draining("the nodes have pods; \(note)", next ?? ProviderCache.interval)
+        }
+        switch removal {
         case .done: return .done
         case .delete(let target, let uid):
             do {
@@ -122,5 +133,14 @@ extension PoolProvisioner {
     private func draining(_ message: String, _ retry: Duration) -> Removal {
         let reason = pool.status.provider?.isReference == true ? ConditionReason.lettingGo : ConditionReason.draining
         return .running(ReadyState(progress: .reconciling, reason: reason, message: message, retry: retry))
+    }
+}
+
+extension CapacityRemoval {
+    fileprivate var isWrite: Bool {
+        switch self {
+        case .delete, .apply: true
+        case .done, .waiting, .blocked: false
+        }
     }
 }
