@@ -215,11 +215,14 @@ struct CheckNodePoolTests {
         let text = Self.pool(types: "p5e.48xlarge", limits: "nvidia.com/gpu: 8")
         var secret = Self.release(text, was: text)
         for side in ["before_sensitive", "after_sensitive"] { secret["change"]?[side] = ["values": true] }
-        let report = Self.report(
-            plan: secret, Self.release(Self.pool("second"), name: "b"),
-            rules: "budget: {currency: EUR, maxHourly: '99'}")
-        #expect(Self.denials(report) == ["own/budget.maxHourly"])
-        #expect(!report.findings.contains { $0.message.contains("p5e") || $0.message.contains("h200") })
+        // The second pool alone fits into both budgets. The sensitive one counts at an upper bound.
+        for (limit, denials) in [(25, ["own/budget.maxHourly"]), (999, [])] {
+            let report = Self.report(
+                plan: secret, Self.release(Self.pool("second"), name: "b"),
+                rules: "budget: {currency: EUR, maxHourly: '\(limit)'}")
+            #expect(Self.denials(report) == denials)
+            #expect(!report.findings.contains { $0.message.contains("p5e") || $0.message.contains("h200") })
+        }
     }
 
     @Test("a pool that violates a rule may become smaller, but gets no new denied machine")
