@@ -208,7 +208,7 @@ let package = Package(
                 "Controllers", "Cryptography", "DevCluster", "Differences", "Gate", "HTTP", "HTTPServer",
                 "InterlockAPI",
                 "InterlockCheck", "InterlockClient", "InterlockReports", "JSON", "KubeClient", "KubeCore",
-                "KubeRuntime", "MCP", "Summaries", "Text", system,
+                "KubeRuntime", "MCP", "Previews", "Summaries", "Text", system,
             ], settings: quickly),
         Layer.tools.library(
             "InterlockPrices",
@@ -311,8 +311,8 @@ let package = Package(
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
-                "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature", "Summaries",
-                "Text", lifecycle, log, metrics,
+                "Previews", "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature",
+                "Summaries", "Text", lifecycle, log, metrics,
             ]),
         Layer.operator.tests("KueueTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(

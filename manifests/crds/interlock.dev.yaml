@@ -865,6 +865,12 @@ spec:
                               toDigest:
                                 description: Digest of the whole value after. Present only if to is shortened.
                                 type: string
+                              fromHidden:
+                                description: True if from is a placeholder, because only readers of the target may see the value.
+                                type: boolean
+                              toHidden:
+                                description: True if to is a placeholder, for the same reason.
+                                type: boolean
                             required:
                             - path
                           x-kubernetes-list-type: atomic
@@ -897,6 +903,12 @@ spec:
                                   toDigest:
                                     description: Digest of the whole value after. Present only if to is shortened.
                                     type: string
+                                  fromHidden:
+                                    description: True if from is a placeholder, because only readers of the target may see the value.
+                                    type: boolean
+                                  toHidden:
+                                    description: True if to is a placeholder, for the same reason.
+                                    type: boolean
                                 required:
                                 - path
                               x-kubernetes-list-type: atomic
@@ -926,6 +938,12 @@ spec:
                         requestDigest:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
+                        beforeDigest:
+                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          type: string
+                        autoscaled:
+                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          type: boolean
                       required:
                       - name
                       - kind
@@ -1518,6 +1536,25 @@ spec:
                           required:
                           - spec
                           - digest
+                        sealed:
+                          description: Instead of earlier, if only readers of the target may see the values.
+                          type: object
+                          properties:
+                            digest:
+                              description: Digest of the earlier values.
+                              type: string
+                            owners:
+                              description: Field managers that owned these fields. A rollback returns the fields to them.
+                              type: array
+                              items:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              x-kubernetes-list-type: atomic
+                            data:
+                              description: The values, encrypted with the key in the target's annotation interlock.dev/rollback-key.
+                              type: string
+                          required:
+                          - digest
                         tolerated:
                           description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
                           type: array
@@ -1649,6 +1686,25 @@ spec:
                           x-kubernetes-list-type: atomic
                       required:
                       - spec
+                      - digest
+                    sealed:
+                      description: Instead of earlier, if only readers of the target may see the values.
+                      type: object
+                      properties:
+                        digest:
+                          description: Digest of the earlier values.
+                          type: string
+                        owners:
+                          description: Field managers that owned these fields. A rollback returns the fields to them.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          x-kubernetes-list-type: atomic
+                        data:
+                          description: The values, encrypted with the key in the target's annotation interlock.dev/rollback-key.
+                          type: string
+                      required:
                       - digest
                     tolerated:
                       description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
@@ -1962,6 +2018,12 @@ spec:
                       items:
                         type: string
                       x-kubernetes-list-type: set
+                    lastSpans:
+                      description: IDs of the latest spans, so that one that is sent again after a restart counts once.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
                     earlierTask:
                       description: Earlier task of the same trace. It has the calls until this task was created.
                       type: string
@@ -5574,6 +5636,10 @@ spec:
                       description: When the lease started.
                       type: string
                       format: date-time
+                    since:
+                      description: When the first of the leases began that this one continues without an approval. Missing if it continues none.
+                      type: string
+                      format: date-time
                     until:
                       description: When the lease ends by itself.
                       type: string
@@ -5969,6 +6035,12 @@ spec:
                               toDigest:
                                 description: Digest of the whole value after. Present only if to is shortened.
                                 type: string
+                              fromHidden:
+                                description: True if from is a placeholder, because only readers of the target may see the value.
+                                type: boolean
+                              toHidden:
+                                description: True if to is a placeholder, for the same reason.
+                                type: boolean
                             required:
                             - path
                           x-kubernetes-list-type: atomic
@@ -6001,6 +6073,12 @@ spec:
                                   toDigest:
                                     description: Digest of the whole value after. Present only if to is shortened.
                                     type: string
+                                  fromHidden:
+                                    description: True if from is a placeholder, because only readers of the target may see the value.
+                                    type: boolean
+                                  toHidden:
+                                    description: True if to is a placeholder, for the same reason.
+                                    type: boolean
                                 required:
                                 - path
                               x-kubernetes-list-type: atomic
@@ -6030,6 +6108,12 @@ spec:
                         requestDigest:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
+                        beforeDigest:
+                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          type: string
+                        autoscaled:
+                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          type: boolean
                       required:
                       - name
                       - kind
@@ -7035,6 +7119,13 @@ spec:
                         minimum: 0
                         maximum: 1000
                         default: 0
+                      noDataTimeout:
+                        description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
             required:
             - owner
             - riskClass
@@ -7404,6 +7495,13 @@ spec:
                             minimum: 0
                             maximum: 1000
                             default: 0
+                          noDataTimeout:
+                            description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                 required:
                 - owner
                 - riskClass
@@ -7810,6 +7908,13 @@ spec:
                             minimum: 0
                             maximum: 1000
                             default: 0
+                          noDataTimeout:
+                            description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                 required:
                 - owner
                 - riskClass
@@ -7919,6 +8024,10 @@ spec:
                           format: int64
                         measuredAt:
                           description: Time of the last measurement, with or without a value.
+                          type: string
+                          format: date-time
+                        unknownSince:
+                          description: Since when the metric could not be judged.
                           type: string
                           format: date-time
                         message:
@@ -8100,6 +8209,13 @@ spec:
                               minimum: 0
                               maximum: 1000
                               default: 0
+                            noDataTimeout:
+                              description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                              type: string
+                              maxLength: 32
+                              x-kubernetes-validations:
+                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
+                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
                     x-kubernetes-list-type: atomic
                     maxItems: 4
                   failed:
@@ -8430,6 +8546,12 @@ spec:
                               toDigest:
                                 description: Digest of the whole value after. Present only if to is shortened.
                                 type: string
+                              fromHidden:
+                                description: True if from is a placeholder, because only readers of the target may see the value.
+                                type: boolean
+                              toHidden:
+                                description: True if to is a placeholder, for the same reason.
+                                type: boolean
                             required:
                             - path
                           x-kubernetes-list-type: atomic
@@ -8462,6 +8584,12 @@ spec:
                                   toDigest:
                                     description: Digest of the whole value after. Present only if to is shortened.
                                     type: string
+                                  fromHidden:
+                                    description: True if from is a placeholder, because only readers of the target may see the value.
+                                    type: boolean
+                                  toHidden:
+                                    description: True if to is a placeholder, for the same reason.
+                                    type: boolean
                                 required:
                                 - path
                               x-kubernetes-list-type: atomic
@@ -8491,6 +8619,12 @@ spec:
                         requestDigest:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
+                        beforeDigest:
+                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          type: string
+                        autoscaled:
+                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          type: boolean
                       required:
                       - name
                       - kind

@@ -35,11 +35,26 @@ package struct PlanPreview: Sendable {
     package var plannedAt = Timestamp(seconds: 0)
     /// A new object gets another digest when it is created, because the digest includes its UID.
     package var isDigestFinal = false
+    /// What only the controller can check.
+    package var unchecked: [UncheckedStep] = []
     /// The whole content of the targets, before and after.
     package var changes: [TargetChange] = []
 
     /// One for each change of the plan, with nothing shortened.
     package var differences: [ChangeDifference] { plan.map { ChangeDifference.all(of: $0, changes: changes) } ?? [] }
+
+    /// Why it would be denied, held or wait for approval, and the findings of policies that are not enforced.
+    package var reasons: [String] {
+        var reasons = (verdict?.rules ?? []).filter { $0.decision != .allow }.map(\.message)
+        switch answer {
+        case .denied(let message) where verdict?.decision != .deny, .waiting(let message): reasons.append(message)
+        case .admitted, .approvalNeeded, .denied: break
+        }
+        return reasons
+            + advisories.filter { $0.decision != .allow }.map {
+                "\($0.message) (\($0.decision.rawValue), but the policy is not enforced)"
+            }
+    }
 
     /// Nil if the change cannot be planned.
     package var summary: PlanSummary? {

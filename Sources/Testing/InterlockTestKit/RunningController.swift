@@ -32,9 +32,11 @@ extension TestCluster {
     }
 
     private var standardConfiguration: InterlockController.Configuration {
-        .init(
+        var configuration = InterlockController.Configuration(
             trustsUnverifiedApprovals: expectedAdmission == nil, expectedAdmission: expectedAdmission,
             admissionGrace: .zero)
+        configuration.policySettlingTime = .zero
+        return configuration
     }
 
     /// Waits until a controller has recorded that the current admission policies are in force.

@@ -103,12 +103,12 @@ struct PlannedDifferenceTests {
         #expect(swapped.isVerified == !isOld && !swapped.shown.contains(String(repeating: "/tmp", count: 100)))
     }
 
-    @Test("a target that has changed since the plan is not shown as the value before")
+    @Test("a target that has changed since the plan is not shown as the value before, and the plan is not verified")
     func changedTarget() throws {
         let content: JSONValue = ["p": "new"]
         let planned = try Self.plan(.configMap, ["p": .string(Self.long)], content, asking: content)
         let difference = Self.read(planned, task: content, before: ["p": .string(Self.long + "later")])
-        #expect(difference.isVerified && !difference.shown.contains("later"))
+        #expect(!difference.isVerified && !difference.shown.contains("later"))
         #expect(difference.gap?.contains("has changed since the plan") == true)
     }
 

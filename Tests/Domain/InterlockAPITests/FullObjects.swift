@@ -43,14 +43,16 @@ enum FullObjects {
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval
               fields:
-              - {path: /spec/replicas, from: 2, to: {any: [thing]}, fromDigest: \(digest), toDigest: \(digest)}
+              - {path: /spec/replicas, from: 2, to: {any: [thing]}, fromDigest: \(digest), toDigest: \(digest), fromHidden: true, toHidden: true}
               omitted: 3
               remainder:
-                fields: [{path: /spec/model, from: a, to: b, fromDigest: \(digest), toDigest: \(digest)}]
+                fields: [{path: /spec/model, from: a, to: b, fromDigest: \(digest), toDigest: \(digest), fromHidden: true, toHidden: true}]
                 missing: 1
               impliedReplicas: {value: 2, field: floor}
               digest: \(digest)
               requestDigest: \(digest)
+              beforeDigest: \(digest)
+              autoscaled: true
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
             previous:
             - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z"}
@@ -182,6 +184,7 @@ enum FullObjects {
               spec: {replicas: 6}
               over: 2
               earlier: {spec: {replicas: 2}, digest: "\(digest)", owners: [{manager: helm}]}
+              sealed: {digest: d, owners: [{manager: helm}], data: AAAA}
               tolerated: [82faac279f05db28]
               resumed: true
               created: true
@@ -195,6 +198,7 @@ enum FullObjects {
           interrupted:
           - {change: more-h100, kind: Deployment.apps, apiVersion: apps/v1, name: web, operation: Apply, uid: u, before: b, after: a,
              spec: {replicas: 6}, over: 2, earlier: {spec: {replicas: 2}, digest: d, owners: [{manager: helm}]}, tolerated: [t],
+             sealed: {digest: d, owners: [{manager: helm}], data: AAAA},
              resumed: true, created: true}
           failure: the deadline has passed
           endingJobs: [j]
@@ -216,7 +220,7 @@ enum FullObjects {
             progress: 2
             message: above 0.22
           calls:
-            interlock-0: {models: 2, tools: 1, inputTokens: 9, outputTokens: 3, costs: [{at: "2026-11-21T10:09:59Z", amount: "0.02"}], withoutPrice: [small], earlierTask: t, agent: a, currency: USD}
+            interlock-0: {models: 2, tools: 1, inputTokens: 9, outputTokens: 3, costs: [{at: "2026-11-21T10:09:59Z", amount: "0.02"}], withoutPrice: [small], lastSpans: [a1], earlierTask: t, agent: a, currency: USD}
           rollback:
             reason: check errors failed
             digest: \(digest)
@@ -412,7 +416,7 @@ enum FullObjects {
           nodes: 4
           overlays:
           - {task: checkout-prod/t, taskUID: u, change: c, agent: a, digest: "\(digest)", replicas: 6, over: 2,
-             from: "2026-11-21T10:08:59Z", until: "2026-11-21T16:08:59Z", warnedAt: "2026-11-21T15:53:59Z"}
+             from: "2026-11-21T10:08:59Z", since: "2026-11-21T08:08:59Z", until: "2026-11-21T16:08:59Z", warnedAt: "2026-11-21T15:53:59Z"}
           restraints:
           - {reason: BudgetExhausted, replicas: 2, at: "2026-11-21T10:08:59Z", digest: "\(digest)", message: m, policy: p,
              agent: a, task: checkout-prod/t, until: "2026-12-01T00:00:00Z"}
@@ -442,7 +446,7 @@ enum FullObjects {
             flags: [{name: shell, percentage: 25, until: "2027-01-01T00:00:00Z", dangerous: true}],
             endpoints: [{name: eu, url: "https://llm.example.com/v1", region: eu-west-1, price: "2.50", weight: 3, backend: llm-eu}],
             routing: {latency: {address: "https://p", query: up}, errors: {address: "https://p", query: up}, maxErrors: "0.05", httpRoute: llm},
-            rollout: {steps: [{setWeight: 10, pause: {duration: 10m}}], analysis: {interval: 30s, failureLimit: 2, metrics: [
+            rollout: {steps: [{setWeight: 10, pause: {duration: 10m}}], analysis: {interval: 30s, failureLimit: 2, noDataTimeout: 2h, metrics: [
               {name: errors, prometheus: {address: "https://p", query: up}, min: "-1", max: "0.05", noWorseThan: 10%, better: Lower, slack: "0.01"}]}}
         """
 
@@ -450,11 +454,11 @@ enum FullObjects {
         {phase: Evaluating, serving: a 90% b 10%, since: "2026-11-21T10:08:59Z", revision: devops-assistant-3f3f, content: \(digest),
             step: 2, startedAt: "2026-11-21T10:08:59Z", stepAt: "2026-11-21T10:09:59Z", message: pauses, rolledBack: [old], command: retry a b,
             shares: [{from: "2026-11-21T10:08:59Z", stable: a, canary: b, weight: 10}],
-            metrics: [{name: errors, phase: Passing, value: "0.01", stableValue: "0.02", failures: 1, measuredAt: "2026-11-21T10:08:59Z", message: m}],
+            metrics: [{name: errors, phase: Passing, value: "0.01", stableValue: "0.02", failures: 1, measuredAt: "2026-11-21T10:08:59Z", unknownSince: "2026-11-21T10:08:59Z", message: m}],
             evaluations: [{name: guard/safety, phase: Passed, score: "0.93", message: m}],
             riskClass: Advisory, required: [guard/safety], previous: {name: devops-assistant-2e2e, digest: \(digest)},
             failed: [{content: \(digest), reason: m, evaluations: [guard/safety]}],
-            guards: [{steps: [{setWeight: 10, pause: {duration: 10m}}], analysis: {interval: 30s, failureLimit: 2, metrics: [
+            guards: [{steps: [{setWeight: 10, pause: {duration: 10m}}], analysis: {interval: 30s, failureLimit: 2, noDataTimeout: 2h, metrics: [
               {name: errors, prometheus: {address: "https://p", query: up}, min: "-1", max: "0.05", noWorseThan: 10%, better: Lower, slack: "0.01"}]}}]}
         """
 

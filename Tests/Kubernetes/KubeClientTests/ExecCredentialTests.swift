@@ -2,6 +2,7 @@ import HTTP
 import JSON
 import KubeCore
 import Testing
+import Text
 
 @testable import KubeClient
 

@@ -42,7 +42,8 @@ spec:
     current: "status.conditions.exists(c, c.type == 'Ready')"
   - apiVersion: interlock.dev/v1alpha1
     kind: GPUNodePool
-    inProgress: "!has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && !(c.reason in ['AwaitingApproval', 'Halted']))"
+    # A pool whose deletion waits for approval is not current, even if Git has it again.
+    inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && !(c.reason in ['AwaitingApproval', 'Halted']))"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready')"
   - apiVersion: interlock.dev/v1alpha1

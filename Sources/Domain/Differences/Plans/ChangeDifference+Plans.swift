@@ -49,7 +49,9 @@ extension ChangeDifference {
     private static func isPlanned(
         before: JSONValue?, after: JSONValue?, _ planned: PlannedChange, _ known: PlanFields, _ sources: PlanSources
     ) -> Bool {
-        if let digest = planned.digest { return FieldSummary.digest(before: before, after: after) == digest }
+        if let digest = planned.digest {
+            return FieldSummary.digest(before: before, after: after, of: planned) == digest
+        }
         // Of an earlier release. It does not say which of a task's fields it left out, or what the API server added to them.
         guard sources.isCurrent, before != nil || planned.uid == nil || sources.after != nil,
             sources.after != nil || planned.operation == .delete || (known.omitted == 0 && !known.lacksAfter)

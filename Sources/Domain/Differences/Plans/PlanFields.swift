@@ -32,13 +32,16 @@ struct PlanFields {
         }
         var newValues = WholeValues(in: written, and: further.compactMap(\.to))
         var oldValues = WholeValues(in: sources.before + [sources.earlier].compactMap(\.self), and: [])
+        let hiddenBefore = Self.valuesBefore(planned, sources)
         for field in listed {
-            let before = field.from.map {
+            var before = field.from.map {
                 oldValues.value(for: $0, digest: isLegacy ? Self.legacyDigest($0) : field.fromDigest)
             }
-            let after = field.to.map {
+            var after = field.to.map {
                 newValues.value(for: $0, digest: isLegacy ? Self.legacyDigest($0) : field.toDigest)
             }
+            if field.isFromHidden == true { before = hiddenBefore[Array(field.path.utf8)] ?? Self.hidden }
+            if field.isToHidden == true { after = Self.hidden }
             lacksBefore = lacksBefore || before?.remark != nil
             lacksAfter = lacksAfter || after?.remark != nil
             fields.append(FieldTree.Field(path: Self.steps(of: field.path), before: before, after: after))
@@ -51,6 +54,19 @@ struct PlanFields {
                     before: field.to == nil ? Comparison.Value(remark: "its value is not known") : nil,
                     after: field.to.map { Comparison.Value(json: $0) }))
         }
+    }
+
+    private static var hidden: Comparison.Value { Comparison.Value(remark: "hidden") }
+
+    /// The values of the target by their paths, if the reader has the content that was planned.
+    private static func valuesBefore(_ planned: PlannedChange, _ sources: PlanSources) -> [[UInt8]: Comparison.Value] {
+        guard planned.differences.contains(where: { $0.isFromHidden == true }),
+            let content = sources.plannedContent(of: planned)
+        else { return [:] }
+        let values = FieldSummary.leaves(of: content, kind: planned.kind).map {
+            (Array($0.path.utf8), Comparison.Value(json: $0.to))
+        }
+        return Dictionary(values) { first, _ in first }
     }
 
     /// The task's other values. The omitted fields are among them.

@@ -9,8 +9,11 @@ struct PlanGaps {
 
     private var title: String { "\(planned.kind.name) \(planned.target)" }
 
-    /// Why a part of what would be written is not shown; nil if all is. A deletion writes nothing.
+    /// Why this is not all that would be written, or no longer what would be written; nil if it is.
     var ofWritten: String? {
+        if planned.beforeDigest != nil, sources.absence == .changed, sources.plannedContent(of: planned) == nil {
+            return "\(title) has changed since this plan; wait for the next plan"
+        }
         guard planned.operation != .delete else { return nil }
         if let missing = planned.remainder?.missing, missing > 0 {
             return """

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 
@@ -29,4 +30,9 @@ package struct PlanSources: Sendable {
     package var isCurrent: Bool = false
 
     package init() {}
+
+    /// The content that the target had when the change was planned; nil if no source has it.
+    func plannedContent(of planned: PlannedChange) -> JSONValue? {
+        before.first { FieldSummary.digest(before: $0, after: nil, of: planned) == planned.beforeDigest }
+    }
 }

@@ -115,15 +115,16 @@ extension PolicyBound {
             ]
         }
         let basis =
-            check.closable.after > 0 ? " (an autoscaled pool counts with its floor, and in full while it closes)" : ""
+            check.closable.after > .zero
+            ? " (an autoscaled pool counts with its floor, and in full while it closes)" : ""
         var findings: [TotalCheck.Finding] = []
         if !check.fits, let spent = check.spent, let left = check.left {
             // What is left is rounded down, because what is needed is rounded up.
-            let rest = max(.zero, Money(clamping: left / 3_600).roundedDown)
+            let rest = max(.zero, left.money.roundedDown)
             findings.append(
                 .denied(
                     """
-                    the change costs \(ExactAmount(parts: check.need).shown) \(currency) until \(check.window.end), and \(rest.text) \
+                    the change costs \(ExactAmount(check.need).shown) \(currency) until \(check.window.end), and \(rest.text) \
                     of the \(limit.text) of \(bound)\(place) are left: \(spent.shown) are spent and \(check.committed.shown) \
                     committed\(basis)
                     """))

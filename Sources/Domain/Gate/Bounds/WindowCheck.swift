@@ -14,13 +14,13 @@ struct WindowCheck {
     /// What admitted, reserved and running nodes cost until the window ends, without the request.
     let committed: ExactAmount
     /// What the request adds to that; negative where it lowers the cost.
-    let need: Int128
+    let need: Balance
     /// The committed cost of the most expensive future window that the request adds to, without the request and with it.
     let lastingBefore: ExactAmount
     let lastingAfter: ExactAmount
     /// For a budget that charges what runs: the most that open pools cost per hour above their floors, without the
     /// request and with it. `committed` and `need` have of that only the time that closing takes.
-    let closable: (before: Int128, after: Int128)
+    let closable: (before: HourlyRate, after: HourlyRate)
     /// Nil while the budget has not closed the pools of the scope.
     let closing: BudgetClosing?
 
@@ -29,7 +29,7 @@ struct WindowCheck {
         guard let budget = total.policy.spec?.budget, let zone = total.policy.budgetZone else { return nil }
         let (context, before, after) = (total.context, total.chargedBefore, total.chargedAfter)
         self.kind = kind
-        self.limit = ExactAmount(hourly: limit, seconds: 3_600)
+        self.limit = ExactAmount(Balance(limit))
         let instant = context.spend.instant(of: total.policy.name, budget, at: context.now)
         let window = BudgetWindow.containing(instant, kind: kind, zone: zone)
         self.window = window
@@ -46,41 +46,41 @@ struct WindowCheck {
         // A future window may use an expired price, because its own decisions come later. This window may not.
         if unknown == nil, let ending = total.ending, ending.from < window.end { unknown = ending.message }
         // The ledger has not counted yet what ran since `through`.
-        committed = ExactAmount(parts: before.parts(from: through, until: window.end, closingAt: instant))
+        committed = ExactAmount(before.amount(from: through, until: window.end, closingAt: instant))
         need =
-            after.parts(from: instant, until: window.end, closingAt: instant)
-            - before.parts(from: instant, until: window.end, closingAt: instant)
+            after.amount(from: instant, until: window.end, closingAt: instant)
+            - before.amount(from: instant, until: window.end, closingAt: instant)
         let length = Duration.seconds(BudgetWindow.longestSeconds(kind, zone: zone, near: instant))
         let future = Self.mostExpensive(from: window.end, lasting: length, before, after, at: instant)
-        (lastingBefore, lastingAfter) = (ExactAmount(parts: future.before), ExactAmount(parts: future.after))
+        (lastingBefore, lastingAfter) = (ExactAmount(future.before), ExactAmount(future.after))
     }
 
     /// The committed cost of the most expensive window from `start` on, of those that the request adds to.
     private static func mostExpensive(
         from start: Timestamp, lasting length: Duration, _ before: ChargedCost, _ after: ChargedCost,
         at now: Timestamp
-    ) -> (before: Int128, after: Int128) {
+    ) -> (before: Balance, after: Balance) {
         // The cost of a moving window is highest where the window begins or ends as a price changes: leases only end.
         let changes = after.kept.pieces.dropFirst().map(\.from).filter { $0 > start }
         let begins = Set([start] + changes + changes.map { max(start, $0 + (.zero - length)) })
         let windows = begins.sorted().map { begin in
             (
-                before: before.parts(from: begin, until: begin + length, closingAt: now),
-                after: after.parts(from: begin, until: begin + length, closingAt: now)
+                before: before.amount(from: begin, until: begin + length, closingAt: now),
+                after: after.amount(from: begin, until: begin + length, closingAt: now)
             )
         }
         let raised = windows.filter { $0.after > $0.before }
-        return (raised.isEmpty ? windows : raised).max { $0.after < $1.after } ?? (0, 0)
+        return (raised.isEmpty ? windows : raised).max { $0.after < $1.after } ?? (.zero, .zero)
     }
 
     /// Whether the request costs more, in this window or in a future one.
-    var raises: Bool { need > 0 || lastingAfter > lastingBefore }
+    var raises: Bool { need > .zero || lastingAfter > lastingBefore }
 
     /// What is left of the amount without the request; negative where more is committed.
-    var left: Int128? { spent.map { limit.parts - $0.parts - committed.parts } }
+    var left: Balance? { spent.map { Balance(limit) - Balance($0) - Balance(committed) } }
 
     /// Whether the request fits into the rest of this window.
-    var fits: Bool { need <= 0 || left.map { need <= $0 } == true }
+    var fits: Bool { need <= .zero || left.map { need <= $0 } == true }
 
     /// Whether the request needs money or room that closed pools do not have.
     var isShutOut: Bool { closing != nil && (closable.after > closable.before || !fits) }

@@ -26,3 +26,11 @@ public final class GateContext: Sendable {
         self.now = now
     }
 }
+
+extension GateContext {
+    /// The same surroundings under other policies.
+    package func with(_ policies: PolicySet) -> GateContext {
+        GateContext(
+            policies: policies, prices: prices, commitments: commitments, spend: spend, signers: signers, now: now)
+    }
+}

@@ -23,6 +23,7 @@ package enum FieldTopic {
             .filter { fields[$0] != nil }
         return list(names) { topic in
             guard kind != .configMap, withValues.contains(topic), let only = fields[topic], only.count == 1,
+                kind.isOwn || kind == .cloudResource || OpenFields.contain(pointer: only[0].path, of: kind),
                 let from = word(only[0].from), let to = word(only[0].to)
             else { return topic }
             if topic == "image", let (old, new) = tags(from, to) { return "image tag (\(old) → \(new))" }

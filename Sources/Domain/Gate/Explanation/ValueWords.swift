@@ -73,9 +73,9 @@ struct ValueWords {
             return isOpen(definition, value: value, steps: &steps)
         }
         if let path = path(of: expression) {
-            // Kubernetes keeps secrets as text. A number that is computed from text is no path.
+            // Kubernetes keeps secrets as text, except in the values of charts. A number that is computed from text is no path.
             switch value {
-            case .int?, .double?, .bool?, .null?: return true
+            case .int?, .double?, .bool?, .null?: return !path.contains("values")
             default: return isOpen(path)
             }
         }
@@ -97,6 +97,9 @@ struct ValueWords {
         }
         let isTarget = root == "object" || root == "oldObject"
         if isTarget, kind == .gpuNodePool { return fields.first != "metadata" }
+        if isTarget, !kind.isOwn, kind != .cloudResource, fields.count > 1 {
+            return fields.first == "spec" && OpenFields.contain(fields.dropFirst(), of: kind)
+        }
         let isFreeText = ["data", "env", "annotations", "labels"].contains(where: fields.contains)
         return !isFreeText && fields.last.map { Self.openFields.contains($0) || $0 == "replicas" } == true
     }

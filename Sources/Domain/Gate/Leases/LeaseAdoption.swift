@@ -34,6 +34,9 @@ public enum LeaseAdoption {
         activeLease.over = target.over.map { min(max(0, $0), replicas) }
         activeLease.from = term.from
         activeLease.until = term.until
+        if task.status.verdict?.decision != .requireApproval {
+            activeLease.since = pool.status.leasedSince(by: task.spec.agent, task: task.metadata.uid, at: from)
+        }
         let others = pool.status.activeLeases.filter { $0.taskUID != activeLease.taskUID }
         guard !term.hasEnded(at: now), !isTaken(activeLease, pool.status), others.count < maximumLeases,
             !pool.status.scaleDowns.contains(where: { $0.binds(activeLease) })
@@ -93,4 +96,13 @@ extension ActiveLease {
 extension AgentTaskStatus {
     /// Whether the lease ends with the task: it brought the nodes for its Jobs.
     public var endsLeaseItself: Bool { admission?.targets.contains { $0.operation == .run } ?? false }
+}
+
+extension GPUNodePoolStatus {
+    /// Since when an agent or a task has leased the pool without a break and without an approval; nil if it has no lease now.
+    package func leasedSince(by agent: String, task uid: String, at now: Timestamp) -> Timestamp? {
+        let running = activeLeases.filter { ($0.agent == agent || $0.taskUID == uid) && $0.isRunning(at: now) }
+        // The newest lease has the time of all that it continues, and an approval of it starts the count again.
+        return running.max { $0.from ?? now < $1.from ?? now }.flatMap { $0.since ?? $0.from }
+    }
 }

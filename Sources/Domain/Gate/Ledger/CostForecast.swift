@@ -31,12 +31,12 @@ struct CostForecast: Sendable, Hashable {
         }
     }
 
-    /// The sum between two instants, in 3600ths of a millionth.
-    func parts(from start: Timestamp, until end: Timestamp, at now: Timestamp) -> Int128 {
-        pieces.indices.reduce(0) { sum, index in
+    /// The sum between two instants.
+    func amount(from start: Timestamp, until end: Timestamp, at now: Timestamp) -> Balance {
+        pieces.indices.reduce(.zero) { sum, index in
             let from = index == 0 ? start : max(start, pieces[index].from)
             let until = pieces.indices.contains(index + 1) ? min(end, pieces[index + 1].from) : end
-            return from < until ? sum + pieces[index].hourly.parts(from: from, until: until, at: now) : sum
+            return from < until ? sum + pieces[index].hourly.amount(from: from, until: until, at: now) : sum
         }
     }
 }

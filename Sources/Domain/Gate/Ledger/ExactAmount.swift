@@ -7,11 +7,15 @@ public struct ExactAmount: Sendable, Hashable, Comparable {
     public private(set) var parts: Int128
 
     /// The most that a status can store. Larger amounts are stored as this, which is above every limit.
-    private static let most = Int128(999_999_999_999_999_999) * 3_600 + 3_599
+    private static let most = Int128(1_000_000_000_000_000_000) * unit - 1
+    private static let unit: Int128 = Balance.partsPerMillionth
 
     init(parts: Int128) {
         self.parts = min(max(0, parts), Self.most)
     }
+
+    /// Zero for a negative balance.
+    init(_ balance: Balance) { self.init(parts: balance.parts) }
 
     public static let zero = ExactAmount(parts: 0)
 
@@ -28,7 +32,8 @@ public struct ExactAmount: Sendable, Hashable, Comparable {
     }
 
     public init(_ amount: SpentAmount) {
-        self.init(parts: Int128(amount.amount.millionths) * 3_600 + Int128(min(max(0, amount.remainder), 3_599)))
+        self.init(
+            parts: Int128(amount.amount.millionths) * Self.unit + min(Int128(max(0, amount.remainder)), Self.unit - 1))
     }
 
     public static func + (left: ExactAmount, right: ExactAmount) -> ExactAmount {
@@ -40,13 +45,13 @@ public struct ExactAmount: Sendable, Hashable, Comparable {
     public static func < (left: ExactAmount, right: ExactAmount) -> Bool { left.parts < right.parts }
 
     /// Rounded up to a millionth, so that spending is never reported too low.
-    public var money: Money { Money(millionths: Int64(clamping: (parts + 3_599) / 3_600)) }
+    public var money: Money { Money(millionths: Int64(clamping: (parts + Self.unit - 1) / Self.unit)) }
 
     /// For a status.
     public func spent(since: Timestamp?) -> SpentAmount {
         var amount = SpentAmount()
-        amount.amount = Money(millionths: Int64(clamping: parts / 3_600))
-        amount.remainder = Int(parts % 3_600)
+        amount.amount = Money(millionths: Int64(clamping: parts / Self.unit))
+        amount.remainder = Int(parts % Self.unit)
         amount.since = since
         return amount
     }

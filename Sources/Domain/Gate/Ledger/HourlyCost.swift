@@ -43,14 +43,15 @@ struct HourlyCost: Sendable, Hashable {
     /// The cost now, with parts that are past their end and still there.
     var peak: Int128 { ending.values.reduce(lasting, +) }
 
-    /// The sum between two instants, in 3600ths.
+    /// The sum between two instants.
     ///
     /// - Parameter now: a part that is past its end counts for ten more minutes, because its nodes may still run.
-    func parts(from start: Timestamp, until end: Timestamp, at now: Timestamp) -> Int128 {
-        let whole = Int128(max(0, end.second - start.second))
-        return ending.reduce(lasting * whole) { sum, step in
+    func amount(from start: Timestamp, until end: Timestamp, at now: Timestamp) -> Balance {
+        let whole = end.second - start.second
+        return ending.reduce(HourlyRate(millionths: lasting).cost(overSeconds: whole)) { sum, step in
             let until = step.key <= now ? now + .seconds(600) : step.key
-            return sum + step.value * min(whole, Int128(max(0, until.secondRoundedUp - start.second)))
+            return sum
+                + HourlyRate(millionths: step.value).cost(overSeconds: min(whole, until.secondRoundedUp - start.second))
         }
     }
 }

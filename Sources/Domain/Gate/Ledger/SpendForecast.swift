@@ -64,7 +64,7 @@ package struct SpendForecast: Sendable {
             let limits = ScopeOutlook.Amount.all(of: budget, for: scope, in: ledger, at: start, zone: zone)
             guard let allowed = limits.map({ $0.allowed(until: end) }).min() else { continue }
             let whole: Int128 = members.reduce(0) { $0 + (amounts[$1] ?? 0) }
-            var excess: Int128 = min(open, whole - allowed)
+            var excess: Int128 = min(open, whole - allowed.parts)
             for payer in members {
                 guard excess > 0, let part = closable[payer] else { continue }
                 let cut = Self.scaled(excess, by: part.aboveFloor, over: open)

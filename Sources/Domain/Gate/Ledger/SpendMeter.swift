@@ -40,6 +40,27 @@ public enum SpendMeter {
         return status
     }
 
+    /// The status with usage that is known already, although it is dated after `through`. Never store the result.
+    package static func anticipating(_ usage: [PoolUsage], in status: SpendLedgerStatus, zone: any TimeZoneRules)
+        -> SpendLedgerStatus
+    {
+        guard let through = status.through else { return status }
+        var status = status
+        for pool in usage {
+            for nodes in pool.nodes {
+                let amount = nodes.amount(from: through, until: nodes.until ?? through)
+                var account = SpendAccount()
+                account.namespace = pool.key.namespace
+                account.agent = nodes.agent
+                account.task = nodes.task
+                account.month = amount.spent(since: BudgetWindow.containing(through, kind: .month, zone: zone).start)
+                account.day = amount.spent(since: BudgetWindow.containing(through, kind: .day, zone: zone).start)
+                status.accounts.append(account)
+            }
+        }
+        return status
+    }
+
     /// Each day of the period with everything that was spent on it.
     private static func days(
         _ status: SpendLedgerStatus, adding usage: [PoolUsage], from: Timestamp, until: Timestamp,

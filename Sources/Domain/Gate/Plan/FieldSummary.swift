@@ -28,7 +28,11 @@ package enum FieldSummary {
                 FieldDifference(path: "/spec", from: nil, to: .string("… and \(rest) more fields")))
         }
         let after = change.change.operation == .delete ? nil : change.change.after
-        planned.digest = digest(before: change.change.before, after: after)
+        planned.isAutoscaled = change.change.hasAutoscaledReplicas ? true : nil
+        planned.digest = digest(before: change.change.before, after: after, of: planned)
+        if planned.hasForeignTarget, change.change.through == nil, let before = change.change.before {
+            planned.beforeDigest = digest(before: before, after: nil, of: planned)
+        }
         guard after != nil, let content = requestedContent(of: planned.name, in: request.task?["spec"]) else { return }
         planned.requestDigest = ContentDigest.sha256(content)
         planned.remainder = ChangeRemainder(
@@ -36,8 +40,15 @@ package enum FieldSummary {
     }
 
     /// What `PlannedChange.digest` is for this content.
-    package static func digest(before: JSONValue?, after: JSONValue?) -> String {
-        ContentDigest.sha256([before ?? .null, after ?? .null])
+    package static func digest(before: JSONValue?, after: JSONValue?, of planned: PlannedChange) -> String {
+        ContentDigest.sha256(.array([before, after].map { digested($0, isAutoscaled: planned.isAutoscaled == true) }))
+    }
+
+    /// The content of a target without what its autoscaler moves.
+    static func digested(_ content: JSONValue?, isAutoscaled: Bool) -> JSONValue {
+        guard isAutoscaled, var members = content?.objectValue else { return content ?? .null }
+        members["replicas"] = nil
+        return .object(members)
     }
 
     /// The spec or data of a change, or the spec of a check's Job, as the task has it.

@@ -63,7 +63,12 @@ public enum PlanDifference {
             let right = new.differences.first { $0.path == path }
             // Statuses of earlier releases have no digests of values.
             if left?.from == right?.from, left?.to == right?.to { continue }
-            parts.append("\(path) of \(title) " + field(left, right))
+            // An earlier release stored the value that is hidden now.
+            let isHidden = right?.isFromHidden == true || right?.isToHidden == true
+            parts.append("\(path) of \(title) " + (isHidden && left != nil ? "has another value" : field(left, right)))
+        }
+        if parts.isEmpty, old.beforeDigest != nil, old.beforeDigest != new.beforeDigest {
+            parts.append("\(title) was edited")
         }
         return parts
     }

@@ -34,7 +34,8 @@ enum PlanDigest {
             "name": .string(change.name), "kind": .string(change.kind.rawValue), "target": .string(change.target),
             "targetUID": change.targetUID.map(JSONValue.string) ?? .null,
             "operation": .string(change.operation.rawValue),
-            "before": change.before ?? .null, "after": change.after ?? .null,
+            "before": FieldSummary.digested(change.before, isAutoscaled: change.hasAutoscaledReplicas),
+            "after": FieldSummary.digested(change.after, isAutoscaled: change.hasAutoscaledReplicas),
         ]
         // Missing where they do not exist, so that the digests of earlier plans stay the same.
         object["apiVersion"] = change.apiVersion.map(JSONValue.string)

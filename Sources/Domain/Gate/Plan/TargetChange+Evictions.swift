@@ -15,7 +15,7 @@ extension TargetChange {
         evictions = found
         guard let shown = earlier?.changes.first(where: { $0.name == name }), let most = shown.evictions,
             shown.target == target, shown.uid == targetUID,
-            shown.digest == FieldSummary.digest(before: before, after: operation == .delete ? nil : after)
+            shown.digest == FieldSummary.digest(before: before, after: operation == .delete ? nil : after, of: shown)
         else { return }
         var kept = found ?? PlannedEvictions()
         kept.nodes = max(kept.nodes, most.nodes)

@@ -80,6 +80,7 @@ extension TargetChange {
             members["claims"] = .object(JSONObject(claims.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }))
         }
         members["mostReplicas"] = mostReplicas?.json
+        members["leasedSince"] = leasedSince?.json
         return .object(members)
     }
 
@@ -97,5 +98,6 @@ extension TargetChange {
         pool = try members.decodeIfPresent("pool")
         for (title, requests) in members["claims"]?.objectValue ?? [:] { claims[title] = requests }
         mostReplicas = try members.decodeIfPresent("mostReplicas")
+        leasedSince = try members.decodeIfPresent("leasedSince")
     }
 }

@@ -142,6 +142,8 @@ public struct TargetChange: Sendable, Hashable {
     public var machines: [MachineGroup] = []
     /// For a pool: the running work that the change stops. Of this, only the number of nodes is part of the digest.
     package var evictions: PlannedEvictions?
+    /// For a lease: when the running leases began that it continues. Not part of the digest.
+    package var leasedSince: Timestamp?
     /// Nil for Interlock's own kinds.
     public var apiVersion: String?
     /// For a Job: the pool whose nodes run it.
@@ -174,4 +176,10 @@ public struct TargetChange: Sendable, Hashable {
 extension TargetChange {
     /// The change of the task that writes it. The name of an indirect change begins with its actor's.
     var stepName: String { String(name.prefix { $0 != "/" }) }
+
+    /// Whether an autoscaler sets the replicas, and the change leaves them alone. Approvals do not depend on them then.
+    var hasAutoscaledReplicas: Bool {
+        mostReplicas != nil && through == nil && before != nil
+            && (after == nil || before?["replicas"] == after?["replicas"])
+    }
 }

@@ -6,7 +6,8 @@ extension RequestingAgent {
     /// The agent as it is admitted. If the current spec takes rights away, that counts at once.
     package init(_ config: AgentConfig, admitted: AgentConfigSpec) {
         // A higher risk class counts when its release is complete.
-        let riskClass = min(admitted.riskClass, config.status.rollout?.riskClass ?? admitted.riskClass)
+        let released = config.status.hasNoRelease ? .advisory : config.status.rollout?.riskClass
+        let riskClass = min(admitted.riskClass, released ?? admitted.riskClass)
         self.init(
             name: config.metadata.name, riskClass: riskClass,
             isEnabled: admitted.enabled && config.spec.enabled, users: Self.users(admitted, config.spec),
@@ -32,5 +33,13 @@ extension RequestingAgent {
     private static func owners(_ admitted: AgentConfigSpec, _ current: AgentConfigSpec) -> [String] {
         let names = [admitted.owner.onCall, current.owner.onCall].compactMap(\.self)
         return names.first == names.last ? Array(names.prefix(1)) : names
+    }
+}
+
+extension AgentConfigStatus {
+    /// Whether no revision of the agent has passed its evaluations yet. Such an agent may not change anything.
+    package var hasNoRelease: Bool {
+        guard let rollout else { return revision == nil && conditions[ConditionType.reconciling]?.status == .yes }
+        return rollout.riskClass == nil && rollout.phase != .completed && rollout.shares.isEmpty
     }
 }

@@ -40,10 +40,14 @@ public enum TargetRollback: Sendable, Hashable {
                 self = isCreated ? .deleting : .keep("is being deleted")
             } else if isCreated {
                 self = live.specDigest == admitted.after ? .delete : .keep("was changed since")
+            } else if live.specDigest == admitted.earlierDigest {
+                self = .restored
+            } else if admitted.earlierDigest != nil, live.specDigest != admitted.after {
+                self = .keep("was changed since")
             } else if let earlier = admitted.earlier {
-                self =
-                    live.specDigest == earlier.digest
-                    ? .restored : live.specDigest == admitted.after ? .restore(earlier) : .keep("was changed since")
+                self = .restore(earlier)
+            } else if admitted.sealed != nil {
+                self = .keep("has lost the annotation \(RollbackKey.annotation); restore its earlier values by hand")
             } else {
                 self = .keep("has earlier values that were too long to be kept; restore them by hand")
             }

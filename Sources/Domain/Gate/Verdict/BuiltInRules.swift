@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 /// The rules that apply without any policy: those of the gate, and the bounds that the task sets itself.
 enum BuiltInRules {
@@ -39,6 +40,27 @@ enum BuiltInRules {
         let message = """
             no matching policy names approvers, so a change of \(impact.rawValue) impact needs the approval of another person
             """
+        return approval(because: message)
+    }
+
+    /// The baseline approval for a lease that continues others beyond `maxLease`; nil for all other requests.
+    static func renewal(in input: GateInput, _ scopes: [PolicyScope]) -> (RuleVerdict, ApprovalRequirement)? {
+        guard let lease = input.request.lease, let since = input.request.changes.compactMap(\.leasedSince).min()
+        else { return nil }
+        for scope in scopes {
+            guard let limit = scope.policy.content.bounds?.maxLease,
+                input.context.now + lease.duration > since + limit.duration
+            else { continue }
+            return approval(
+                because: """
+                    this lease continues one that began at \(since.withoutFraction), and together they are longer than \
+                    the \(limit) of bounds.maxLease of \(scope.policy.title), so it needs the approval of another person
+                    """)
+        }
+        return nil
+    }
+
+    private static func approval(because message: String) -> (RuleVerdict, ApprovalRequirement) {
         let verdict = RuleVerdict(
             policy: RuleName.baseline, rule: ApprovalRequirement.builtInName.rule, kind: .highImpact,
             decision: .requireApproval,

@@ -55,9 +55,9 @@ extension BudgetOutlook {
                 outlook.of = scope.title
                 outlook.spent = check.spent?.money
                 outlook.committed = check.committed.money
-                outlook.left = check.left.map { Money(roundingDown: $0 - check.need) }
+                outlook.left = check.left.map { ($0 - check.need).money }
                 outlook.lasting = check.lasts ? nil : check.lastingAfter.money
-                outlook.unreservedHourly = check.closable.after > 0 ? Money(clamping: check.closable.after) : nil
+                outlook.unreservedHourly = check.closable.after > .zero ? check.closable.after.money : nil
                 outlook.closedUntil = check.closing?.until
                 return outlook.unless(problem ?? check.unknown)
             }
@@ -85,11 +85,5 @@ extension Money {
     /// The nearest amount in range.
     init(clamping millionths: Int128) {
         self.init(millionths: Int64(clamping: millionths))
-    }
-
-    /// From 3600ths of a millionth, never rounded up: for what is left of an amount.
-    init(roundingDown parts: Int128) {
-        let (quotient, remainder) = parts.quotientAndRemainder(dividingBy: 3_600)
-        self.init(millionths: Int64(clamping: remainder < 0 ? quotient - 1 : quotient))
     }
 }

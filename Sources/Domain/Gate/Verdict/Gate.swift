@@ -30,6 +30,10 @@ public enum Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
+        if requirements.isEmpty, let (verdict, requirement) = BuiltInRules.renewal(in: input, findings.enforced) {
+            rules.append(verdict)
+            requirements.append(requirement)
+        }
         if request.requester == nil, request.isRequesterUnknowable {
             requirements = requirements.map(\.askingOneForRequester)
         }

@@ -46,7 +46,7 @@ enum RuleCost {
             (.string("limit"), .double(number(check.limit.money))),
             (.string("spent"), unknown ?? .double(number(check.spent?.money ?? .zero))),
             (.string("committed"), unknown ?? .double(number(check.committed.money))),
-            (.string("left"), unknown ?? .double(number(Money(roundingDown: check.left ?? 0)))),
+            (.string("left"), unknown ?? .double(number(check.left?.money ?? .zero))),
         ]
         return MapValue(entries).map(Value.map) ?? .failure(.other, "the budget cannot be read")
     }

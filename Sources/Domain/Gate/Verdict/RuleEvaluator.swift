@@ -94,7 +94,7 @@ final class RuleEvaluator {
         case .unknown(let unknown): return .unproven(facts.reason(for: unknown, of: view(of: subject)))
         case .error(let error):
             if policy.content.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
-            let reason = describe(error, in: program)
+            let reason = describe(error, in: program, of: subject)
             return facts.isGone(error.attribute, inChange: index) ? .gone(reason) : .broken(reason)
         case let other: return .broken("its value is neither true nor false but of type \(other.typeName)")
         }
@@ -103,7 +103,7 @@ final class RuleEvaluator {
     /// Nil where the value is no text.
     func text(_ expression: CompiledRules.RuleProgram, of subject: Subject) -> String? {
         guard case .string(let text) = value(of: expression.program, for: subject) else { return nil }
-        return text
+        return withoutHiddenValues(text, of: subject)
     }
 
     /// The parts of a condition that give it its value, in words; empty for a literal.
@@ -153,8 +153,15 @@ final class RuleEvaluator {
         return activation
     }
 
-    private func describe(_ error: EvaluationError, in program: Program) -> String {
-        let message = error.message.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(300)
+    /// An expression reads the whole target, and its text ends up in the status of a task.
+    private func withoutHiddenValues(_ text: String, of subject: Subject) -> String {
+        HiddenValues(of: input.changes[subject.change].change, in: input.request).redacting(text)
+    }
+
+    private func describe(_ error: EvaluationError, in program: Program, of subject: Subject) -> String {
+        let message = withoutHiddenValues(error.message, of: subject).split(whereSeparator: \.isNewline).joined(
+            separator: " "
+        ).prefix(300)
         guard error.offset >= 0 else { return String(message) }
         let (line, column) = program.source.position(at: error.offset)
         return "\(message), at \(line):\(column)"

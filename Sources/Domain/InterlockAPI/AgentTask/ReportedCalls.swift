@@ -8,6 +8,7 @@ public struct ReportedCalls: SchemaObject {
     public var outputTokens = 0
     public var costs: [ReportedCost] = []
     public var withoutPrice: [String] = []
+    package var lastSpans: [String] = []
     public var earlierTask: String?
     public var agent: String?
     public var currency: String?
@@ -21,6 +22,10 @@ public struct ReportedCalls: SchemaObject {
         .observed("outputTokens", \.outputTokens, "Output tokens of the model calls."),
         .collection("costs", \.costs, "Cost of the model calls.", .atomicItems),
         .collection("withoutPrice", \.withoutPrice, "Models for which no PriceBook has a price.", .setItems),
+        .collection(
+            "lastSpans", \.lastSpans,
+            "IDs of the latest spans, so that one that is sent again after a restart counts once.",
+            .atomicItems),
         .optional(
             "earlierTask", \.earlierTask,
             "Earlier task of the same trace. It has the calls until this task was created."),

@@ -77,6 +77,25 @@ public struct EarlierValues: SchemaObject {
     ]
 }
 
+/// Earlier values that only readers of the target may see.
+package struct SealedValues: SchemaObject {
+    package var digest: String = ""
+    package var owners: [JSONObject] = []
+    /// Nil until just before the change is written.
+    package var data: String?
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required("digest", \.digest, "Digest of the earlier values."),
+        .collection(
+            "owners", \.owners, "Field managers that owned these fields. A rollback returns the fields to them.",
+            .atomicItems),
+        .optional(
+            "data", \.data, "The values, encrypted with the key in the target's annotation interlock.dev/rollback-key."),
+    ]
+}
+
 /// The content that a target can adopt from a task.
 public struct AdmittedTarget: SchemaObject {
     public var change = ""
@@ -95,6 +114,8 @@ public struct AdmittedTarget: SchemaObject {
     public var over: Int?
     /// For a rollback; nil for a deletion, a lease, and an object that the change creates.
     public var earlier: EarlierValues?
+    /// Instead of `earlier`, if the values can be secret.
+    package var sealed: SealedValues?
     public var tolerated: [String] = []
     public var isResumed: Bool?
     public var wasCreated: Bool?
@@ -118,6 +139,7 @@ public struct AdmittedTarget: SchemaObject {
         .optional(
             "over", \.over, "For a lease: size that the pool had without the lease when Interlock admitted it."),
         .optional("earlier", \.earlier, "Earlier values of the target, for a rollback."),
+        .optional("sealed", \.sealed, "Instead of earlier, if only readers of the target may see the values."),
         .collection(
             "tolerated", \.tolerated,
             "Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.",
@@ -126,6 +148,9 @@ public struct AdmittedTarget: SchemaObject {
             "resumed", \.isResumed, "True if an interrupted run of the task has made this change already."),
         .optional("created", \.wasCreated, "True if that run created the target."),
     ]
+
+    /// Nil if no earlier values are kept.
+    package var earlierDigest: String? { earlier?.digest ?? sealed?.digest }
 
     /// The target as changes name it.
     public var target: ChangeTarget { ChangeTarget(apiVersion: apiVersion, kind: kind.name, name: name) }

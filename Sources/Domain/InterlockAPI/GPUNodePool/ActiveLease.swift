@@ -10,6 +10,7 @@ public struct ActiveLease: SchemaObject {
     public var replicas = 0
     public var over: Int?
     public var from: Timestamp?
+    package var since: Timestamp?
     public var until: Timestamp?
     public var warnedAt: Timestamp?
 
@@ -26,6 +27,10 @@ public struct ActiveLease: SchemaObject {
             "over", \.over,
             "Size that the pool had without the lease when Interlock admitted it. It does not belong to the lease."),
         .optional("from", \.from, "When the lease started."),
+        .optional(
+            "since", \.since,
+            "When the first of the leases began that this one continues without an approval. Missing if it continues none."
+        ),
         .optional("until", \.until, "When the lease ends by itself."),
         .optional("warnedAt", \.warnedAt, "When Interlock recorded the event that the lease ends soon."),
     ]

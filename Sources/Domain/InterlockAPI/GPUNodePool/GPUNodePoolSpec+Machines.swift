@@ -49,3 +49,8 @@ extension GPUNodePoolSpec {
         return spec
     }
 }
+
+extension GPUNodePoolSpec {
+    /// The GPUs of the pool at this size. Sizes beyond any real cluster are clamped, so that sums cannot overflow.
+    package func gpus(atSize size: Int) -> Int { min(max(0, size), Int(Int32.max)) * min(gpusPerUnit, 1 << 20) }
+}

@@ -9,6 +9,9 @@ public struct FieldDifference: SchemaObject {
     public var fromDigest: String?
     /// Set exactly if `to` is shortened.
     public var toDigest: String?
+    /// Whether `from` is a placeholder for a value that only readers of the target may see.
+    package var isFromHidden: Bool?
+    package var isToHidden: Bool?
 
     public init() {}
 
@@ -24,6 +27,10 @@ public struct FieldDifference: SchemaObject {
         .optional("to", \.to, "Value after the change. Missing if the change removes the field."),
         .optional("fromDigest", \.fromDigest, "Digest of the whole value before. Present only if from is shortened."),
         .optional("toDigest", \.toDigest, "Digest of the whole value after. Present only if to is shortened."),
+        .optional(
+            "fromHidden", \.isFromHidden,
+            "True if from is a placeholder, because only readers of the target may see the value."),
+        .optional("toHidden", \.isToHidden, "True if to is a placeholder, for the same reason."),
     ]
 }
 
@@ -78,6 +85,13 @@ public struct PlannedChange: SchemaObject {
     public var digest: String?
     /// Nil for a direct edit and a deletion.
     public var requestDigest: String?
+    /// For an existing target of another kind than Interlock's own.
+    package var beforeDigest: String?
+    package var isAutoscaled: Bool?
+
+    /// Whether the target is a Kubernetes object that the controller does not watch, and that readers of the task may
+    /// not be allowed to read.
+    package var hasForeignTarget: Bool { !kind.isOwn && kind != .cloudResource && kind != .sandboxClaim }
 
     public init() {}
 
@@ -112,5 +126,10 @@ public struct PlannedChange: SchemaObject {
             "For a pool that gets or loses spec.replicas: its number of nodes without that field."),
         .optional("digest", \.digest, "Digest of the target's whole content before and after the change."),
         .optional("requestDigest", \.requestDigest, "Digest of the spec or data that the task had for this change."),
+        .optional(
+            "beforeDigest", \.beforeDigest,
+            "For other kinds than Interlock's own: digest of the content that the target had when it was planned."),
+        .optional(
+            "autoscaled", \.isAutoscaled, "True if an autoscaler sets the replicas. The digests then leave them out."),
     ]
 }

@@ -1,5 +1,6 @@
 import Glibc
 import Programs
+import Text
 
 extension ExecCredentialSource {
     private static let outputLimit = 1 << 20
@@ -84,29 +85,5 @@ extension ExecPlugin {
             if access(path, X_OK) == 0 { return path }
         }
         throw failure("was not found in PATH")
-    }
-}
-
-/// Text from outside that may contain a secret.
-enum SecretText {
-    /// Hides words with 32 consecutive letters and digits: they may be tokens or keys.
-    static func hidden(_ text: String) -> String {
-        text.split(separator: " ").map { word in
-            var run = 0
-            for byte in word.utf8 {
-                run = isTokenByte(byte) ? run + 1 : 0
-                if run >= 32 { return "…" }
-            }
-            return String(word)
-        }.joined(separator: " ")
-    }
-
-    private static func isTokenByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "+"):
-            true
-        default: false
-        }
     }
 }

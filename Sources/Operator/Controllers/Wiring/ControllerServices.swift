@@ -44,9 +44,11 @@ struct ControllerServices: Sendable {
             requests: ledgerRequests, steady: steadyUsage)
     }
 
+    var pipeline: AdmissionPipeline { AdmissionPipeline(admission: admission, ledgers: ledgers) }
+
     var providers: ProviderServices {
         ProviderServices(
-            context: context, admission: admission, cache: capacity, machines: nodes, driftBackoff: driftBackoff,
+            context: context, pipeline: pipeline, cache: capacity, machines: nodes, driftBackoff: driftBackoff,
             provisioningTimeout: provisioningTimeout)
     }
 

@@ -15,11 +15,29 @@ extension Controllers {
         connectIdleness(cluster)
         connectRules(cluster)
         connectLedgers(cluster)
+        connectDeletedPolicies(cluster)
+        fieldManagers.watch(cluster.agents) { change in
+            guard case .added(let agent) = change else { return [] }
+            return [FieldManagerReconciler.key(for: agent)].compactMap(\.self)
+        }
         agents.watch(cluster.configMaps) { change in
             guard let map = change.object.value else { return [] }
             return map.owners.filter { $0.kind == AgentConfig.kind.kind }.map {
                 ObjectKey(namespace: change.key.namespace, name: $0.name)
             }
+        }
+    }
+
+    /// What a deleted policy has held continues when the deletion has settled.
+    private func connectDeletedPolicies(_ cluster: ClusterCache) {
+        policyRecord.watch(cluster.policies) { $0.changesSpec ? [PolicyRecordReconciler.key] : [] }
+        // The last policy may have been deleted before the start.
+        policyRecord.enqueue(PolicyRecordReconciler.key)
+        policyMemory.onSettled { [tasks, pools, agents, ledgers] in
+            for key in cluster.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack]) { tasks.enqueue(key) }
+            for key in cluster.pools.store.keys { pools.enqueue(key) }
+            for key in cluster.agents.store.keys { agents.enqueue(key) }
+            ledgers.enqueue(LedgerOwner.clusterKey)
         }
     }
 

@@ -10,6 +10,9 @@ struct Controllers: Sendable {
     let pools: Controller
     let agents: Controller
     let policies: Controller
+    let policyRecord: Controller
+    /// Merges the field managers that tasks of earlier releases have left.
+    let fieldManagers: Controller
     let prices: Controller
     let ledgers: Controller
     let schedules: Controller
@@ -22,6 +25,7 @@ struct Controllers: Sendable {
     /// Nil without admission policies to watch.
     let admission: Controller?
     let denials: DenialLog
+    let policyMemory = PolicyRecordReconciler.Memory()
     let queryErrors: QueryErrors
     let ledgerRequests: LedgerRequests
     private let registered: [RegisteredController]
@@ -89,6 +93,14 @@ struct Controllers: Sendable {
                 context: services.context, lock: services.lock, denials: services.denials,
                 queryErrors: services.queryErrors)
         }
+        policyRecord = register("policyrecord", objects: { [PolicyRecordReconciler.key] }) { [policyMemory] services in
+            PolicyRecordReconciler(context: services.context, memory: policyMemory)
+        }
+        fieldManagers = register(
+            "fieldmanagers", objects: { cluster.agents.store.objects.compactMap(FieldManagerReconciler.key(for:)) }
+        ) { services in
+            FieldManagerReconciler(context: services.context)
+        }
         prices = register("pricebook", objects: { cluster.prices.store.keys }) { services in
             PriceBookReconciler(context: services.context)
         }
@@ -155,15 +167,15 @@ struct Controllers: Sendable {
 extension TaskReconciler {
     init(_ services: ControllerServices) {
         self.init(
-            context: services.context, approvals: services.approvals, admission: services.admission,
-            ledgers: services.ledgers, checks: services.checks, marksTargets: true, memory: services.taskMemory)
+            context: services.context, approvals: services.approvals, pipeline: services.pipeline,
+            checks: services.checks, marksTargets: true, memory: services.taskMemory)
     }
 }
 
 extension GuardedReconciler {
     init(_ services: ControllerServices, informer: Informer<Resource>, actuator: Actuating) {
         self.init(
-            context: services.context, approvals: services.approvals, admission: services.admission,
-            ledgers: services.ledgers, informer: informer, actuator: actuator)
+            context: services.context, approvals: services.approvals, pipeline: services.pipeline, informer: informer,
+            actuator: actuator)
     }
 }

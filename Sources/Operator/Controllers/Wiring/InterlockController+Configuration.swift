@@ -27,6 +27,8 @@ extension InterlockController {
         public var admissionGrace: Duration
         /// How often the controller tests whether the API server enforces the policies.
         public var admissionProbePeriod = Duration.seconds(60)
+        /// How long changes still have to pass a deleted policy, in case another policy replaces it.
+        package var policySettlingTime: Duration = .seconds(30)
         /// How long a provider may take to create a node. After that, missing nodes are scaled down.
         public var provisioningTimeout = Duration.seconds(1_800)
         /// Where to query the GPU use of pools. If nil, no pool is idle.

@@ -58,7 +58,8 @@ public final class InterlockController: Service {
         self.clock = clock
         self.leadership = leadership
         cluster = ClusterCache(
-            sources: sources, staleAfter: configuration.staleAfter, namespace: configuration.namespace)
+            sources: sources, staleAfter: configuration.staleAfter, namespace: configuration.namespace,
+            deletedPolicies: DeletedPolicies(settlingTime: configuration.policySettlingTime, now: now))
         events = EventRecorder(
             sink: sink, controller: "interlock.dev/controller", instance: configuration.instance, clock: clock,
             time: now,

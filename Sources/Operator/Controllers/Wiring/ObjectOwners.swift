@@ -7,8 +7,11 @@ extension AgentEndpoints: ObjectOwner {}
 extension AgentRollouts: ObjectOwner {}
 // The objects of providers, and the finalizers of pools.
 extension PoolProvisioner: ObjectOwner {}
+// The managed fields that ended tasks have left on their targets.
+extension FieldManagerReconciler: ObjectOwner {}
 // Records.
 extension AdmissionPolicyReconciler: ObjectOwner {}
 extension Escalations: ObjectOwner {}
 extension Ledgers: ObjectOwner {}
+extension PolicyRecordReconciler: ObjectOwner {}
 extension SpendLedgerReconciler: ObjectOwner {}

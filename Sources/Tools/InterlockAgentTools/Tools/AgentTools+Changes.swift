@@ -1,3 +1,4 @@
+import Controllers
 import InterlockAPI
 import InterlockCheck
 import InterlockClient
@@ -6,24 +7,36 @@ import KubeClient
 import KubeCore
 import KubeRuntime
 import MCP
+import Previews
 
 extension AgentTools {
-    /// The gate's answer, from the rules of the cluster.
+    /// The answer of the controller's own admission steps, with the permissions of the agent.
     func check(_ call: MCPTool.Call) async throws -> CheckAnswer {
         let task = try RequestedTask(call, agent: agent, namespace: session.namespace)
-        let check = try await ChangeCheck(session, as: knownCaller).reading(targetsOf: task)
-        guard let change = check.explaining.result(of: task) else {
-            // A size above the pool's ceiling is invalid, too. That is a limit and no typing error: a smaller one passes.
-            let problems = check.problems(of: task) ?? "the change cannot be read"
-            let sizes = check.sizes(insteadOf: task)
-            guard !sizes.isEmpty else { throw ClientError(.invalid, problems) }
+        let caller = try await caller()
+        return try await PlanPreviewer.run(
+            client: session.client, requester: .other(caller.user, groups: caller.groups),
+            namespace: try await session.namespaceOfController(), within: session.onlyNamespace(among: [])
+        ) { [session] previewer in
+            let check = try await ChangeCheck(session, as: caller, live: try LiveSide(previewer)).reading(
+                targetsOf: task)
+            let change = check.result(of: task)
+            guard let estimate = change?.request else {
+                // A size above the pool's ceiling is invalid, too. That is a limit and no typing error: a smaller one passes.
+                let problems = check.problems(of: task) ?? "the change cannot be read"
+                let sizes = check.sizes(insteadOf: task)
+                guard change != nil || !sizes.isEmpty else { throw ClientError(.invalid, problems) }
+                let reasons = change?.findings.map(\.message) ?? [problems]
+                return CheckAnswer(
+                    preview: nil, reasons: reasons, differences: [], alternatives: sizes, caveat: check.caveat)
+            }
+            var proposed = AgentTask(metadata: ObjectMeta(name: "change"), spec: try task.spec)
+            proposed.metadata.namespace = session.namespace
+            let preview = try await previewer.preview(newTask: proposed, estimate: estimate)
             return CheckAnswer(
-                change: nil, reasons: [problems], differences: [], alternatives: sizes, caveat: check.caveat)
+                preview: preview, reasons: preview.reasons, differences: check.differences(of: preview),
+                alternatives: preview.answer == .admitted ? [] : check.sizes(insteadOf: task), caveat: check.caveat)
         }
-        return CheckAnswer(
-            change: change, reasons: change.findings.map(\.message),
-            differences: check.differences(of: change),
-            alternatives: change.answer == .allowed ? [] : check.sizes(insteadOf: task), caveat: check.caveat)
     }
 
     /// Creates the task unless an earlier call did, and waits a moment for the first answer.

@@ -119,7 +119,9 @@ struct CheckJudge {
         switch planned {
         case nil: return checked
         case .refused(let verdict)?: checked.verdict = verdict
-        case .request(let request)?: judge(request, &checked)
+        case .request(let request)?:
+            checked.request = request
+            judge(request, &checked)
         }
         conclude(&checked) { RuleFields.place(of: $0, in: subject.object) }
         return checked

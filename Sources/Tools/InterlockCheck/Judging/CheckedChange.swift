@@ -27,6 +27,8 @@ package struct CheckedChange: Sendable {
     package var findings: [Finding] = []
     /// What the plan's changes do, without sensitive values. For a NodePool in a chart or plan, its dearest mix of machines.
     package var targets: [TargetChange] = []
+    /// What the gate was asked; nil if the targets could not be worked out.
+    package var request: ChangeRequest?
     var hasRequester: Bool = false
     var hasSensitivePools: Bool = false
 

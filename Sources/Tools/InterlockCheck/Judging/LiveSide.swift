@@ -15,14 +15,21 @@ package struct LiveSide: Sendable {
     package var targets: [ChangeTarget: JSONValue] = [:]
     /// What a verdict may miss, because the user may not read all namespaces.
     package var caveat: String?
+}
+
+extension LiveSide {
+    /// The input of the gate, as a previewer has read it.
+    package init(_ previewer: PlanPreviewer) throws {
+        self.init(snapshot: previewer.snapshot(), caveat: previewer.caveat)
+        if let problem = snapshot.problem { throw ClientError(.invalid, problem) }
+    }
 
     /// Reads the input of the gate, and every object of `subjects`.
     package static func read(_ session: ClusterSession, for subjects: [ManifestSet.Subject]) async throws -> LiveSide {
         var live = try await PlanPreviewer.run(
             client: session.client, requester: .caller(""), namespace: try await session.namespaceOfController(),
             within: session.onlyNamespace(among: subjects.map(\.key.namespace))
-        ) { LiveSide(snapshot: $0.snapshot(), caveat: $0.caveat) }
-        if let problem = live.snapshot.problem { throw ClientError(.invalid, problem) }
+        ) { try LiveSide($0) }
         for subject in subjects {
             let kind: ResourceKind
             switch subject.content {

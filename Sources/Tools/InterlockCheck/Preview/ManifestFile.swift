@@ -12,6 +12,9 @@ struct ManifestFile: Sendable {
     /// The kinds of all other objects.
     private(set) var skippedKinds: [String] = []
 
+    /// The objects of Interlock's API group, without policies.
+    private(set) var ownObjects: [ManifestObject] = []
+
     private static let judged = [AgentTask.kind.kind, GPUNodePool.kind.kind, AgentConfig.kind.kind]
 
     init(bytes: [UInt8], source: String) throws {
@@ -42,7 +45,8 @@ struct ManifestFile: Sendable {
         case .none:
             let missing = object.apiVersion.isEmpty ? "apiVersion" : "kind"
             throw object.error(at: missing, "\(missing): is required")
-        case .interlock, .namespace, .other: break
+        case .interlock: if object.kind != GuardPolicy.kind.kind { ownObjects.append(object) }
+        case .namespace, .other: break
         }
         guard !object.name.isEmpty else { throw object.error(at: "metadata.name", "metadata.name: is required") }
         if object.apiVersion.hasPrefix(InterlockGroup.name + "/"), Self.judged.contains(object.kind) {

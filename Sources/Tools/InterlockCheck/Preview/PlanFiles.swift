@@ -18,6 +18,7 @@ package struct PlanFiles: Sendable {
         notes = InputFiles.SkippedFile.notes(files.skipped).map { "\($0.place.description): note: \($0.message)" }
         let manifests = try files.texts.map { (text: $0, file: try ManifestFile($0)) }
         objects = manifests.flatMap(\.file.objects)
+        try Self.requireValidFields(in: manifests.flatMap(\.file.ownObjects))
         let withPolicies = manifests.filter { $0.file.skippedKinds.contains(GuardPolicy.kind.kind) }.map(\.text)
         if objects.isEmpty { policies = try Self.policies(in: withPolicies) }
         for (text, manifest) in manifests {
@@ -30,6 +31,17 @@ package struct PlanFiles: Sendable {
             guard !kinds.isEmpty else { continue }
             let names = kinds.sorted().joined(separator: ", ")
             notes.append("\(text.name): note: skipped, because Interlock does not guard these kinds: \(names)")
+        }
+    }
+
+    /// Throws the first unknown field, kind or version, as `check` reports it. The API server would drop some of them.
+    private static func requireValidFields(in objects: [ManifestObject]) throws {
+        for object in objects {
+            var set = ManifestSet(defaultNamespace: "default")
+            _ = set.add(object, for: .subjects)
+            if let finding = set.findings.first(where: { $0.level == .invalid }) {
+                throw ClientError(.invalid, "\(finding.place.description): \(finding.message)")
+            }
         }
     }
 

@@ -37,12 +37,14 @@ private struct TargetReader {
         var sources = PlanSources()
         sources.task = task
         sources.isCurrent = !object.isPlanOutdated
-        sources.earlier = object.earlierValues[planned.name].map(JSONValue.object)
+        let admitted = object.admittedTargets.first { $0.change == planned.name }
+        sources.earlier = admitted?.earlier.map { .object($0.spec) }
         do {
             if planned.uid != nil, let kind = try await kind(of: planned) {
                 let target = try await client.get(kind, namespace: object.metadata.namespace, name: planned.target)
                 try add(target, of: planned.kind, to: &sources)
                 sources.absence = .changed
+                if let admitted, !planned.kind.isOwn { try add(earlier: admitted, on: target, to: &sources) }
             }
         } catch {
             let failure = ClientError(error)
@@ -70,6 +72,14 @@ private struct TargetReader {
         }
         kinds[planned.kind] = try await APIClusterClient(client).resourceKind(planned.kind.name, apiVersion: version)
         return kinds[planned.kind]
+    }
+
+    /// Adds the content that a target had before an admitted change. The key for its earlier values is on the target.
+    private func add(earlier admitted: AdmittedTarget, on target: JSONValue, to sources: inout PlanSources) throws {
+        let annotations = try ObjectMeta(json: target["metadata"] ?? [:]).annotations
+        guard let earlier = admitted.unsealed(with: annotations).earlier else { return }
+        let content = target[admitted.kind.contentField] ?? [:]
+        sources.before.append(content.merging(patch: .object(earlier.patch(over: admitted.spec ?? [:]))))
     }
 
     private func add(_ target: JSONValue, of kind: TargetKind, to sources: inout PlanSources) throws {

@@ -56,8 +56,8 @@ package struct GuardedObject: Sendable {
     package var isPlanOutdated = false
     /// Whether the plan is admitted. Answers have no effect then.
     package var wasAdmitted = false
-    /// What an admitted task keeps for a rollback, by the names of its changes.
-    var earlierValues: [String: JSONObject] = [:]
+    /// For an admitted task: its targets, with their earlier values.
+    var admittedTargets: [AdmittedTarget] = []
     /// Whether something stops the task for a time.
     var isHeld = false
 
@@ -135,7 +135,7 @@ package struct GuardedObject: Sendable {
         isPlanOutdated = task.status.observedGeneration != task.metadata.generation
         wasAdmitted = task.status.admission != nil
         admittedAt = task.status.admission?.at
-        for target in task.status.admission?.targets ?? [] { earlierValues[target.change] = target.earlier?.spec }
+        admittedTargets = task.status.admission?.targets ?? []
         isHeld = task.status.isHeld
         refusal = task.status.refusal
     }

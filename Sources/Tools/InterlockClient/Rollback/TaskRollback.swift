@@ -66,7 +66,7 @@ package struct TaskRollback {
             TargetRollback.Live(uid: $0.uid, specDigest: digest, isBeingDeleted: $0.isBeingDeleted)
         }
         action =
-            switch TargetRollback(of: target, live: now) {
+            switch TargetRollback(of: target.unsealed(with: metadata?.annotations ?? [:]), live: now) {
             case .restore(let earlier): .restore(earlier.patch(over: changed))
             case .delete: .delete
             case .restored, .deleting, .done: .none

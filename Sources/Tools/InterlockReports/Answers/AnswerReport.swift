@@ -17,18 +17,25 @@ package struct AnswerReport {
         var object = draft.object
         // A review is of the plan that was admitted, and not of a later one.
         if draft.summary == nil { object.plan = nil }
-        return WhyReport(terminal: terminal).preview(of: object, differences: differences) + effects(of: draft) + [""]
+        return WhyReport(terminal: terminal).preview(of: object, differences: differences)
+            + effects(of: draft, differences) + [""]
     }
 
-    private func effects(of draft: AnswerDraft) -> [String] {
+    private func effects(of draft: AnswerDraft, _ differences: [ChangeDifference]) -> [String] {
         let facts = Facts(terminal: terminal)
         let earlier = AnswerKey.earlier(of: draft.caller.user, in: draft.object.metadata.annotations)
+        // The controller does not watch other kinds, so their plans can be some seconds old.
+        let unwatched = (draft.object.plan?.changes ?? []).first { $0.beforeDigest != nil }
+        let proviso =
+            unwatched.map { ", unless \(printable("\($0.kind.name) \($0.target)")) has changed since the plan" } ?? ""
         let effect: String? =
             switch (draft.eligibility, draft.verb) {
             // The command ends with this reason.
             case (.no, _), (.signatureNeeded, _): nil
             case (.unknown(let reason), _): "it is unknown whether your answer counts: \(reason)"
-            case (.counts(let rules), .approve): "your approval counts for \(rules.joined(separator: ", "))"
+            case (.counts, .approve) where !differences.allSatisfy(\.isVerified):
+                "it is unknown whether your approval counts: the plan could not be checked against its targets"
+            case (.counts(let rules), .approve): "your approval counts for \(rules.joined(separator: ", "))\(proviso)"
             case (.counts, .deny): "your denial stops this plan, even if others approved it"
             case (.counts, .breakGlass):
                 "you replace the missing approvals; Interlock reports it, and another approver must review it"

@@ -36,6 +36,7 @@ package enum PlanDocument {
         let figures: [String] = report.facts(of: summary, at: Timestamp.systemNow())
         let decision =
             figures + facts.lines("rule", audited) + report.approvals(of: summary)
+            + facts.lines("unchecked", preview.unchecked.map(\.message))
             + (preview.isDigestFinal ? report.digest(of: summary) : [])
         let heading =
             [title] + report.sentence(of: summary)
@@ -89,6 +90,10 @@ package enum PlanDocument {
             document["summary"] = summary
         }
         if !preview.advisories.isEmpty { document["advisories"] = preview.advisories.json }
+        if !preview.unchecked.isEmpty {
+            document["unchecked"] = .array(
+                preview.unchecked.map { ["step": .string($0.kind.rawValue), "message": .string($0.message)] })
+        }
         return .object(document)
     }
 }

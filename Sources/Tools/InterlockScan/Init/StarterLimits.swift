@@ -35,7 +35,7 @@ struct StarterLimits: Sendable {
         }
         gpuClasses = Set(specs.flatMap(\.allGPUClasses)).sorted()
         regions = Set(specs.map(\.region)).sorted()
-        maxGPUs = doubled.reduce(0) { $0 + $1.size * $1.spec.gpusPerUnit }
+        maxGPUs = doubled.reduce(0) { $0 + $1.spec.gpus(atSize: $1.size) }
         maxHourly = Self.roundedUp(doubled.reduce(.zero) { $0 + hourly($1.spec, size: $1.size) })
 
         let fixed = pools.filter { !$0.pool.isAutoscaled }.reduce(Money.zero) { $0 + $1.hourly }

@@ -34,7 +34,7 @@ struct EvaluationSigningTests {
         let session = ClusterSession(client: client, namespace: "shop")
         let wanted = SignedEvaluation(
             revision: "", suite: "safety", score: FixedDecimal(millionths: 930_000), principal: "ci")
-        let result = try await session.sign(wanted, of: "assistant", with: keys.key, keys.program)
+        let result = try await session.sign(wanted, of: "assistant", with: keys.key, keys.program).result
         let agent = try #require(
             try await cluster.read(AgentConfig.self, ObjectKey(namespace: "shop", name: "assistant")))
         let annotation = try #require(agent.metadata.annotations["evaluations.interlock.dev/safety"])

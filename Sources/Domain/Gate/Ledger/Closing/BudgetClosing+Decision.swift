@@ -8,17 +8,17 @@ extension BudgetClosing {
     /// Whether it is closed for lack of money, and the amount was not raised since.
     func holds(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
 
-    /// When the spending is known until now.
+    /// Closes the scope, keeps it closed, or predicts its closing, from a ledger that has counted until now.
     ///
     /// - Parameter isPriced: false if a pool of the scope has no price. That pool commits nothing in the outlook, so the
     ///   margin is too high: a negative one is still certain, but a positive one is no reason to open.
     mutating func follow(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook, isPriced: Bool) {
         let margin = outlook.margin(limit)
         // Money that others leave unspent trickles back. Opening for it would start nodes only to drain them.
-        let isFreed: Bool = isPriced && margin * 10 >= Int128(limit.limit.millionths) * 3_600
+        let isFreed: Bool = isPriced && margin * 10 >= Balance(limit.limit)
         if holds(under: limit.limit), !isFreed {
             amount = limit.limit
-        } else if margin < 0, isClosed || !isPriced || outlook.cost.worstRate(until: limit.window.end) > 0 {
+        } else if margin < .zero, isClosed || !isPriced || outlook.cost.worstRate(until: limit.window.end) > .zero {
             if !isClosed { at = outlook.now }
             (isClosed, amount) = (true, limit.limit)
         } else {

@@ -22,20 +22,18 @@ struct ChargedCost: Sendable {
     }
 
     /// The most that open pools can cost per hour above their floors, at any price before `end`.
-    func worstRate(until end: Timestamp) -> Int128 { closable.peak(before: end) }
+    func worstRate(until end: Timestamp) -> HourlyRate { HourlyRate(millionths: closable.peak(before: end)) }
 
-    /// The money for the time between two instants if the pools begin to close at `moment`, in 3600ths of a millionth.
-    /// Until then they count with their whole size.
-    func parts(from start: Timestamp, until end: Timestamp, closingAt moment: Timestamp) -> Int128 {
-        parts(from: start, until: end, closingAt: moment, at: moment)
-    }
-
-    func parts(from start: Timestamp, until end: Timestamp, closingAt moment: Timestamp, at now: Timestamp) -> Int128 {
+    /// The money for the time between two instants if the pools begin to close at `moment`. Until then they count with
+    /// their whole size.
+    func amount(from start: Timestamp, until end: Timestamp, closingAt moment: Timestamp, at now: Timestamp? = nil)
+        -> Balance
+    {
         let rate = worstRate(until: end)
-        let open = max(0, min(moment, end).second - start.second)
-        let rest = max(0, end.second - max(start, moment).second)
-        return kept.parts(from: start, until: end, at: now) + rate * Int128(open)
-            + min(closing.peak(before: end), rate * Int128(rest))
+        let open = rate.cost(overSeconds: min(moment, end).second - start.second)
+        let rest = rate.cost(overSeconds: end.second - max(start, moment).second)
+        return kept.amount(from: start, until: end, at: now ?? moment) + open
+            + min(Balance(parts: closing.peak(before: end)), rest)
     }
 }
 

@@ -9,14 +9,15 @@ struct ScopeOutlook {
         let limit: Money
         let spent: ExactAmount
 
-        /// What is not spent, in 3600ths of a millionth; negative if more is.
-        var rest: Int128 { Int128(limit.millionths) * 3_600 - spent.parts }
+        /// What is not spent; negative if more is.
+        var rest: Balance { Balance(limit) - Balance(spent) }
 
         /// The most that can be spent until a time. Each day that begins before it has its own amount.
-        func allowed(until time: Timestamp) -> Int128 {
+        func allowed(until time: Timestamp) -> Balance {
             // A part of a day counts as a day, except for the hour that the end of daylight saving time adds.
-            let days = (max(0, time.second - window.end.second) + 86_400 - 3_600 - 1) / 86_400
-            return max(0, rest) + Int128(days) * Int128(limit.millionths) * 3_600
+            let shortestDay: Int64 = 23 * 60 * 60
+            let days = (max(0, time.second - window.end.second) + shortestDay - 1) / 86_400
+            return max(.zero, rest) + Balance(limit) * Int(days)
         }
 
         /// The daily and the monthly amount of a scope, where the budget has them.
@@ -39,8 +40,8 @@ struct ScopeOutlook {
     let now: Timestamp
 
     /// What open pools can still spend before they must close. They close when it is negative.
-    func margin(_ amount: Amount) -> Int128 {
-        amount.rest - cost.parts(from: now, until: amount.window.end, closingAt: now)
+    func margin(_ amount: Amount) -> Balance {
+        amount.rest - cost.amount(from: now, until: amount.window.end, closingAt: now)
     }
 
     /// The minute in which the margin runs out if the same nodes go on running; nil if it lasts for the window.
@@ -48,7 +49,7 @@ struct ScopeOutlook {
         let end = amount.window.end
         func lasts(until time: Timestamp) -> Bool {
             expected(until: time, within: amounts.filter { $0.window.end < end })
-                + cost.parts(from: time, until: end, closingAt: time, at: now) <= amount.rest
+                + cost.amount(from: time, until: end, closingAt: time, at: now) <= amount.rest
         }
         if lasts(until: end) { return nil }
         var (early, late) = (now.second, end.second)
@@ -60,10 +61,10 @@ struct ScopeOutlook {
     }
 
     /// What is spent from now until a time, if these amounts close the pools.
-    private func expected(until time: Timestamp, within limits: [Amount]) -> Int128 {
-        let unlimited = running.reduce(0) { $0 + $1.amount(from: now, until: time).parts }
+    private func expected(until time: Timestamp, within limits: [Amount]) -> Balance {
+        let unlimited = running.reduce(Balance.zero) { $0 + Balance($1.amount(from: now, until: time)) }
         guard let most = limits.map({ $0.allowed(until: time) }).min() else { return unlimited }
-        return min(unlimited, max(most, cost.kept.parts(from: now, until: time, at: now)))
+        return min(unlimited, max(most, cost.kept.amount(from: now, until: time, at: now)))
     }
 }
 

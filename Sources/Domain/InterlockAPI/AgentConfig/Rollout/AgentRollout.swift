@@ -67,10 +67,12 @@ public struct RolloutPause: SchemaObject {
 /// Metrics that decide whether a rollout continues.
 public struct RolloutAnalysis: SchemaObject {
     public static let defaultInterval = DurationString.minutes(1)
+    package static let defaultNoDataTimeout: DurationString = .hours(1)
 
     public var metrics: [RolloutMetric] = []
     public var interval = Self.defaultInterval
     public var failureLimit = 0
+    package var noDataTimeout: DurationString?
 
     public init() {}
 
@@ -82,6 +84,9 @@ public struct RolloutAnalysis: SchemaObject {
             "failureLimit", \.failureLimit, to: 0,
             "Interlock takes the revision back when more measurements of one metric than this are outside the limits.",
             .minimum(0), .maximum(1000)),
+        .optional(
+            "noDataTimeout", \.noDataTimeout,
+            "Interlock takes the revision back when a metric has had no value for this long. Default: 1h."),
     ]
 }
 

@@ -123,6 +123,7 @@ public struct RolloutMetricStatus: SchemaObject {
     public var stableValue: String?
     public var failures = 0
     public var measuredAt: Timestamp?
+    package var unknownSince: Timestamp?
     public var message: String?
 
     public init() {}
@@ -136,6 +137,7 @@ public struct RolloutMetricStatus: SchemaObject {
         .optional("stableValue", \.stableValue, "Value of the stable revision at that time."),
         .observed("failures", \.failures, "Number of measurements outside the limits."),
         .optional("measuredAt", \.measuredAt, "Time of the last measurement, with or without a value."),
+        .optional("unknownSince", \.unknownSince, "Since when the metric could not be judged."),
         .optional("message", \.message, "Why the metric has this phase."),
     ]
 }

@@ -23,7 +23,7 @@ struct NodePoolLimits {
         let kinds = pool.spec.allInstanceTypes.compactMap {
             NodeKind(instanceType: $0, described: Self.facts(of: $0, in: pool))
         }
-        let gpus = min(max(0, size), 1 << 30) * min(pool.spec.gpusPerUnit, 1 << 20)
+        let gpus = pool.spec.gpus(atSize: size)
         let authored = before.authored(in: target)
         let resources = Set(kinds.compactMap(\.acceleratorResource))
         var amounts: [String: Int]

@@ -4,7 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Admits one change at a time, and asks the gate again about changes that were admitted earlier.
+/// Asks the gate again about changes that were admitted earlier. `AdmissionPipeline` admits them.
 struct AdmissionService: Sendable {
     let context: ControllerContext
     let approvals: ApprovalVerifier
@@ -36,11 +36,18 @@ struct AdmissionService: Sendable {
             let name = request.task?[path: "spec", "agent"]?.stringValue ?? ""
             request.agent = RequestingAgent(name: name, riskClass: .autonomous, isEnabled: false)
         }
+        let policies = context.cluster.policySetNow
+        let settling = context.cluster.deletedPolicies.settling(beside: policies, at: now)
         // Asked for every plan and step: without a halt, it does not need the gate.
-        if purpose == .upkeep, !context.cluster.policySetNow.policies.contains(where: { $0.spec?.halt == true }) {
+        if purpose == .upkeep, !(settling?.policies ?? policies).policies.contains(where: { $0.spec?.halt == true }) {
             return nil
         }
-        return Gate.objection(to: request, for: purpose, in: lock.assumed.gateContext(for: request.uid, at: now))
+        let gate = lock.assumed.gateContext(for: request.uid, at: now)
+        if let objection = Gate.objection(to: request, for: purpose, in: gate) { return objection }
+        guard let settling = context.cluster.deletedPolicies.settling(beside: gate.policies, at: now),
+            let earlier = Gate.objection(to: request, for: purpose, in: gate.with(settling.policies))
+        else { return nil }
+        return .held(settling.message(earlier.message))
     }
 
     /// Why a request must wait, whatever it changes: its agent is disabled, or a matching policy has a halt.
@@ -51,15 +58,14 @@ struct AdmissionService: Sendable {
         }
     }
 
-    /// Whether the cache has every policy of the API server in its newest version. Each kind has a watch of its own, so a change
-    /// can arrive before the policy or the halt that was written earlier.
+    /// Whether the cache has exactly the policies of the API server. Each kind has a watch of its own, so a change can
+    /// arrive before the creation, edit or deletion of a policy that happened earlier.
     func knowsAllPolicies() async throws -> Bool {
-        try await context.client.metadata(of: GuardPolicy.kind).allSatisfy { policy in
-            context.cluster.hasCompiled(
-                policy: policy[path: "metadata", "name"]?.stringValue ?? "",
-                uid: policy[path: "metadata", "uid"]?.stringValue ?? "",
-                generation: policy[path: "metadata", "generation"]?.integerValue ?? 0)
+        guard context.cluster.hasCompiled(exactly: try await context.client.metadata(of: GuardPolicy.kind)) else {
+            return false
         }
+        try await context.restoreDeletedPolicies()
+        return true
     }
 
     /// The agent that a task names, from the cache.

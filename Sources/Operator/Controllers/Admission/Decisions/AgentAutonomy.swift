@@ -11,21 +11,17 @@ struct AgentAutonomy: Sendable {
 
     /// Counts a task before it is admitted. The caller holds the admission lock.
     ///
-    /// - Parameter status: with the session that begins.
+    /// - Parameter task: with the status of the session that begins.
     /// - Returns: why the agent has to wait; the task is then not counted.
-    func begin(
-        _ task: AgentTask, _ status: AgentTaskStatus, under terms: [AutonomyTerms], at now: Timestamp
-    ) async throws -> AutonomyHold? {
-        guard !terms.isEmpty, let session = status.session?.id else { return nil }
+    func begin(_ task: AgentTask, under terms: [AutonomyTerms], at now: Timestamp) async throws -> AutonomyHold? {
+        guard !terms.isEmpty, let session = task.status.session?.id else { return nil }
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
         let counting = terms.filter(\.countsEarlierRuns).map(\.policy)
         // Earlier runs are in the agent's status, and the cache may not show the last one yet.
         guard let agent = counting.isEmpty ? context.cluster.agents.store[key]?.value : try await liveAgent(key) else {
             throw ControllerError.outdatedRead("AgentConfig \(key)")
         }
-        let activity = AgentActivity(
-            of: agent, inProgress: lock.assumed.applyingTasks(of: key, besides: task.metadata.uid), besides: session)
-        if let hold = terms.lazy.compactMap({ $0.hold(on: activity, at: now) }).first { return hold }
+        if let hold = hold(of: task, by: agent, under: terms, at: now) { return hold }
         guard !counting.isEmpty else { return nil }
         var next = agent.status
         next.begin(session, of: task.metadata.name, countedBy: counting, breakers: breakers, at: now)
@@ -33,6 +29,21 @@ struct AgentAutonomy: Sendable {
             throw ControllerError.outdatedRead("AgentConfig \(key)")
         }
         return nil
+    }
+
+    /// Why the agent would have to wait, as far as the cache shows. It counts nothing.
+    func foreseenHold(of task: AgentTask, under terms: [AutonomyTerms], at now: Timestamp) -> AutonomyHold? {
+        let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
+        return context.cluster.agents.store[key]?.value.flatMap { hold(of: task, by: $0, under: terms, at: now) }
+    }
+
+    private func hold(of task: AgentTask, by agent: AgentConfig, under terms: [AutonomyTerms], at now: Timestamp)
+        -> AutonomyHold?
+    {
+        let activity = AgentActivity(
+            of: agent, inProgress: lock.assumed.applyingTasks(of: agent.key, besides: task.metadata.uid),
+            besides: task.status.session?.id ?? "")
+        return terms.lazy.compactMap { $0.hold(on: activity, at: now) }.first
     }
 
     /// Records how an admitted task ended. This is written before the task's own status, so that an agent cannot hide

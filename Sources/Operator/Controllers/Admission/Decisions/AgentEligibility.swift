@@ -23,6 +23,10 @@ enum AgentEligibility: Sendable, Hashable {
                 return
             }
             let agent = RequestingAgent(config, admitted: admitted)
+            if agent.isEnabled, config.status.hasNoRelease {
+                self = Self.unreleased(config)
+                return
+            }
             self =
                 agent.isEnabled
                 ? .known(agent)
@@ -33,6 +37,14 @@ enum AgentEligibility: Sendable, Hashable {
     var isDenied: Bool {
         if case .denied = self { return true }
         return false
+    }
+
+    private static func unreleased(_ config: AgentConfig) -> AgentEligibility {
+        let rollout = config.status.rollout
+        let message =
+            "agent \(config.metadata.name) has no released revision, and may not change anything"
+            + (rollout?.message.map { ": \($0)" } ?? " yet")
+        return rollout?.phase == .rolledBack ? .denied(message) : .waiting(message)
     }
 
     private static func unadmitted(_ config: AgentConfig) -> AgentEligibility {

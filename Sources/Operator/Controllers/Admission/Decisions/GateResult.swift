@@ -21,15 +21,16 @@ struct GateResult: Sendable {
     private(set) var temporaryDenial: TemporaryDenial?
 
     /// - Parameters:
-    ///   - earlier: from the object's status, with the time and use of earlier approvals.
-    ///   - before: from the object's status, to explain why the plan changed.
+    ///   - stored: has the time and use of earlier approvals, and the plan that a new one is compared with.
+    ///   - hidesValues: whether to leave out the values that only readers of the targets may see.
     init(
-        _ request: ChangeRequest, in context: GateContext, evidence: ApprovalEvidence, earlier: ApprovalStatus?,
-        before: (plan: PlanStatus?, verdict: VerdictStatus?) = (nil, nil)
+        _ request: ChangeRequest, in context: GateContext, evidence: ApprovalEvidence, stored: Stored,
+        hidesValues: Bool
     ) {
+        let earlier = stored.approvals
         assessment = Gate.assess(request, in: context)
-        assessment.plan = assessment.plan.following(
-            before.plan, (before.verdict, assessment.verdict), at: context.now)
+        if hidesValues { assessment.plan.hideValues(of: request) }
+        assessment.plan = assessment.plan.following(stored.plan, (stored.verdict, assessment.verdict), at: context.now)
         assessment.involved += evidence.provenance.coEditors.map { InvolvedPerson(name: $0, part: .editor) }
         retryAfter = evidence.retryAfter
         unknownRequesterReason = evidence.provenance.unknownRequesterReason
@@ -46,13 +47,6 @@ struct GateResult: Sendable {
         {
             temporaryDenial = TemporaryDenial(assessment, of: request, in: context)
         }
-    }
-
-    /// For a pool or an agent, whose status keeps a plan only until it is admitted.
-    init(ofEdit request: ChangeRequest, in context: GateContext, evidence: ApprovalEvidence, stored: Stored) {
-        self.init(
-            request, in: context, evidence: evidence, earlier: stored.approvals, before: (stored.plan, stored.verdict))
-        if !isAdmitted { explain(request, in: context, stored: stored) }
     }
 
     /// Adds the words for people, which only a result that is stored or shown needs.

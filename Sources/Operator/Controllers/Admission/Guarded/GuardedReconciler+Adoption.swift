@@ -9,16 +9,46 @@ extension GuardedReconciler {
     /// A spec that an admitted task wrote. It needs no second approval.
     struct AdoptedSpec {
         let source: AdmittedBy
-        /// Why the current policies would deny it; nil if they would not.
-        let denial: String?
-        let isRollback: Bool
+        let change: ChangeRequest
+        let purpose: WritePurpose
+        let agent: AgentEligibility
+
+        var isRollback: Bool {
+            if case .rollback = purpose { true } else { false }
+        }
+    }
+
+    /// Why the current policies would deny the spec; nil if they would not.
+    func denial(of adopted: AdoptedSpec, at now: Timestamp) -> String? {
+        admission.objection(to: adopted.change, for: adopted.purpose, agent: adopted.agent, at: now)?.message
+    }
+
+    /// Admits a task's spec for which this process holds no reservation.
+    func admit(_ adopted: AdoptedSpec, of resource: Resource, _ earlier: Resource.Status, now: Timestamp) async throws
+        -> Outcome
+    {
+        let request = AdmissionRequest(
+            adopted.isRollback ? .rollback : .task, of: resource, change: adopted.change,
+            basis: .admittedTask(adopted.purpose, adopted.agent))
+        let outcome = try await pipeline.admit(request, at: now) { _ in
+            record(of: resource, earlier, by: adopted.source, now: now)
+        } save: { status in
+            try await writer.save(admitted: status, of: resource)
+        }
+        switch outcome {
+        case .admitted(_, let write): return write == .outdated ? .requeue : .waitForChange
+        case .stopped(.held(let message, _, _)):
+            return try await waitForHalt(resource, earlier: earlier, message: message, now: now)
+        case .stopped(let stop): return try await writer.record(stop, of: resource, earlier: earlier, now: now)
+        }
     }
 
     /// The source of a spec that this process wrote for a task a moment ago; nil if it did not, or a policy objects.
     func justWrittenSpec(of resource: Resource, now: Timestamp) -> AdmittedBy? {
         guard context.role == .all, let key = TaskAdoption.claimedTask(of: resource.metadata),
             let task = context.confirmedTasks.task(key, in: context.cluster, at: now), pendingSpec(of: resource) != nil,
-            let adopted = adoptedSpec(of: resource, from: task, now: now), adopted.denial == nil, !adopted.isRollback
+            let adopted = adoptedSpec(of: resource, from: task, now: now), !adopted.isRollback,
+            denial(of: adopted, at: now) == nil
         else { return nil }
         return adopted.source
     }
@@ -43,11 +73,10 @@ extension GuardedReconciler {
         guard let source = TaskAdoption.source(of: resource, task: task, at: now) else { return nil }
         let isRollback = task.status.phase == .rollingBack
         let tolerated = task.status.admission?.targets.first { $0.change == source.change }?.tolerated ?? []
-        let objection = admission.objection(
-            to: admission.request(of: task, for: [TargetChange(editOf: resource)]),
-            for: isRollback ? .rollback(tolerated: tolerated) : task.status.changing,
-            agent: agent(of: task, for: resource), at: now)
-        return AdoptedSpec(source: source, denial: objection?.message, isRollback: isRollback)
+        return AdoptedSpec(
+            source: source, change: admission.request(of: task, for: [TargetChange(editOf: resource)]),
+            purpose: isRollback ? .rollback(tolerated: tolerated) : task.status.changing,
+            agent: agent(of: task, for: resource))
     }
 
     /// A task that changes its own agent was admitted with the agent's earlier spec.

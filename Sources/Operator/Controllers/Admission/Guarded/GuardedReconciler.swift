@@ -11,11 +11,11 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
 
     let context: ControllerContext
     let approvals: ApprovalVerifier
-    let admission: AdmissionService
-    let ledgers: Ledgers
+    let pipeline: AdmissionPipeline
     let informer: Informer<Resource>
     let actuator: Actuating
 
+    var admission: AdmissionService { pipeline.admission }
     var writer: GuardedStatusWriter<Actuating> { GuardedStatusWriter(admission: admission, actuator: actuator) }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
@@ -28,8 +28,14 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
             try await context.reportUndecodable(Resource.kind, key: key, failure: failure)
             return .waitForChange
         case .success(let resource):
-            return resource.metadata.isBeingDeleted
-                ? try await actuator.finalize(resource) : try await advance(resource)
+            do {
+                return resource.metadata.isBeingDeleted
+                    ? try await actuator.finalize(resource) : try await advance(resource)
+            } catch let error as ControllerError where error == .outdatedPolicies {
+                return .outdatedPolicies
+            } catch let error as ControllerError where error.isOutdatedRead {
+                return .requeue
+            }
         }
     }
 
@@ -77,9 +83,9 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
                 : try await settle(resource, earlier: status, ready: ready, now: now)
         }
         if pending != nil, let adopted = try await adoptedSpec(of: resource, now: now) {
-            // Nothing reserved money for a rollback, so no other change may be admitted meanwhile.
-            if adopted.isRollback { return try await adoptWithLock(resource, status, now: now) ?? .requeue }
-            if let message = adopted.denial {
+            // Nothing has reserved money for a rollback, so it needs an admission of its own.
+            if adopted.isRollback { return try await admit(adopted, of: resource, status, now: now) }
+            if let message = denial(of: adopted, at: now) {
                 return try await waitForHalt(resource, earlier: status, message: message, now: now)
             }
             return try await adopt(resource, status, by: adopted.source, now: now)

@@ -32,8 +32,52 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
         return result
     }
 
-    /// Records why a plan is not admitted. The spec that was admitted earlier stays in effect.
-    func hold(
+    /// Writes a status that admits a change, and counts the admission.
+    func save(admitted status: Resource.Status, of resource: Resource) async throws -> StatusWrite {
+        guard context.role.contains(.admitting) else {
+            throw TerminalError(ControllerError.notAdmitting("\(Resource.kind.kind) \(resource.key)"))
+        }
+        let write = try await save(status, of: resource)
+        if write == .written { context.metrics.count(.admitted) }
+        return write
+    }
+
+    /// Reads who requested and approved the direct edit or deletion of an object.
+    func newPlan(on resource: Resource, _ earlier: Resource.Status) async throws -> AdmissionRequest.NewPlan {
+        let approvals = admission.approvals
+        let evidence = await approvals.evidence(on: resource, .editor, resource.status.approvals)
+        let isConfirmed = try await approvals.confirmNewRequester(evidence.provenance, after: resource.status.approvals)
+        return AdmissionRequest.NewPlan(
+            evidence: evidence, stored: (earlier.plan, earlier.verdict, earlier.approvals),
+            confirmEvidence: { if !isConfirmed { try await approvals.confirm(evidence.provenance) } })
+    }
+
+    /// Records why a change is not admitted. The spec that was admitted earlier stays in effect.
+    func record(_ stop: AdmissionStop, of resource: Resource, earlier: Resource.Status, now: Timestamp) async throws
+        -> Outcome
+    {
+        let message: String
+        switch stop {
+        case .refused(let result): return try await refuse(resource, earlier: earlier, result: result, now: now)
+        case .undecided(let reason): message = reason
+        case .held(let reason, _, _): message = "held: \(reason)"
+        }
+        return try await wait(
+            message, reason: ConditionReason.waiting, for: .seconds(5), resource, earlier: earlier, now: now)
+    }
+
+    func wait(
+        _ message: String, reason: String, for delay: Duration, _ resource: Resource, earlier: Resource.Status,
+        now: Timestamp
+    ) async throws -> Outcome {
+        var status = earlier
+        status.set(
+            ReadyState(progress: .reconciling, reason: reason, message: message),
+            generation: resource.metadata.generation, at: now)
+        return try await save(status, of: resource) == .outdated ? .requeue : .after(delay)
+    }
+
+    private func refuse(
         _ resource: Resource, earlier: Resource.Status, result: GateResult, now: Timestamp
     ) async throws -> Outcome {
         var status = earlier
@@ -70,7 +114,6 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
         if written == .written, before != status.conditions[ConditionType.ready]?.reason {
             context.metrics.count(decision)
         }
-        admission.recordDenials(result.assessment, of: Resource.kind, resource.metadata, at: now)
         return outcome
     }
 
@@ -91,5 +134,14 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
         context.record(
             resource, reason: ready.reason, action: "Reconcile", note: ready.message,
             isWarning: status.conditions[ConditionType.stalled] != nil)
+    }
+}
+
+extension GuardedStatus {
+    /// Records that an admission has used the approvals of its result.
+    mutating func use(_ result: GateResult?, generation: Int, at now: Timestamp) {
+        guard let result else { return }
+        approvals = result.approvals.markingUsed()
+        record(result.breakGlass, generation: generation, at: now)
     }
 }

@@ -12,40 +12,46 @@ final class AdmissionLock: Sendable {
         assumed = AssumedAdmissions(cluster: cluster)
     }
 
-    /// Runs `body` alone. If it wrote an admission, it returns the entry for it.
-    func withLock<Result: Sendable>(
-        _ body: () async throws -> (Result, AssumedAdmissions.Entry?)
-    ) async throws -> Result {
-        try await lock.withLock {
-            let (result, entry) = try await body()
-            if let entry { assumed.add(entry) }
-            return result
-        }
+    /// Runs `body` while no admission is being decided. For the records that decisions read, such as ledgers.
+    func betweenAdmissions<Result: Sendable>(_ body: () async throws -> Result) async rethrows -> Result {
+        try await lock.withLock(body)
     }
 
-    /// Decides alone, and writes the admission of a task after the lock is free.
+    /// What `decide` has found under the lock.
+    enum Decision<Result: Sendable>: Sendable {
+        case stop(Result)
+        /// With what the admission adds to limits and budgets; nil if it adds nothing.
+        case admit(Result, AssumedAdmissions.Entry?)
+    }
+
+    /// Decides alone, and writes an admission after the lock is free. Only `AdmissionPipeline` calls this.
     ///
-    /// The admission counts for all later decisions as soon as `decide` returns its entry, and until the API server has
-    /// certainly refused it. So the next decision need not wait for the answer.
+    /// The admission counts for all later decisions as soon as `decide` returns, and until the API server has certainly
+    /// refused it. So the next decision does not have to wait for the write. If the answer is lost, the admission counts
+    /// until the cache shows another version of the object.
     ///
-    /// - Returns: the decision, and what became of the write; nil for a decision without an entry.
-    func admitting<Decision: Sendable>(
-        _ decide: () async throws -> (Decision, AssumedAdmissions.Entry?),
-        then write: (Decision) async throws -> StatusWrite
-    ) async throws -> (decision: Decision, write: StatusWrite?) {
-        let (decision, admitted) = try await withLock {
-            let (decision, entry) = try await decide()
-            return ((decision, entry.map { (entry: $0, number: underWay.begin()) }), entry)
+    /// - Returns: the result, and what became of the write; nil if nothing was admitted.
+    func admitting<Result: Sendable>(
+        _ decide: () async throws -> Decision<Result>, then write: (Result) async throws -> StatusWrite
+    ) async throws -> (result: Result, write: StatusWrite?) {
+        let (decision, number) = try await lock.withLock { () -> (Decision<Result>, Int?) in
+            let decision = try await decide()
+            guard case .admit(_, let entry) = decision else { return (decision, nil) }
+            if let entry { assumed.add(entry.uncertain) }
+            return (decision, underWay.begin())
         }
-        guard let admitted else { return (decision, nil) }
-        defer { underWay.end(admitted.number) }
-        do {
-            let result = try await write(decision)
-            if result == .outdated { assumed.withdraw(admitted.entry) }
-            return (decision, result)
-        } catch {
-            if Self.isRejection(error) { assumed.withdraw(admitted.entry) }
-            throw error
+        defer { if let number { underWay.end(number) } }
+        switch decision {
+        case .stop(let result): return (result, nil)
+        case .admit(let result, let entry):
+            do {
+                let written = try await write(result)
+                if let entry { assumed.settle(entry, isWritten: written == .written) }
+                return (result, written)
+            } catch {
+                if let entry, Self.isRejection(error) { assumed.settle(entry, isWritten: false) }
+                throw error
+            }
         }
     }
 
@@ -53,22 +59,6 @@ final class AdmissionLock: Sendable {
     func waitForAdmissions() async {
         await lock.withLock {}
         await underWay.wait()
-    }
-
-    /// Writes an admission while the lock is held.
-    ///
-    /// If the answer is lost, the write may have happened or may still happen. The budget then keeps room for it until
-    /// the cache shows another version of the object. The requester's retry writes that version, and its own
-    /// reservation does not count against it.
-    func writing<Result: Sendable>(
-        _ entry: AssumedAdmissions.Entry?, _ write: () async throws -> Result
-    ) async throws -> Result {
-        do {
-            return try await write()
-        } catch {
-            if let entry, !Self.isRejection(error) { assumed.add(entry.uncertain) }
-            throw error
-        }
     }
 
     /// Whether the API server certainly wrote nothing. After a timeout or a server error that is unknown.

@@ -43,12 +43,13 @@ final class AssumedAdmissions: Sendable {
 
     func add(_ entry: Entry) { entries.withLock { $0.append(entry) } }
 
-    /// Takes back one entry whose write certainly failed. That of an earlier try stays: its write may still happen.
-    func withdraw(_ entry: Entry) {
+    /// Records the answer to the write of an uncertain entry. The entry of an earlier try stays, because its write may
+    /// still happen.
+    func settle(_ entry: Entry, isWritten: Bool) {
         entries.withLock { entries in
             guard let index = entries.lastIndex(where: { $0.holder == entry.holder && $0.version == entry.version })
             else { return }
-            entries.remove(at: index)
+            entries.replaceSubrange(index...index, with: isWritten ? [entry] : [])
         }
     }
 

@@ -20,15 +20,6 @@ struct OpenLedger: Sendable {
 /// leadership in between may still write. If its reservation is in a ledger, the next leader releases it first
 /// (`releaseStale`). If it is not, the write of the reservation fails, because the ledger has changed.
 extension Ledgers {
-    /// Runs `body` under the admission lock. If another process wrote a ledger meanwhile, the object is requeued.
-    func withLock(_ body: () async throws -> (Outcome, AssumedAdmissions.Entry?)) async throws -> Outcome {
-        do {
-            return try await lock.withLock(body)
-        } catch let error as ControllerError where error.isOutdatedRead {
-            return .requeue
-        }
-    }
-
     /// Under the admission lock, before the verdict: opens the ledgers of all enforced budgets whose cost the request
     /// raises.
     ///

@@ -11,6 +11,8 @@ struct AgentCallCounts {
     private static let interval = Duration.seconds(30)
     /// Older costs of a task are merged.
     private static let maximumCosts = 48
+    /// An exporter repeats only the batch that got no answer.
+    private static let maximumSpans: Int = 128
     private static let maximumModels = 16
 
     private struct Count {
@@ -47,6 +49,7 @@ struct AgentCallCounts {
         let addition = distinct.add(call, cost: cost ?? .zero)
         count.isNew = true
         count.calls.agent = match.agent
+        if cost != nil { count.calls.lastSpans = (count.calls.lastSpans + [call.span]).suffix(Self.maximumSpans) }
         if !addition.isRepeated {
             if call.kind == .tool { count.calls.tools += 1 } else { count.calls.models += 1 }
         }

@@ -172,8 +172,10 @@ final class AgentCallReceiver: Service {
             let matches = match(&state).sorted { $0.call.time.lowerBound < $1.call.time.lowerBound }
             return matches.compactMap { found -> (AgentCallMatcher.Match, DistinctCalls.Addition)? in
                 let key = ObjectKey(namespace: found.task.namespace, name: found.task.name)
-                let (number, addition) = state.counts.add(
-                    found, earlier: cluster.decodedTask(key)?.status.calls[instance], at: prices)
+                let stored = cluster.decodedTask(key)?.status.calls ?? [:]
+                // Another process may have counted it.
+                if stored.values.contains(where: { $0.lastSpans.contains(found.call.span) }) { return nil }
+                let (number, addition) = state.counts.add(found, earlier: stored[instance], at: prices)
                 return number <= Self.maximumRecorded && addition.isNews ? (found, addition) : nil
             }
         }

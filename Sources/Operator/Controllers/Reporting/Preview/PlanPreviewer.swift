@@ -38,8 +38,8 @@ package struct PlanPreviewer: Sendable {
             steady: SteadyUsage())
         // Only the controller may write the annotations that name a task and its plan.
         tasks = TaskReconciler(
-            context: context, approvals: approvals, admission: admission, ledgers: ledgers, checks: nil,
-            marksTargets: false)
+            context: context, approvals: approvals, pipeline: AdmissionPipeline(admission: admission, ledgers: ledgers),
+            checks: nil, marksTargets: false)
         self.requester = requester
     }
 
@@ -89,7 +89,7 @@ package struct PlanPreviewer: Sendable {
     /// Plans an AgentTask, GPUNodePool or AgentConfig.
     package func preview(_ object: JSONValue) async throws -> PlanPreview {
         switch object["kind"]?.stringValue {
-        case AgentTask.kind.kind: try await preview(task: try AgentTask(json: object))
+        case AgentTask.kind.kind: try await preview(task: object)
         case GPUNodePool.kind.kind: try await preview(guarded: GPUNodePool.self, object)
         case AgentConfig.kind.kind: try await preview(guarded: AgentConfig.self, object)
         default:
@@ -98,16 +98,28 @@ package struct PlanPreviewer: Sendable {
         }
     }
 
-    private func preview(task: AgentTask) async throws -> PlanPreview {
-        // The dry run validates the task and sets defaults.
-        let written = try await dryRun(AgentTask.kind, key: task.key, object: task.json)
-        let task = try AgentTask(json: written.json)
+    /// Plans a new task for a user who may not write its targets, and so cannot try the changes in a dry run.
+    ///
+    /// - Parameters:
+    ///   - task: a valid task.
+    ///   - estimate: has the targets before and after the changes.
+    package func preview(newTask task: AgentTask, estimate: ChangeRequest) async throws -> PlanPreview {
+        try await preview(of: task, exists: false, estimate: estimate)
+    }
+
+    private func preview(task object: JSONValue) async throws -> PlanPreview {
+        // The dry run validates the task as it was written, with any misspelled field, and sets defaults.
+        let written = try await dryRun(AgentTask.kind, key: try AgentTask(json: object).key, object: object)
+        return try await preview(of: try AgentTask(json: written.json), exists: written.exists, estimate: nil)
+    }
+
+    private func preview(of task: AgentTask, exists: Bool, estimate: ChangeRequest?) async throws -> PlanPreview {
         var evidence = await approvals.evidence(on: task, .creator, task.status.approvals)
         evidence.provenance.assume(requester, orNamed: task.metadata.annotations[InterlockKey.requestedBy])
-        let refusal = written.exists ? nil : tasks.refusal(ofNew: task, requestedBy: evidence.provenance)
+        let refusal = exists ? nil : tasks.refusal(ofNew: task, requestedBy: evidence.provenance)
         let planning =
             if let refusal { TaskPlanning.denied(refusal) } else {
-                try await tasks.planning(of: task, requestedBy: evidence.provenance)
+                try await tasks.planning(of: task, requestedBy: evidence.provenance, estimate: estimate)
             }
         switch planning {
         case .waiting(let message):
@@ -117,9 +129,11 @@ package struct PlanPreviewer: Sendable {
             preview.verdict = verdict
             return preview
         case .request(let request, _):
+            var status = task.status
+            status.plan = nil
             return preview(
-                of: AgentTask.kind, request: request, metadata: task.metadata, evidence: evidence,
-                earlier: task.status.approvals, isKnown: written.exists)
+                of: tasks.admissionRequest(of: task, status, for: request, evidence: evidence), isKnown: exists,
+                isEstimated: estimate != nil)
         }
     }
 
@@ -136,24 +150,35 @@ package struct PlanPreviewer: Sendable {
             admission.request(for: resource, askedBy: evidence.provenance), after: resource.status.plan)
         // The dry run returns a UID that the object will not have.
         if !written.exists { request.changes[0].targetUID = nil }
+        let plan = AdmissionRequest.NewPlan(evidence: evidence, stored: (nil, nil, resource.status.approvals))
         return preview(
-            of: Resource.kind, request: request, metadata: metadata, evidence: evidence,
-            earlier: resource.status.approvals, isKnown: written.exists)
+            of: AdmissionRequest(.edit, of: resource, change: request, basis: .newPlan(plan)), isKnown: written.exists,
+            isEstimated: false)
     }
 
-    private func preview(
-        of kind: ResourceKind, request: ChangeRequest, metadata: ObjectMeta, evidence: ApprovalEvidence,
-        earlier: ApprovalStatus?, isKnown: Bool
-    ) -> PlanPreview {
+    private func preview(of request: AdmissionRequest, isKnown: Bool, isEstimated: Bool) -> PlanPreview {
         let now = context.now()
-        let gateContext = admission.lock.assumed.gateContext(for: request.uid, at: now)
-        var result = GateResult(request, in: gateContext, evidence: evidence, earlier: earlier)
-        result.explain(request, in: gateContext)
-        var preview = PlanPreview(kind: kind, key: metadata.key, gateResult: result, isDigestFinal: isKnown)
-        preview.lease = request.lease
-        preview.changes = request.changes
+        let holder = request.holder
+        let result: GateResult?
+        var stop: AdmissionStop?
+        switch tasks.pipeline.preview(request, at: now) {
+        case .success(let passed): result = passed
+        case .failure(let reason): (result, stop) = (reason.result, reason)
+        }
+        guard let result else {
+            return PlanPreview(kind: holder.kind, key: holder.key, answer: .waiting(stop?.message ?? ""))
+        }
+        var preview = PlanPreview(kind: holder.kind, key: holder.key, gateResult: result, isDigestFinal: isKnown)
+        if case .held(let message, let end, _)? = stop {
+            preview.answer = .denied(message)
+            preview.temporaryDenial = TemporaryDenial(until: end)
+        }
+        preview.unchecked = uncheckedSteps(of: request, result.assessment, isEstimated: isEstimated)
+        preview.lease = request.change.lease
+        preview.changes = request.change.changes
         preview.plannedAt = now
-        preview.budgets = Gate.budgets(of: request, in: gateContext)
+        preview.budgets = Gate.budgets(
+            of: request.change, in: tasks.pipeline.gateContext(for: request, isStored: false, at: now))
         return preview
     }
 

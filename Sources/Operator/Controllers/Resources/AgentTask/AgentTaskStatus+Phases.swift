@@ -96,14 +96,15 @@ extension AdmittedTarget {
     /// With the values from before an interrupted run, if that run has made this change already. The new plan shows no
     /// difference then, and a rollback would have nothing to restore.
     fileprivate func resuming(_ interrupted: [AdmittedTarget]) -> AdmittedTarget {
-        guard operation == .apply, earlier?.digest == after,
+        guard operation == .apply, earlierDigest == after,
             let first = interrupted.first(where: { $0.target == target && $0.after == after }),
-            first.uid == nil || first.uid == uid, first.earlier?.digest != first.after
+            first.uid == nil || first.uid == uid, first.earlierDigest != first.after
         else { return self }
         var resumed = self
         resumed.isResumed = true
         resumed.wasCreated = first.uid == nil ? true : first.wasCreated
         resumed.earlier = first.earlier
+        resumed.sealed = first.sealed
         resumed.tolerated = first.tolerated
         return resumed
     }

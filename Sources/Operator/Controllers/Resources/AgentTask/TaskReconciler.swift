@@ -9,8 +9,7 @@ import Providers
 struct TaskReconciler: Reconciler {
     let context: ControllerContext
     let approvals: ApprovalVerifier
-    let admission: AdmissionService
-    let ledgers: Ledgers
+    let pipeline: AdmissionPipeline
     /// Nil in a process that only plans.
     let checks: CheckMeasurement?
     /// See `TargetAccess.marksTargets`.
@@ -21,7 +20,8 @@ struct TaskReconciler: Reconciler {
     /// Set while the reconcile that admitted a task goes on to its first change.
     var fresh: FreshAdmission?
 
-    var autonomy: AgentAutonomy { AgentAutonomy(context: context, lock: admission.lock) }
+    var admission: AdmissionService { pipeline.admission }
+    var ledgers: Ledgers { pipeline.ledgers }
     var gate: WriteGate { WriteGate(context: context, admission: admission, fresh: fresh) }
     private var breakGlass: BreakGlassReviewer {
         BreakGlassReviewer(context: context, approvals: approvals, admission: admission)
@@ -32,14 +32,18 @@ struct TaskReconciler: Reconciler {
 
     /// The new status of a task, and when to reconcile it again.
     struct Update: Sendable {
+        /// What the reconcile still has to do.
+        enum Next: Sendable {
+            case saveStatus
+            /// The status is written already, or must not be written.
+            case nothing
+            /// The admission is written, and has given the task this version.
+            case firstChange(version: String, FreshAdmission)
+        }
+
         var status: AgentTaskStatus
         var outcome: Outcome = .waitForChange
-        /// Whether the status is written already. The admission lock has an admission written.
-        var isWritten = false
-        /// The task's version after its admission was written.
-        var admittedVersion: String?
-        /// Nil if the first change is left to the next reconcile.
-        var fresh: FreshAdmission?
+        var next: Next = .saveStatus
         /// The pool or agent that this reconcile has written.
         var writtenTarget: AdmittedTarget?
     }
@@ -61,41 +65,52 @@ struct TaskReconciler: Reconciler {
         }
     }
 
-    /// Goes on from the step that the stored status lacks, if there is one.
+    /// Takes the next action. A task that was just admitted writes its first change, too, while the answers of the API
+    /// server are fresh.
     private func advance(_ stored: AgentTask) async throws -> Outcome {
-        guard context.role.contains(.carryingOut), let step = memory[unrecordedStep: stored.key],
-            let status = step.added(to: stored)
-        else { return try await advance(stored, storedAs: stored) }
-        // A new session has to know what the last one has written.
-        guard status.observedGeneration == stored.metadata.generation else {
-            _ = try await save(status, of: stored)
-            return .requeue
-        }
-        if step.at.isMomentAgo(at: context.now()), targets(of: stored).awaitsAnswer(from: step.target) {
-            return .after(.moment)
-        }
         var task = stored
-        task.status = status
-        return try await advance(task, storedAs: stored)
+        // The last reconcile may have written a target without recording the step.
+        if context.role.contains(.carryingOut), let step = memory[unrecordedStep: stored.key],
+            let status = step.added(to: stored)
+        {
+            // A new session has to know what the last one has written.
+            guard status.observedGeneration == stored.metadata.generation else {
+                _ = try await save(status, of: stored)
+                return .requeue
+            }
+            if step.at.isMomentAgo(at: context.now()), targets(of: stored).awaitsAnswer(from: step.target) {
+                return .after(.moment)
+            }
+            task.status = status
+        }
+        let update = try await act(on: task, storedAs: stored)
+        guard case .firstChange(let version, let fresh) = update.next, context.role.contains(.carryingOut),
+            fresh.at.isMomentAgo(at: context.now())
+        else { return update.outcome }
+        task.status = update.status
+        task.metadata.resourceVersion = version
+        var applier = self
+        applier.fresh = fresh
+        return try await applier.act(on: task, storedAs: task).outcome
     }
 
-    private func advance(_ task: AgentTask, storedAs stored: AgentTask) async throws -> Outcome {
+    /// Takes one action, and saves the status that results.
+    private func act(on task: AgentTask, storedAs stored: AgentTask) async throws -> Update {
         var update: Update
         do {
             update = try await nextUpdate(of: task)
             update.status.countProblem(after: task.status, generation: task.metadata.generation, at: context.now())
             update.settleFailure(of: task, now: context.now())
-            if context.role.contains(.carryingOut), !update.isWritten { try await cleanUp(after: task, &update) }
-        } catch let error as ControllerError where error == .outdatedPolicies {
-            return .outdatedPolicies
-        } catch let error as ControllerError where error.isOutdatedRead {
-            return .requeue
+            guard case .saveStatus = update.next else { return update }
+            if context.role.contains(.carryingOut) { try await cleanUp(after: task, &update) }
+        } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
+            return Update(
+                status: task.status, outcome: error.isOutdatedRead ? .requeue : .outdatedPolicies, next: .nothing)
         } catch let error as Status {
             // The status shows the error, and the queue's back-off decides when to try again.
             _ = try await save(status(of: task, after: error), of: stored)
             throw error
         }
-        guard !update.isWritten else { return try await applyAtOnce(task, after: update) }
         if context.role.contains(.carryingOut),
             let delay = await breakGlass.review(of: task, .creator, &update.status, task: task, now: context.now())
         {
@@ -105,21 +120,11 @@ struct TaskReconciler: Reconciler {
             let step = UnrecordedStep(writing: target, of: stored, next: update.status, at: context.now())
         {
             memory[unrecordedStep: task.key] = step
-            return update.outcome.atLatest(after: .moment)
+            update.outcome = update.outcome.atLatest(after: .moment)
+        } else if try await save(update.status, of: stored) == .outdated {
+            update.outcome = .requeue
         }
-        return try await save(update.status, of: stored) == .outdated ? .requeue : update.outcome
-    }
-
-    /// Writes the first change of a task that was just admitted, while the API server's answers still serve.
-    private func applyAtOnce(_ task: AgentTask, after update: Update) async throws -> Outcome {
-        guard context.role.contains(.carryingOut), let fresh = update.fresh, fresh.at.isMomentAgo(at: context.now()),
-            let version = update.admittedVersion
-        else { return update.outcome }
-        var (admitted, applier) = (task, self)
-        admitted.status = update.status
-        admitted.metadata.resourceVersion = version
-        applier.fresh = fresh
-        return try await applier.advance(admitted, storedAs: admitted)
+        return update
     }
 
     /// Ends the Jobs and the sandbox that the task no longer needs. A halt holds that, too.
@@ -216,11 +221,11 @@ struct TaskReconciler: Reconciler {
         guard status != task.status else { return .unchanged }
         guard
             context.role.contains(.admitting) || status.admission == nil
-                || status.admission == task.status.admission
+                || status.admission?.withoutSealedData == task.status.admission?.withoutSealedData
         else { throw TerminalError(ControllerError.notAdmitting("AgentTask \(task.key)")) }
         // A denied task was never admitted, so the agent's limits do not count it.
         if let phase = status.phase, phase.isEnd, phase != .denied, task.status.phase?.isEnd != true {
-            try await autonomy.end(task, hasFailed: phase != .succeeded, at: context.now())
+            try await pipeline.autonomy.end(task, hasFailed: phase != .succeeded, at: context.now())
         }
         context.confirmedTasks.forget(task.key)
         let result = try await context.write(status, of: task)

@@ -57,7 +57,7 @@ struct PoolActuator: Actuator {
     }
 
     func advanceLeases(of pool: GPUNodePool, now: Timestamp) async throws -> Outcome? {
-        try await PoolLeases(context: providers.context, admission: providers.admission).reconcile(pool, now: now)
+        try await PoolLeases(context: providers.context, pipeline: providers.pipeline).reconcile(pool, now: now)
     }
 
     /// Leases end by the wall clock, but delays use a monotonic one. If the wall clock is set forward, this limits the

@@ -27,7 +27,7 @@ struct BudgetUse: Sendable, Hashable {
 
     /// Whether at least `percent` of the amount is spent. Any cost exhausts an amount of zero.
     func hasReached(_ percent: Int) -> Bool {
-        spent > .zero && spent.parts * 100 >= Int128(limit.millionths) * 3_600 * Int128(percent)
+        spent > .zero && Balance(spent) * 100 >= Balance(limit) * percent
     }
 
     var isExhausted: Bool { hasReached(100) }

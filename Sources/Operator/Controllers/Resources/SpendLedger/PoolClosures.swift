@@ -35,6 +35,8 @@ struct PoolClosures: Sendable {
         let unbound = pools(of: nil).filter { unboundClosure(of: $0) != nil }
         if unbound.isEmpty { return }
         try await confirmPolicies()
+        // The policy that replaces a deleted one may close the pool again.
+        guard context.cluster.settlingPolicies(at: context.now()) == nil else { return }
         var failure: (any Error)?
         for pool in unbound {
             guard let name = unboundClosure(of: pool) else { continue }

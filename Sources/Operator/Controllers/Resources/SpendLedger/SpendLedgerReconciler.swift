@@ -111,7 +111,7 @@ struct SpendLedgerReconciler: Reconciler {
         if owner.policy == nil { update.status.prices = ledgers.pricesToStore(in: owner.currency, at: now) }
         storeForecast(in: &update)
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
-        let written = try await ledgers.lock.withLock { [update] () -> (LedgerUpdate?, AssumedAdmissions.Entry?) in
+        let written = try await ledgers.lock.betweenAdmissions { [update] () -> LedgerUpdate in
             var update = update
             // An admission may have reserved money meanwhile; the counted usage is still right.
             guard case .ledger(let newest) = context.cluster.ledgerCache[ledger.metadata.name],
@@ -120,15 +120,14 @@ struct SpendLedgerReconciler: Reconciler {
             update.setReservations(try await ledgers.releaseStale(newest.status.reservations, at: now))
             // Under the lock, an admission either is part of this decision or sees it.
             if let policy { update.decideClosings(of: policy, in: ledgers.lock.assumed.gateContext(for: "", at: now)) }
-            guard update.isWorthWriting(over: newest.status) else { return (update, nil) }
+            guard update.isWorthWriting(over: newest.status) else { return update }
             guard
                 try await context.cluster.ledgerCache.write(
                     update.status, of: newest, through: context.client(of: self)) != nil
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.isWritten = true
-            return (update, nil)
+            return update
         }
-        guard let written else { return }
         record(written, of: owner)
         if let policy, let closings = written.closings {
             try await closures.follow(closings, of: policy, mayOpen: written.usage != nil, at: now)

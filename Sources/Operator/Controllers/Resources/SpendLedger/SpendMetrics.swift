@@ -53,7 +53,7 @@ final class SpendMetrics: Sendable {
                     ("policy", policy ?? ""), ("namespace", place.namespace), ("agent", place.agent ?? ""),
                     ("pool", place.pool),
                 ], factory: factory
-            ).increment(by: Self.units(amount.parts))
+            ).increment(by: Balance(amount).units)
         }
     }
 
@@ -68,27 +68,26 @@ final class SpendMetrics: Sendable {
     /// Updates the gauges of a budget. If each scope has its own amount, `spent` is the sum of all scopes.
     func show(_ status: SpendLedgerStatus, of owner: LedgerOwner, at now: Timestamp) {
         let name = owner.policy ?? ""
-        func set(_ metric: String, _ window: BudgetWindow.Kind?, _ parts: Int128?) {
-            guard let parts else { return }
+        func set(_ metric: String, _ window: BudgetWindow.Kind?, _ amount: Balance?) {
+            guard let amount else { return }
             let dimensions =
                 [("policy", name), ("currency", owner.currency)]
                 + (window.map { [("window", $0.rawValue.lowercased())] } ?? [])
-            meter(of: owner.policy ?? LedgerOwner.clusterKey.name, metric, dimensions).set(Self.units(parts))
+            meter(of: owner.policy ?? LedgerOwner.clusterKey.name, metric, dimensions).set(amount.units)
         }
-        func parts(_ money: Money?) -> Int128? { money.map { Int128($0.millionths) * 3_600 } }
         for (kind, limit) in [
             (BudgetWindow.Kind.hour, owner.budget?.maxHourly), (.day, owner.budget?.maxDaily),
             (.month, owner.budget?.maxMonthly),
         ] {
-            set("interlock_budget_limit", kind, parts(limit))
+            set("interlock_budget_limit", kind, limit.map(Balance.init))
         }
         guard let zone = owner.zone else { return }
         for kind in [BudgetWindow.Kind.day, .month] {
             let window = BudgetWindow.containing(now, kind: kind, zone: zone)
-            set("interlock_budget_spent", kind, (status.spent(in: window, per: .policy)[.all] ?? .zero).parts)
+            set("interlock_budget_spent", kind, Balance(status.spent(in: window, per: .policy)[.all] ?? .zero))
         }
-        set("interlock_budget_forecast", .month, parts(status.forecast))
-        set("interlock_budget_reserved", nil, parts(status.reserved))
+        set("interlock_budget_forecast", .month, status.forecast.map(Balance.init))
+        set("interlock_budget_reserved", nil, status.reserved.map(Balance.init))
     }
 
     private func meter(of owner: String, _ label: String, _ dimensions: [(String, String)]) -> Meter {
@@ -105,6 +104,4 @@ final class SpendMetrics: Sendable {
     func forget(_ policy: String) {
         for meter in gauges.withLock({ $0.removeValue(forKey: policy) ?? [:] }).values { meter.destroy() }
     }
-
-    private static func units(_ parts: Int128) -> Double { Double(parts) / (3_600 * Double(FixedDecimal.scale)) }
 }

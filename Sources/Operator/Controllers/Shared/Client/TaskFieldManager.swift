@@ -5,6 +5,8 @@ import KubeCore
 /// The field manager under which a task owns the fields that it wrote.
 enum TaskFieldManager {
     static let prefix = "interlock/"
+    /// Owns the fields of all tasks that have ended. No task has this name, because it lacks a namespace.
+    static let merged = prefix + "tasks"
     /// The API server's limit.
     private static let limit = 128
 

@@ -44,6 +44,7 @@ final class ClusterCache: Sendable {
     /// denies changes by itself.
     private let unreadable = Mutex<[String: DecodingFailure]>([:])
     private let taskVersion = Mutex<UInt64>(0)
+    let deletedPolicies: DeletedPolicies
     let committed: CommittedPools
     let requests: TaskRequests
     let ledgerCache: LedgerAssumeCache
@@ -51,7 +52,11 @@ final class ClusterCache: Sendable {
     private let agentCoverage = PolicyCoverage()
 
     /// - Parameter namespace: the controller's.
-    init(sources: any InformerFactory, staleAfter: Duration, namespace: String = "interlock-system") {
+    init(
+        sources: any InformerFactory, staleAfter: Duration, namespace: String = "interlock-system",
+        deletedPolicies: DeletedPolicies = DeletedPolicies()
+    ) {
+        self.deletedPolicies = deletedPolicies
         self.staleAfter = staleAfter
         signerFiles = Mutex(SignerFiles([:], namespace: namespace))
         var registry = CacheRegistry(sources)
@@ -92,9 +97,25 @@ final class ClusterCache: Sendable {
     var spendBookNow: SpendBook { openLedgers.withLock { $0.book(from: ledgerCache) } }
     /// Ledgers that have not counted their whole period.
     var openLedgersNow: [SpendLedger] { openLedgers.withLock { $0.all(from: ledgerCache) } }
-    /// Whether `policySetNow` has this version of a policy, or a newer one.
-    func hasCompiled(policy name: String, uid: String, generation: Int64) -> Bool {
-        compiledVersions.withLock { $0[name].map { $0.uid == uid && $0.generation >= generation } ?? false }
+
+    /// Whether `policySetNow` has exactly these policies, each in this version or a newer one.
+    ///
+    /// - Parameter policies: objects with their metadata.
+    func hasCompiled(exactly policies: [JSONValue]) -> Bool {
+        compiledVersions.withLock { known in
+            known.count == policies.count
+                && policies.allSatisfy { policy in
+                    guard let metadata = policy["metadata"], let version = known[metadata["name"]?.stringValue ?? ""]
+                    else { return false }
+                    return version.uid == metadata["uid"]?.stringValue
+                        && version.generation >= metadata["generation"]?.integerValue ?? 0
+                }
+        }
+    }
+
+    /// Nil if no policy was deleted a moment ago.
+    func settlingPolicies(at now: Timestamp) -> DeletedPolicies.Settling? {
+        deletedPolicies.settling(beside: policySetNow, at: now)
     }
 
     func compiledPolicy(_ name: String) -> CompiledPolicy? { compiled.withLock { $0[ObjectKey(name: name)] } }
@@ -185,6 +206,7 @@ final class ClusterCache: Sendable {
             }
         let all: [CompiledPolicy]? = compiled.withLock { compiled in
             let old = compiled[change.key]
+            if let old, policy == nil { deletedPolicies.add(old) }
             compiled[change.key] = policy
             if let old, let policy, old.isSame(as: policy) { return nil }
             return Array(compiled.values)

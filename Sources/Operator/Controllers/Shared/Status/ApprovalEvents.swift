@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 
 /// The events for new approvals of an object.
@@ -10,6 +11,8 @@ enum ApprovalEvents {
         for approval in after?.given ?? [] {
             let old = before?.given.first { $0.by == approval.by && $0.source == approval.source }
             if old?.counts == approval.counts, (old?.outdated == nil) == (approval.outdated == nil) { continue }
+            // An approval that has admitted an earlier change stays on the object, and is no reason for a warning.
+            if !approval.counts, after?.used.contains(UsedApproval.mark(of: approval)) == true { continue }
             // The event BreakGlass reports it.
             if approval.counts, approval.answer == .breakGlass { continue }
             events.append(event(for: approval))

@@ -2,19 +2,33 @@ import Differences
 import InterlockAPI
 import InterlockCheck
 import JSON
+import Previews
 import Summaries
 
 /// What would become of a request.
 struct CheckAnswer: Sendable {
     /// Nil if the target does not allow the change, so that the gate is not asked.
-    let change: CheckedChange?
+    let preview: PlanPreview?
     let reasons: [String]
     let differences: [ChangeDifference]
     let alternatives: [Alternative]
     let caveat: String?
 
     /// The digest covers the UID of a task, so nobody can ever approve the one of a check.
-    private var summaryJSON: JSONValue? { change?.summary?.json.merging(patch: ["digest": .null]) }
+    private var summaryJSON: JSONValue? { preview?.summary?.json.merging(patch: ["digest": .null]) }
+
+    private var answer: CheckedChange.Answer {
+        switch preview?.answer {
+        case .admitted?: .allowed
+        case .approvalNeeded?: .approvalNeeded
+        case .denied?, .waiting?, nil: .denied
+        }
+    }
+
+    private var fullCaveat: String? {
+        let parts = (preview?.unchecked ?? []).map { "not checked: \($0.message)" } + [caveat].compactMap(\.self)
+        return parts.isEmpty ? nil : parts.joined(separator: "; ")
+    }
 
     private typealias Member = Shape<CheckAnswer>.Member
 
@@ -26,15 +40,15 @@ struct CheckAnswer: Sendable {
     ])
 
     static let shape = Shape<CheckAnswer>([
-        .always("answer", "Allowed, ApprovalNeeded or Denied.") { ($0.change?.answer ?? .denied).rawValue },
+        .always("answer", "Allowed, ApprovalNeeded or Denied.") { $0.answer.rawValue },
         .always("reasons", "Why it is denied or needs approval, and warnings.") { $0.reasons },
-        .optional("impact", "How much harm it can do.") { $0.change?.plan?.impact },
-        .optional("cost", "Cost of the plan.") { $0.change?.plan?.cost },
-        Member.always("approvers", "Who would have to approve.") { $0.change?.approvals.needed ?? [] }.unlessEmpty,
+        .optional("impact", "How much harm it can do.") { $0.preview?.plan?.impact },
+        .optional("cost", "Cost of the plan.") { $0.preview?.plan?.cost },
+        Member.always("approvers", "Who would have to approve.") { $0.preview?.approvals?.needed ?? [] }.unlessEmpty,
         Alternative.member { $0.alternatives },
         .summary { $0.summaryJSON },
         .list("differences", "What each change does to its object.", of: difference) { $0.differences },
-        .optional("caveat", "What this answer may miss.") { $0.caveat },
+        .optional("caveat", "What this answer may miss.") { $0.fullCaveat },
     ])
 }
 

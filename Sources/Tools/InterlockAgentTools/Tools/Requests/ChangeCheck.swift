@@ -7,8 +7,9 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Previews
 
-/// Asks the gate about a task that does not exist, with the rules, prices and pools of the cluster.
+/// Works out what a task would do to its targets, for an agent that may not try that in a dry run.
 struct ChangeCheck {
     private let session: ClusterSession
     private var live: LiveSide
@@ -18,8 +19,12 @@ struct ChangeCheck {
 
     init(_ session: ClusterSession, as known: Caller? = nil) async throws {
         let caller = if let known { known } else { try await session.caller() }
+        self.init(session, as: caller, live: try await LiveSide.read(session, for: []))
+    }
+
+    init(_ session: ClusterSession, as caller: Caller, live: LiveSide) {
         self.session = session
-        live = try await LiveSide.read(session, for: [])
+        self.live = live
         settings = CheckSettings(
             namespace: session.namespace, requester: caller.user, groups: caller.groups, now: .systemNow(),
             allowsNoPrices: false)
@@ -34,17 +39,9 @@ struct ChangeCheck {
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 
-    /// The same check, whose results have the words and budgets of a summary. That takes twice as long.
-    var explaining: ChangeCheck {
-        var check = self
-        check.settings.explains = true
-        return check
-    }
-
     /// A target that could not be read looks new, and its difference says so.
-    func differences(of change: CheckedChange) -> [ChangeDifference] {
-        guard let plan = change.plan else { return [] }
-        return zip(plan.changes, ChangeDifference.all(of: plan, changes: change.targets)).map { planned, difference in
+    func differences(of preview: PlanPreview) -> [ChangeDifference] {
+        zip(preview.plan?.changes ?? [], preview.differences).map { planned, difference in
             guard unread.contains(where: { $0.kind == planned.kind && $0.name == planned.target }) else {
                 return difference
             }

@@ -7,15 +7,15 @@ import KubeCore
 /// The forecast, the budgets and the table of the page Money.
 struct MoneyCards {
     let statement: CostStatement
-    let uses: [BudgetUse]
+    let uses: [BudgetGauge]
     let address: PageAddress
 
     /// The fullest first.
-    private var monthly: [BudgetUse] {
+    private var monthly: [BudgetGauge] {
         uses.filter { $0.window == .month }.sorted { ($1.percent ?? -1, $0.policy) < ($0.percent ?? -1, $1.policy) }
     }
 
-    var tightest: BudgetUse? { monthly.first }
+    var tightest: BudgetGauge? { monthly.first }
 
     var closings: [HTML] {
         let messages = statement.closings.sorted { $0.key < $1.key }.flatMap(\.value).map(\.message)
@@ -44,7 +44,7 @@ struct MoneyCards {
             charts.flatMap { $0?.html ?? [] })
     }
 
-    private static func chart(of use: BudgetUse) -> ForecastChart? {
+    private static func chart(of use: BudgetGauge) -> ForecastChart? {
         guard let ledger = use.ledger, let days = MonthDays(of: ledger.spec), let through = ledger.status.through,
             let spent = use.spent
         else { return nil }
@@ -66,7 +66,7 @@ struct MoneyCards {
 
     var limits: HTML { Self.card("Budgets for a day and an hour", id: "limits", uses.filter { $0.window != .month }) }
 
-    private static func card(_ title: String, id: String, _ uses: [BudgetUse]) -> HTML {
+    private static func card(_ title: String, id: String, _ uses: [BudgetGauge]) -> HTML {
         guard !uses.isEmpty else { return "" }
         let items = uses.map { use in
             let name = ConsoleParts.inline([

@@ -33,7 +33,7 @@ struct MoneyPage {
     var page: ConsolePage {
         let statement = statement
         let uses = policies.sorted { $0.metadata.name < $1.metadata.name }.flatMap {
-            BudgetUse.all(of: $0, in: month, ledgers: ledgers, now: now)
+            BudgetGauge.all(of: $0, in: month, ledgers: ledgers, now: now)
         }
         // One for each currency.
         let whole = shown.filter { $0.spec.policy == nil && CostMonth(of: $0.spec) == month }
@@ -89,7 +89,7 @@ struct MoneyPage {
         )
     }
 
-    private func tiles(_ statement: CostStatement, tightest: BudgetUse?) -> [Tile] {
+    private func tiles(_ statement: CostStatement, tightest: BudgetGauge?) -> [Tile] {
         var (spent, forecast) = (CurrencySums(), CurrencySums())
         for total in statement.totals {
             spent.add(total.spent, in: total.currency)
@@ -107,7 +107,7 @@ struct MoneyPage {
         ]
     }
 
-    private func left(of use: BudgetUse?) -> Tile {
+    private func left(of use: BudgetGauge?) -> Tile {
         guard let use else {
             return isPresent
                 ? Tile(label: "Left", value: "no limit", note: "no budget is for a month")

@@ -67,7 +67,7 @@ struct PolicyFacts {
 
     /// The fullest of its limits.
     private var budget: HTML {
-        let uses = BudgetUse.all(of: policy, in: CostMonth(at: now), ledgers: ledgers ?? [], now: now)
+        let uses = BudgetGauge.all(of: policy, in: CostMonth(at: now), ledgers: ledgers ?? [], now: now)
         guard let use = uses.max(by: { $0.percent ?? -1 < $1.percent ?? -1 }) else {
             return policy.spec.budget?.maxPerTask.map { "\($0.text) \(policy.spec.budget?.currency ?? "") for a task" }
                 ?? ConsoleParts.none

@@ -19,7 +19,7 @@ struct PoolFigures {
         return max(0, size - (pool.status.withoutLeases?.desiredReplicas ?? size))
     }
 
-    var gpus: Int { Int(Int32(clamping: size ?? 0)) * Int(Int32(clamping: spec.gpusPerUnit)) }
+    var gpus: Int { spec.gpus(atSize: size ?? 0) }
 
     /// `8 × nvidia-h100-80gb`, or `nvidia-l4, nvidia-a10g`.
     var machines: String {

@@ -100,7 +100,7 @@ extension Starter {
         let target = fields.compactMap { path, value in value.map { equal("spec.provider.\(path)", $0) } }
         let identity = [equal("metadata.namespace", pool.key.namespace), equal("metadata.name", pool.key.name)]
         let size = [
-            "object.gpus == \(pool.spec.desiredReplicas * pool.spec.gpusPerUnit)",
+            "object.gpus == \(pool.spec.gpus(atSize: pool.spec.desiredReplicas))",
             "object.spec.floor == \(pool.spec.floor)",
         ]
         return "(\(identity.joined(separator: " && ")) &&\n \((target + size).joined(separator: " && ")))"

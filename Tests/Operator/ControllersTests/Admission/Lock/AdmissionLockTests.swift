@@ -93,19 +93,17 @@ struct AdmissionLockTests {
             let entry = AssumedAdmissions.Entry.task(
                 ObjectKey(namespace: "n", name: "waiting"), uid: "task-waiting", version: "7", targets: [target("a", 6)]
             )
-            try await lock.withLock { ((), entry) }
+            lock.assumed.add(entry)
             #expect(reserved(lock, "a") == 6)
             // The cache shows another version of this task, so only the cache counts.
             let old = AssumedAdmissions.Entry.task(
                 ObjectKey(namespace: "n", name: "waiting"), uid: "task-waiting", version: "6", targets: [target("z", 9)]
             )
-            try await lock.withLock { ((), old) }
+            lock.assumed.add(old)
             #expect(reserved(lock, "z") == nil)
             var raised = GPUNodePoolStatus()
             raised.admitted = GPUNodePool.make("a", in: "n") { $0.spec.replicas = 4 }.spec
-            try await lock.withLock {
-                ((), .pool(ObjectKey(namespace: "n", name: "a"), uid: "pool-a", version: "7", status: raised))
-            }
+            lock.assumed.add(.pool(ObjectKey(namespace: "n", name: "a"), uid: "pool-a", version: "7", status: raised))
             let pools = lock.assumed.gateContext(for: "nobody", at: now).commitments
             #expect(pools[ObjectKey(namespace: "n", name: "a")]?.admitted == raised.admitted)
         }
@@ -132,7 +130,7 @@ struct AdmissionLockTests {
             try await withCluster(FrozenSources(objects: [GPUNodePool.kind: [object(before, uid: "a")]])) { cluster in
                 let lock = AdmissionLock(cluster: cluster)
                 let entry = AssumedAdmissions.Entry.pool(key, uid: "a", version: "7", status: status)
-                try await lock.withLock { ((), entry) }
+                lock.assumed.add(entry)
                 let pool = lock.assumed.gateContext(for: "nobody", at: now).commitments[key]
                 #expect(pool?.nodesBeneathLeases == lasting)
                 #expect(pool?.activeLeases == status.activeLeases && pool?.admitted == status.admitted)
@@ -141,7 +139,7 @@ struct AdmissionLockTests {
             try await withCluster(FrozenSources(objects: [GPUNodePool.kind: [object(before, uid: "a")]])) { cluster in
                 let lock = AdmissionLock(cluster: cluster)
                 let entry = AssumedAdmissions.Entry.uncertainPool(key, uid: "a", version: "7", status: status)
-                try await lock.withLock { ((), entry) }
+                lock.assumed.add(entry)
                 let pool = lock.assumed.gateContext(for: "nobody", at: now).commitments[key]
                 #expect(pool?.admitted?.desiredReplicas == 2 && pool?.activeLeases == status.activeLeases)
                 #expect(pool?.claims.map(\.spec.desiredReplicas) == (lasting == 2 ? [] : [6]))
@@ -163,8 +161,8 @@ struct AdmissionLockTests {
         let (one, b) = (ObjectKey(namespace: "n", name: "one"), ObjectKey(namespace: "n", name: "b"))
         var raised = GPUNodePoolStatus()
         raised.admitted = GPUNodePool.make("b", in: "n") { $0.spec.replicas = 4 }.spec
-        try await lock.withLock { ((), .task(one, uid: "task-one", version: "7", targets: [target("a", 6)])) }
-        try await lock.withLock { ((), .pool(b, uid: "pool-b", version: "7", status: raised)) }
+        lock.assumed.add(.task(one, uid: "task-one", version: "7", targets: [target("a", 6)]))
+        lock.assumed.add(.pool(b, uid: "pool-b", version: "7", status: raised))
 
         var next = task("one", .applying, target("a", 6))
         next["metadata"]?["resourceVersion"] = "8"

@@ -109,9 +109,7 @@ struct AdmissionScaleTests {
         for cache in cluster.caches { _ = await cache.waitUntilSynced() }
         let lock = AdmissionLock(cluster: cluster)
         let task = ObjectKey(namespace: "n", name: "planning-1")
-        try await lock.withLock {
-            ((), .task(task, uid: "planning-1", version: "7", targets: [Self.target(1), Self.target(9_999)]))
-        }
+        lock.assumed.add(.task(task, uid: "planning-1", version: "7", targets: [Self.target(1), Self.target(9_999)]))
         let (base, before) = (cluster.committed.commitments().appraisals, sources.decodes.total)
         for _ in 0..<20 {
             let context = lock.assumed.gateContext(for: "nobody", at: now)

@@ -59,10 +59,7 @@ struct LostAdmissionTests {
         _ lock: AdmissionLock, after error: any Error, of entry: AssumedAdmissions.Entry, by uid: String = "another"
     ) async -> Int? {
         await #expect(throws: (any Error).self) {
-            try await lock.withLock {
-                try await lock.writing(entry) { throw error }
-                return ((), entry)
-            }
+            try await lock.admitting({ .admit((), entry) }, then: { _ in throw error })
         }
         let commitments = lock.assumed.gateContext(for: uid, at: Timestamp(seconds: 1_000_000)).commitments
         #expect(commitments[Self.pool]?.admitted == spec(4))
@@ -98,9 +95,9 @@ struct LostAdmissionTests {
     func underWay() async throws {
         try await withAdmissionLock { lock in
             _ = try await lock.admitting {
-                ((), taskEntry)
+                .admit((), taskEntry)
             } then: { _ in
-                let seen = try await lock.withLock { (claims(lock), nil) }
+                let seen = await lock.betweenAdmissions { claims(lock) }
                 #expect(seen == 6)
                 return .outdated
             }
@@ -115,7 +112,7 @@ struct LostAdmissionTests {
         try await withAdmissionLock { lock in
             for (error, expected) in tries {
                 await #expect(throws: (any Error).self) {
-                    try await lock.admitting({ ((), taskEntry) }, then: { _ in throw error })
+                    try await lock.admitting({ .admit((), taskEntry) }, then: { _ in throw error })
                 }
                 #expect(claims(lock) == expected)
             }
@@ -127,7 +124,7 @@ struct LostAdmissionTests {
         try await withAdmissionLock { lock in
             let (order, record) = AsyncStream.makeStream(of: String.self)
             _ = try await lock.admitting {
-                ((), taskEntry)
+                .admit((), taskEntry)
             } then: { _ in
                 Task {
                     await lock.waitForAdmissions()

@@ -39,7 +39,7 @@ struct MissingAdmissionTests {
         if let admitted {
             let entry = AssumedAdmissions.Entry.pool(
                 pool.key, uid: "pool", version: "7", status: status(of: pool, admitted: admitted))
-            try await services.lock.withLock { ((), entry) }
+            services.lock.assumed.add(entry)
         }
         let reconciler = SpendLedgerReconciler(
             context: services.context, ledgers: services.ledgers, admission: services.admission, metrics: SpendMetrics()

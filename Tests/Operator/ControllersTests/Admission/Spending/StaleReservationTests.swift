@@ -47,7 +47,7 @@ struct StaleReservationTests {
         defer { running.cancel() }
         for cache in cluster.caches { _ = await cache.waitUntilSynced() }
         let services = ControllerServices.fixture(on: cluster, access, at: Self.now)
-        if let entry { try await services.lock.withLock { ((), entry) } }
+        if let entry { services.lock.assumed.add(entry) }
         let kept = try await services.ledgers.releaseStale([reservation], replacing: uid, at: Self.now)
         return (kept.map(\.uid), access.patches)
     }

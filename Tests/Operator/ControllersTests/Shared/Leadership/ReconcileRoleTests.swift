@@ -104,8 +104,7 @@ struct ReconcileRoleTests {
             #expect(access.patches.allSatisfy { $0[path: "status", "admitted"] == nil })
             #expect(access.patches.allSatisfy { $0[path: "status", "observedGeneration"] == nil })
             await #expect(throws: TerminalError.self) {
-                try await reconciler(services).admit(
-                    Self.edited, Self.edited.status, by: AdmittedBy(), now: services.context.now())
+                try await reconciler(services).judge(Self.edited, Self.edited.status, now: services.context.now())
             }
         }
     }

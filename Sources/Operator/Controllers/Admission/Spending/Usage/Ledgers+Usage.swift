@@ -74,6 +74,9 @@ extension Ledgers {
                 for index in ledger.status.accounts.indices { ledger.status.accounts[index].pool = "" }
                 ledger.status = SpendMeter.advanced(
                     ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.per)
+                // The costs of model calls are dated ahead, so that every ledger counts them. Admissions do not wait for that.
+                let reported = modelUsage(for: owner, from: now.withoutFraction + .seconds(1), to: now + .seconds(600))
+                ledger.status = SpendMeter.anticipating(reported, in: ledger.status, zone: zone)
                 // If the cache does not show a pool's last admission yet, its cost counts from the last certain time.
                 if lock.assumed.hasPools { ledger.status.through = through }
                 updated.append(ledger)

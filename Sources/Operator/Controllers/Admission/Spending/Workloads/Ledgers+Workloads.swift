@@ -57,11 +57,11 @@ extension Ledgers {
     func followWorkloads(in namespace: String?) async throws {
         guard !context.cluster.countedWorkloads.isEmpty else { return }
         // Asked first: a task that writes and ends in between must not leave its workload counted with the earlier size.
-        let entries = try await lock.withLock {
+        let entries = await lock.betweenAdmissions {
             let open = context.cluster.countedWorkloads.filter {
                 $0.endedAt == nil && (namespace == nil || $0.namespace == namespace)
             }
-            return (open.map { (entry: $0, isHeld: isHeld($0)) }, nil)
+            return open.map { (entry: $0, isHeld: isHeld($0)) }
         }
         var readings: [(entry: CountedWorkload, reading: WorkloadList.Reading)] = []
         for (entry, isHeld) in entries {
@@ -74,17 +74,14 @@ extension Ledgers {
                     metadata: ["workload": "\(entry.title)", "error": "\(status)"])
             }
         }
-        try await lock.withLock { [readings] in
-            guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else {
-                return ((), nil)
-            }
+        try await lock.betweenAdmissions { [readings] in
+            guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
             let now = context.now()
             let gate = lock.assumed.gateContext(for: "", at: now)
             var list = WorkloadList(ledger.status.workloads)
             list.forget(endedBefore: context.cluster.countedUntil ?? now)
             for (entry, reading) in readings { list.follow(entry, reading, in: gate) }
             try await write(list, to: ledger)
-            return ((), nil)
         }
     }
 

@@ -20,7 +20,6 @@ public struct NamespaceObjects: Sendable {
     /// The change with the claims of its pods, and with the maximum of its autoscalers.
     func described(_ change: TargetChange) -> TargetChange {
         var change = change
-        guard !change.devices.isEmpty else { return change }
         for claim in change.devices.flatMap(\.claims) {
             guard let kind = claim.kinds.first else { continue }
             let target = ChangeTarget(apiVersion: kind.apiVersion, kind: kind.kind, name: claim.name)

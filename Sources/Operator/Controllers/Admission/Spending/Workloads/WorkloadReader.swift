@@ -4,7 +4,7 @@ import JSON
 import KubeCore
 import Providers
 
-/// Reads at the API server what the GPUs of workloads depend on. For pods without devices it reads nothing.
+/// Reads at the API server what the GPUs of workloads depend on. For pods without devices it reads only the autoscalers.
 public struct WorkloadReader: Sendable {
     private let client: ReadingClient
     private let namespace: String
@@ -18,8 +18,13 @@ public struct WorkloadReader: Sendable {
 
     /// The change with the claims of its pods, and with the maximum of its autoscalers.
     func described(_ change: TargetChange, scaler: JSONValue? = nil) async throws -> TargetChange {
-        guard !change.devices.isEmpty else { return change }
         let isScalable = WorkloadShape.hasReplicas(change.kind) && change.through == nil
+        guard !change.devices.isEmpty else {
+            // Without devices, the autoscalers only decide whether an approval depends on the replicas.
+            guard isScalable, change.before != nil else { return change }
+            return NamespaceObjects(try await unlessForbidden { try await list(.horizontalPodAutoscaler) } ?? [])
+                .described(change)
+        }
         let scalers = isScalable ? try await list(.horizontalPodAutoscaler) + [scaler].compactMap(\.self) : []
         return NamespaceObjects(scalers + (try await claims(of: [change]))).described(change)
     }

@@ -62,7 +62,9 @@ extension PlanPreviewer {
     private func judge(_ change: Waiting, under proposal: ProposedPolicies, at now: Timestamp) -> JudgedChange {
         let today = admission.lock.assumed.gateContext(for: change.request.uid, at: now)
         func result(in context: GateContext) -> GateResult {
-            GateResult(change.request, in: context, evidence: change.evidence, earlier: change.earlier)
+            GateResult(
+                change.request, in: context, evidence: change.evidence, stored: (nil, nil, change.earlier),
+                hidesValues: false)
         }
         let (before, after) = (result(in: today), result(in: proposal.applied(to: today)))
         let outcome: JudgedChange.Outcome =

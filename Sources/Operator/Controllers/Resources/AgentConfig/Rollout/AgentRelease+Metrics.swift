@@ -23,23 +23,37 @@ extension AgentRelease {
         next.value = nil
         next.stableValue = nil
         var baseline: Double?
+        var missingBaseline: String?
         if metric.noWorseThan != nil {
             switch await facts.value(of: metric, for: rollout.shares.last?.stable ?? "") {
-            case .unknown(let reason): return next.unknown("no value of the stable revision: \(reason)")
+            case .unknown(let reason): missingBaseline = "no value of the stable revision: \(reason)"
             case .known(let value): baseline = value
             }
         }
         next.stableValue = baseline.map(CheckLimits.text)
         switch await facts.value(of: metric, for: rollout.revision) {
-        case .unknown(let reason): return next.unknown(reason)
+        case .unknown(let reason): return next.unknown(missingBaseline ?? reason, at: now)
         case .known(let value):
             next.value = CheckLimits.text(value)
+            // The absolute limits apply without a value of the stable revision, too.
             next.message = CheckLimits(metric.verification, baseline: baseline, "with the stable revision")
                 .problem(with: value)
+            if next.message == nil, let missingBaseline { return next.unknown(missingBaseline, at: now) }
             next.phase = next.message == nil ? .passing : .failing
+            next.unknownSince = nil
             if next.message != nil { next.failures += 1 }
             return next
         }
+    }
+
+    /// Why the canary is rolled back; nil if its metrics allow it to stay.
+    func metricFailure(under analysis: RolloutAnalysis) -> String? {
+        if let failed = rollout.metrics.first(where: { $0.failures > analysis.failureLimit }) {
+            return "\(failed.name): \(failed.message ?? "")"
+        }
+        let timeout = analysis.noDataTimeout ?? RolloutAnalysis.defaultNoDataTimeout
+        return rollout.metrics.first { $0.unknownSince.map { $0 + timeout.duration <= now } == true }
+            .map { "\($0.name) could not be judged for \(timeout): \($0.message ?? "")" }
     }
 }
 
@@ -54,9 +68,10 @@ extension AgentRolloutStatus {
 
 extension RolloutMetricStatus {
     /// Without a value, a metric has neither passed nor failed.
-    fileprivate func unknown(_ reason: String) -> RolloutMetricStatus {
+    fileprivate func unknown(_ reason: String, at now: Timestamp) -> RolloutMetricStatus {
         var next = self
         next.phase = .unknown
+        next.unknownSince = unknownSince ?? now
         next.message = reason
         return next
     }

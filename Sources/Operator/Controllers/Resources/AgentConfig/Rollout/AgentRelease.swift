@@ -89,6 +89,7 @@ struct AgentRelease {
         let signed = AgentDelivery.content(of: newest.spec)
         let last = content(of: rollout)
         let continues = rollout.phase.isUnfinished && last == newest.content
+        if continues, rollout.content == signed, keepsStep { return continueWithNewest() }
         // Otherwise an edit just before the limit is reached would wipe out the bad values.
         if rollout.phase.isOpen, !continues, let metric = rollout.metrics.first(where: { $0.phase == .failing }) {
             recordFailure(of: last, because: "it was replaced while \(metric.name) failed: \(metric.message ?? "")")
@@ -108,6 +109,23 @@ struct AgentRelease {
             rollout.phase = .rolledBack
             rollout.message = failure.reason
         }
+    }
+
+    /// Whether the rollout has a canary, and the edit changes neither its steps nor what the agent may do.
+    private var keepsStep: Bool {
+        guard rollout.phase.isOpen, rollout.shares.last?.canary == rollout.revision,
+            let last = revision(rollout.revision)?.spec
+        else { return false }
+        return last.rollout == newest.spec.rollout && last.riskClass == newest.spec.riskClass
+    }
+
+    /// The same share of the sessions gets the edited revision.
+    private mutating func continueWithNewest() {
+        guard var share = rollout.shares.last else { return }
+        share.canary = newest.name
+        share.from = max(share.from ?? now, now + RolloutMachine.publication)
+        rollout.revision = newest.name
+        rollout.append(share)
     }
 
     private mutating func proceed() async throws {
@@ -142,9 +160,7 @@ struct AgentRelease {
             }
             if let analysis = plan.analysis {
                 await measure(analysis)
-                if let failed = rollout.metrics.first(where: { $0.failures > analysis.failureLimit }) {
-                    return fail(because: "\(failed.name): \(failed.message ?? "")")
-                }
+                if let reason = metricFailure(under: analysis) { return fail(because: reason) }
             }
             rollout = RolloutMachine.advanced(rollout, by: plan, hold: hold ?? holds.disabled, at: now)
             if plan != newest.spec.rollout, let message = rollout.message {

@@ -26,8 +26,9 @@ struct AgentRollouts: Sendable {
         let unreadable = context.cluster.policySetNow.policies.first { $0.spec == nil }
         holds.unknownPolicies =
             context.cluster.notReadyReason() ?? unreadable.map { "waits until policy \($0.name) can be read" }
-        if case .denied(let message) = AgentEligibility(
-            name: metadata.name, namespace: metadata.namespace, config: .success(agent))
+        if !RequestingAgent(agent, admitted: admitted).isEnabled,
+            case .denied(let message) = AgentEligibility(
+                name: metadata.name, namespace: metadata.namespace, config: .success(agent))
         {
             holds.disabled = message
         }

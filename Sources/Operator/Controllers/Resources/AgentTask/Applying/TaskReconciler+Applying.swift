@@ -81,7 +81,7 @@ extension TaskReconciler {
         guard task.spec.lease == nil, let index = status.steps.firstIndex(where: { $0.phase != .done }),
             !status.steps[index].hasBegun,
             let target = status.admission?.targets.first(where: { $0.change == status.steps[index].name }),
-            target.operation == .apply, target.earlier?.digest != target.after
+            target.operation == .apply, target.earlierDigest != target.after
         else { return }
         do {
             let live = try await targets(of: task).live(target.target, fields: target.spec)
@@ -97,6 +97,7 @@ extension TaskReconciler {
     private func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         guard step.record(step.action(on: live)) else { return }
+        if let live, try await sealEarlierValues(of: live, in: &step) { return }
         let title = step.admitted.title
         let result = try await gate.perform(
             .change(step.change, step.admitted, live: live), for: step.task, at: step.now)
@@ -104,6 +105,32 @@ extension TaskReconciler {
             result,
             written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
         if result == .written, step.change.operation == .apply, step.change.target.kind.isOwn { step.awaitAnswer() }
+    }
+
+    /// Stores the earlier values that can be secret, before the change overwrites them.
+    ///
+    /// - Returns: whether the step has to wait for this.
+    private func sealEarlierValues(of live: GuardedSnapshot, in step: inout TaskStep) async throws -> Bool {
+        let annotations = live.metadata.annotations
+        guard step.admitted.sealed?.digest == live.specDigest, step.admitted.unsealed(with: annotations).earlier == nil
+        else { return false }
+        let existing = RollbackKey(in: annotations)
+        let key = existing ?? RollbackKey()
+        if existing == nil {
+            let result = try await gate.perform(
+                .rollbackKey(step.admitted, live: live, key), for: step.task, at: step.now)
+            guard result == .written else {
+                try step.record(result, written: "")
+                return true
+            }
+        }
+        guard let data = key.seal(EarlierValues.values(of: step.admitted.spec ?? [:], in: live.spec.objectValue ?? [:]))
+        else {
+            step.fail("the earlier values of \(step.admitted.title) cannot be encrypted")
+            return true
+        }
+        step.record(sealed: data)
+        return true
     }
 
     /// From the cache where a newer version could not make the step's action wrong; nil if the target does not exist.

@@ -100,6 +100,13 @@ struct TaskStep: Sendable {
     /// Lets the status wait for the answer of the pool or agent that was just written.
     mutating func awaitAnswer() { update.writtenTarget = admitted }
 
+    /// Has the encrypted earlier values written, and the step continue after that.
+    mutating func record(sealed data: String) {
+        guard let index = admission.targets.firstIndex(where: { $0.change == admitted.change }) else { return }
+        update.status.admission?.targets[index].sealed?.data = data
+        continueSoon()
+    }
+
     mutating func record(_ job: JobResult) { status.job = job }
 
     mutating func countAttempt() { status.attempts += 1 }

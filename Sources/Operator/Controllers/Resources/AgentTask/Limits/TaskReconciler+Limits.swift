@@ -13,7 +13,7 @@ extension TaskReconciler {
         guard action == .plan || action == .suspend else { return nil }
         // In the first moment of a process, no requester is proven, and all would share one allowance.
         if approvals.isStarting(), context.cluster.tasks.store[task.key].map(TaskStanding.init)?.isAsking == true {
-            return Update(status: task.status, outcome: .after(.milliseconds(100)), isWritten: true)
+            return Update(status: task.status, outcome: .after(.milliseconds(100)), next: .nothing)
         }
         let decision = try context.cluster.requests.decision(on: task.key, version: task.metadata.resourceVersion) {
             cached, standing, tally in cached.value.map { judge($0, standing, in: tally, now: now) }

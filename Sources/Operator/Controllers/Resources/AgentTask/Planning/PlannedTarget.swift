@@ -35,6 +35,7 @@ extension PlannedTarget {
         if !change.target.kind.isOwn { admitted.spec = change.content }
         if let live, let content = change.content, after != nil {
             admitted.earlier = EarlierValues(of: content, in: live.spec, digest: live.specDigest, owners: owners)
+            admitted.withholdEarlierValues()
         }
         let target = TargetChange(change, live: live, after: after?.plannedSpec, labels: after?.metadata.labels)
         return .planned(target, admitted, denials: denials)

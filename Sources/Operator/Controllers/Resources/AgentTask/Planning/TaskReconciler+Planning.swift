@@ -42,19 +42,27 @@ extension TaskReconciler {
                 status.hold(in: phase, because: message, needs: earlier.needs, generation: generation, at: now)
                 return Update(status: status, outcome: .after(.seconds(60)))
             }
-            var update = try await admit(
-                task, status: status, request: request, targets: targets, evidence: evidence, isConfirmed: isConfirmed,
-                now: now)
             // The changes of a lease are not written, and a sandbox comes first.
-            guard task.spec.lease == nil, task.spec.sandbox == nil else { return update }
-            if update.status.phase == .awaitingApproval, dryRuns.cover(task.spec.allChanges, as: self.targets(of: task))
-            {
+            let writesTargets = task.spec.lease == nil && task.spec.sandbox == nil
+            let writesAtOnce = writesTargets && targets.first.map { $0.kind.isOwn && $0.operation == .apply } == true
+            var update = try await admit(
+                task, status,
+                request: admissionRequest(of: task, status, for: request, evidence: evidence, isConfirmed: isConfirmed),
+                targets: targets, fresh: writesAtOnce ? FreshAdmission(dryRuns: dryRuns, at: now) : nil, now: now)
+            guard update.status.phase == .awaitingApproval else { return update }
+            if writesTargets, dryRuns.cover(task.spec.allChanges, as: self.targets(of: task)) {
                 memory[waitingPlan: task.key] = WaitingPlan(of: task, dryRuns: dryRuns, from: inputs)
-            } else if let first = targets.first, first.kind.isOwn, first.operation == .apply {
-                update.fresh = FreshAdmission(dryRuns: dryRuns, at: now)
+            } else if targets.contains(where: { !$0.kind.isOwn && $0.operation != .run }) {
+                update.outcome = update.outcome.atLatest(after: renewalInterval)
             }
             return update
         }
+    }
+
+    /// No watch shows changes of other kinds, so their waiting plans are made again. Together, the waiting tasks cause at
+    /// most one plan a second.
+    private var renewalInterval: Duration {
+        .seconds(max(15, context.cluster.tasks(in: [.awaitingApproval]).count))
     }
 
     /// Finds without a request that a task still waits as its status says. Nil if that is not certain.
@@ -67,7 +75,8 @@ extension TaskReconciler {
                 .planning(of: task, requestedBy: evidence.provenance),
             admission.haltMessage(for: request, agent: admission.agent(of: task), at: now) == nil,
             let update = waitForApproval(
-                of: task, status, request: request, targets: targets, evidence: evidence,
+                of: task, status, request: admissionRequest(of: task, status, for: request, evidence: evidence),
+                targets: targets,
                 keepsExplanation: known.keepsExplanation(in: context.cluster, at: now), now: now)
         else { return nil }
         return update.status == task.status ? update : nil
@@ -80,15 +89,19 @@ extension TaskReconciler {
     }
 
     /// Reads the agent and all targets of the task.
-    func planning(of task: AgentTask, requestedBy provenance: Provenance) async throws -> TaskPlanning {
+    ///
+    /// - Parameter estimate: for a preview whose user may not try the changes: the targets as the user worked them out.
+    func planning(of task: AgentTask, requestedBy provenance: Provenance, estimate: ChangeRequest? = nil) async throws
+        -> TaskPlanning
+    {
         let ordered: [TaskChange]
         switch ChangeOrder.order(task.spec.allChanges) {
         case .failure(let invalid): return .denied(invalid)
         case .success(let changes): ordered = changes
         }
         let agent = try await agent(of: task, requestedBy: provenance)
-        var targets: [PlannedTarget] = []
-        for change in agent.isDenied ? [] : ordered {
+        var targets: [PlannedTarget] = estimate?.changes.map(PlannedTarget.indirect) ?? []
+        for change in agent.isDenied || estimate != nil ? [] : ordered {
             targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
         }
         var problems: [String] = []
@@ -101,9 +114,24 @@ extension TaskReconciler {
             task: task, requester: provenance.requester, groups: provenance.requesterGroups,
             namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
             targets: targets, problems: problems)
-        guard case .request(let request, let admitted) = planning else { return planning }
-        let surveyed = try await context.withEvictions(request, after: task.status.plan)
-        return try await withWorkloads(.request(surveyed, admitted))
+        guard case .request(let planned, let admitted) = planning else { return planning }
+        var request = try await context.withEvictions(withEarlierLeases(planned), after: task.status.plan)
+        guard let estimate else { return try await withWorkloads(.request(request, admitted)) }
+        request.neighbours = estimate.neighbours
+        request.unavailable += estimate.unavailable.filter { !request.unavailable.contains($0) }
+        return .request(request, admitted)
+    }
+
+    /// Adds since when the agent has leased each pool without a break, so that `maxLease` limits renewals, too.
+    private func withEarlierLeases(_ request: ChangeRequest) -> ChangeRequest {
+        guard request.lease != nil, let agent = request.agent?.name else { return request }
+        var request = request
+        for (index, change) in request.changes.enumerated() where change.kind == .gpuNodePool {
+            let pool = context.cluster.pools.store[ObjectKey(namespace: request.namespace, name: change.target)]?.value
+            request.changes[index].leasedSince = pool?.status.leasedSince(
+                by: agent, task: request.uid, at: context.now())
+        }
+        return request
     }
 
     private func agent(of task: AgentTask, requestedBy provenance: Provenance) async throws -> AgentEligibility {

@@ -29,6 +29,7 @@ struct RetentionReconciler: Reconciler {
         else { return Self.later }
         // A policy that keeps the task longer may have been written together with the one that is in the cache.
         guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
+        guard context.cluster.settlingPolicies(at: now) == nil else { return Self.later }
         guard let (policy, confirmed) = deletion(of: task), confirmed <= now else { return .requeue }
         guard try await !isFollowed(task) else { return Self.later }
         do {

@@ -38,7 +38,7 @@ enum RollbackMachine {
         case .restored:
             if live?.isSettled == true {
                 .done
-            } else if isMarked || live?.baseDigest == admitted.earlier?.digest {
+            } else if isMarked || live?.baseDigest == admitted.earlierDigest {
                 .wait(live?.ready?.message ?? "it is not ready")
             } else {
                 .restore

@@ -46,6 +46,7 @@ extension TaskReconciler {
             return .requeue
         }
         let live = try await targets(of: task).live(target.target, fields: target.spec)
+        let target = target.unsealed(with: live?.metadata.annotations ?? [:])
         if let live, let managed = returnedFields(of: target, live, by: task) {
             switch try await gate.perform(.owners(target, live: live, managedFields: managed), for: task, at: now) {
             case .written, .outdated: return .requeue

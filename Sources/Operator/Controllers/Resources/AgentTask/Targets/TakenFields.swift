@@ -33,6 +33,62 @@ enum TakenFields {
         return .array(kept.map(JSONValue.object))
     }
 
+    /// The entries with one manager for all ended tasks, and without the tasks' share in fields that another manager owns.
+    /// A field is shared only if the task has repeated its value. Nil if nothing changes.
+    ///
+    /// - Parameters:
+    ///   - writer: the manager of the task that has just written. It keeps its entry, which a rollback needs.
+    ///   - isActive: whether a manager belongs to another task that has not ended. Its entry stays as it is.
+    static func cleaned(_ managed: JSONValue?, writer: String?, isActive: (String) -> Bool) -> JSONValue? {
+        func manager(_ entry: JSONObject) -> String { entry["manager"]?.stringValue ?? "" }
+        let all = entries(managed)
+        var kept = all.filter { !manager($0).hasPrefix(TaskFieldManager.prefix) }
+        let tasks = all.filter { manager($0).hasPrefix(TaskFieldManager.prefix) }
+        let ended = tasks.filter { manager($0) != writer && !isActive(manager($0)) }
+        var merged: [JSONObject] = []
+        for var entry in ended.compactMap({ without(kept, $0) }) {
+            entry["manager"] = .string(TaskFieldManager.merged)
+            // Unlike an apply, an update never removes the fields that a later write leaves out.
+            entry["operation"] = "Update"
+            if let index = merged.firstIndex(where: { isSame($0, entry) }) {
+                entry["fieldsV1"] = union(merged.remove(at: index)["fieldsV1"] ?? [:], entry["fieldsV1"] ?? [:])
+            }
+            merged.append(entry)
+        }
+        kept += merged
+        kept += tasks.filter { manager($0) == writer }.compactMap { without(kept, $0) }
+        kept += tasks.filter { manager($0) != writer && isActive(manager($0)) }
+        guard kept.count != all.count || !kept.allSatisfy(all.contains) else { return nil }
+        // The API server ignores an empty list, and clears the entries for an empty entry.
+        return .array(kept.isEmpty ? [[:]] : kept.map(JSONValue.object))
+    }
+
+    /// An entry without the fields of the others; nil if it has no field left.
+    private static func without(_ others: [JSONObject], _ entry: JSONObject) -> JSONObject? {
+        var rest = entry
+        for other in others where other["apiVersion"] == entry["apiVersion"] {
+            guard let fields = rest["fieldsV1"], let taken = other["fieldsV1"], taken != [:] else { continue }
+            rest["fieldsV1"] = difference(fields, taken)
+        }
+        return rest["fieldsV1"] == nil ? nil : rest
+    }
+
+    private static func difference(_ one: JSONValue, _ other: JSONValue) -> JSONValue? {
+        let left = members(one)
+        let right = members(other)
+        let rest = left.compactMap { key, value -> (String, JSONValue)? in
+            guard let taken = right[key] else { return (key, value) }
+            return key == "." ? nil : difference(value, taken).map { (key, $0) }
+        }
+        if rest.isEmpty { return nil }
+        return rest.count == 1 && rest[0].0 == "." ? [:] : .object(JSONObject(rest))
+    }
+
+    /// An empty object and a dot both stand for the value itself.
+    private static func members(_ fields: JSONValue) -> JSONObject {
+        fields.objectValue.flatMap { $0.isEmpty ? nil : $0 } ?? [".": [:]]
+    }
+
     private static func entries(_ managed: JSONValue?) -> [JSONObject] {
         (managed?.arrayValue ?? []).compactMap(\.objectValue)
     }

@@ -12,15 +12,16 @@ extension TargetAccess {
     /// - Returns: the change, and then those of the objects that it acts on.
     func planObject(_ change: TaskChange, for request: ChangeRequest) async throws -> [PlannedTarget] {
         let policies = context.cluster.policySetNow
-        if let denial = policies.denial(of: change.target, for: request) { return [.denied(denial)] }
+        if let closed = refusal(of: change.target, for: request, by: policies) { return [closed] }
         do {
             let planned =
                 change.operation == .run ? try await planJob(change, of: request.uid) : try await planChange(change)
             guard case .planned(let direct, let admitted, let denials) = planned else { return [planned] }
             for acted in ActedTarget.all(of: direct) {
                 if let denial = acted.protection(from: direct) { return [.denied(denial)] }
-                if let denial = policies.denial(of: acted.target, for: request) {
-                    return [.denied("\(change.target.title) acts on \(acted.target.title), and \(denial)")]
+                let context = "\(change.target.title) acts on \(acted.target.title), and "
+                if let closed = refusal(of: acted.target, for: request, by: policies, after: context) {
+                    return [closed]
                 }
             }
             return [.planned(try await workloads.described(direct), admitted, denials: denials)]
@@ -30,6 +31,19 @@ extension TargetAccess {
         } catch let status as Status where status.hasCode(.forbidden) {
             return [.denied(Self.missingRight(to: change.target, status))]
         }
+    }
+
+    /// Nil if a policy allows tasks to change the kind. A denial is final, so it waits for a deleted policy to settle.
+    private func refusal(
+        of target: ChangeTarget, for request: ChangeRequest, by policies: PolicySet, after beginning: String = ""
+    ) -> PlannedTarget? {
+        guard let denial = policies.denial(of: target, for: request) else { return nil }
+        if let settling = context.cluster.deletedPolicies.settling(beside: policies, at: context.now()),
+            !settling.isContentKnown || settling.policies.denial(of: target, for: request) == nil
+        {
+            return .waiting(settling.message())
+        }
+        return .denied(beginning + denial)
     }
 
     var workloads: WorkloadReader { WorkloadReader(context.client, in: task.namespace) }

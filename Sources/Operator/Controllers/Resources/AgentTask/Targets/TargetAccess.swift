@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -111,7 +112,9 @@ struct TargetAccess: Sendable {
 
     /// Throws errors that have nothing to do with the change, so that it is tried again.
     func result(of status: Status, _ change: TaskChange, _ live: GuardedSnapshot?) throws -> ApplyResult {
-        let rejection = "the API server rejected change \"\(change.name)\" of \(change.target.title): \(status)"
+        let rejection =
+            "the API server rejected change \"\(change.name)\" of \(change.target.title): "
+            + Self.withoutHiddenValues("\(status)", change, live)
         switch status.namedCode {
         case .conflict: return .outdated
         case .invalid where live == nil && status.isMissingFields:
@@ -130,6 +133,16 @@ struct TargetAccess: Sendable {
         case .internalError where Self.undecodable.contains(where: status.message.contains): return .rejected(rejection)
         default: throw status
         }
+    }
+
+    /// The API server can quote a target in an error, such as a whole pod template that is immutable.
+    private static func withoutHiddenValues(_ message: String, _ change: TaskChange, _ live: GuardedSnapshot?) -> String
+    {
+        let hidden = HiddenValues(
+            in: live?.spec, of: change.target.kind, requested: change.content.map(JSONValue.object))
+        guard !hidden.isEmpty else { return message }
+        let structure = #/(?s)Invalid value: [\w.&*]*[{\[].*[}\]]/#
+        return hidden.redacting(message.replacing(structure, with: "Invalid value"))
     }
 
     /// The API server answers with 500 where a manifest has an unknown field, or a value of the wrong form.

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -16,12 +17,22 @@ enum GatedWrite: Sendable {
     case remove(AdmittedTarget, live: GuardedSnapshot)
     /// Returns the fields of a restored target to their managers.
     case owners(AdmittedTarget, live: GuardedSnapshot, managedFields: JSONValue)
+    /// Gives a target the key for its earlier values.
+    case rollbackKey(AdmittedTarget, live: GuardedSnapshot, RollbackKey)
     /// Deletes a Job or the sandbox of the task.
     case end(ResourceReference, uid: String)
     /// Creates the task itself, for its schedule.
     case createTask(manifest: JSONValue)
     /// Deletes the task itself, unless it has changed.
     case deleteTask(uid: String, resourceVersion: String)
+
+    /// Whether it writes to an object that outlives the task, and that later tasks change again.
+    var appliesFields: Bool {
+        switch self {
+        case .change, .restore: true
+        case .job, .sandbox, .remove, .owners, .rollbackKey, .end, .createTask, .deleteTask: false
+        }
+    }
 }
 
 /// What became of a `GatedWrite`.

@@ -49,6 +49,10 @@ struct WriteGate: Sendable {
             if isGuarded {
                 context.writes.record(stored?[path: "metadata", "resourceVersion"]?.stringValue, of: prepared.reference)
             }
+            if write.appliesFields, case .apply = prepared.verb, let stored {
+                await FieldManagerCleanup(context: context, client: context.client(of: Key()))
+                    .clean(stored, at: prepared.reference, writtenBy: task.key)
+            }
             return prepared.result(stored)
         } catch let status as Status {
             return try prepared.failure(status)
@@ -80,7 +84,7 @@ struct WriteGate: Sendable {
             let metadata = try ObjectMeta(json: current["metadata"] ?? [:])
             let isEdited: Bool = metadata.uid == task.metadata.uid && metadata.generation != task.metadata.generation
             return isEdited ? WriteResult.outdated : nil
-        case .job, .sandbox, .restore, .owners, .createTask, .deleteTask: return nil
+        case .job, .sandbox, .restore, .owners, .rollbackKey, .createTask, .deleteTask: return nil
         }
         let protection = ServerProtection(task: task, context: context, admission: admission)
         guard let message = try await protection.refusal(ofDeleting: deleted.target, labels: deleted.labels) else {

@@ -19,7 +19,7 @@ struct WritePreparation: Sendable {
         switch write {
         case .change(let change, _, let live): [TargetChange(change, live: live, after: live?.withoutLeases)]
         case .job(let change, _, _): [TargetChange(change, live: nil, after: nil)]
-        case .restore(let target, let live), .owners(let target, let live, _):
+        case .restore(let target, let live), .owners(let target, let live, _), .rollbackKey(let target, let live, _):
             [TargetChange(TaskChange(target, .apply), live: live, after: live.withoutLeases)]
         case .remove(let target, let live): [TargetChange(TaskChange(target, .delete), live: live, after: nil)]
         case .sandbox, .end, .createTask, .deleteTask: task.spec.allChanges.map(unchanged) + [sandbox]
@@ -52,6 +52,10 @@ struct WritePreparation: Sendable {
             case .owners(let target, let live, let managedFields):
                 var metadata = live.version
                 metadata["managedFields"] = managedFields
+                return upkeep(.merge(["metadata": metadata]), try await access.reference(to: target.target))
+            case .rollbackKey(let target, let live, let key):
+                var metadata = live.version
+                metadata["annotations"] = [RollbackKey.annotation: .string(key.text)]
                 return upkeep(.merge(["metadata": metadata]), try await access.reference(to: target.target))
             case .end(let reference, let uid): return upkeep(.delete(uid: uid, resourceVersion: nil), reference)
             case .createTask(let manifest): return upkeep(.create(manifest), own)

@@ -11,70 +11,54 @@ extension PoolDeletion {
         _ admitted: GPUNodePoolSpec, earlier: GPUNodePoolStatus, now: Timestamp
     ) async throws -> Outcome {
         if let task = try await admittedTask() {
-            return try await admit(
-                earlier,
-                message: "the deletion is admitted with plan \(PlanName.short(task.digest)) of task \(task.name)",
-                isApproved: task.isApproved,
-                now: now)
+            let plan = "\(PlanName.short(task.digest)) of task \(task.name)"
+            return outcome(of: try await save(draining(earlier, plan: plan, isApproved: task.isApproved, now: now)))
         }
-        if let reason = context.cluster.notReadyReason() {
+        let plan = try await writer.newPlan(on: pool, earlier)
+        let change = try await context.withEvictions(request(admitted), after: earlier.plan)
+        let request = AdmissionRequest(.deletion, of: pool, change: change, basis: .newPlan(plan))
+        let decided = try await actuator.providers.pipeline.admit(request, at: now) { result in
             var status = earlier
-            status.set(
-                ReadyState(progress: .reconciling, reason: ConditionReason.waiting, message: reason),
-                generation: pool.metadata.generation, at: now)
-            return try await writer.save(status, of: pool) == .outdated ? .requeue : .after(.seconds(5))
+            status.use(result, generation: pool.metadata.generation, at: now)
+            let plan = PlanName.short(result?.assessment.plan.digest ?? "") + (result?.emergency ?? "")
+            let isApproved = result?.assessment.verdict.decision == .requireApproval
+            return (draining(status, plan: plan, isApproved: isApproved, now: now), nil)
+        } save: { status in
+            try await save(status)
         }
-        let evidence = await admission.approvals.evidence(on: pool, .editor, pool.status.approvals)
-        let isConfirmed = try await admission.approvals.confirmNewRequester(
-            evidence.provenance, after: pool.status.approvals)
-        let request = try await context.withEvictions(self.request(admitted), after: earlier.plan)
-        let preview = gateResult(request, earlier: earlier, evidence: evidence, now: now)
-        guard preview.isAdmitted else {
-            return try await writer.hold(pool, earlier: earlier, result: explained(preview), now: now)
-        }
-        guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
-        if !isConfirmed { try await admission.approvals.confirm(evidence.provenance) }
-        return try await admission.lock.withLock {
-            if let reason = context.cluster.notReadyReason() { throw ControllerError.blocked(reason) }
-            let result = gateResult(request, earlier: earlier, evidence: evidence, now: now)
-            guard result.isAdmitted else {
-                return (try await writer.hold(pool, earlier: earlier, result: explained(result), now: now), nil)
-            }
-            var status = earlier
-            status.approvals = result.approvals.markingUsed()
-            status.record(result.breakGlass, generation: pool.metadata.generation, at: now)
-            let plan = PlanName.short(result.assessment.plan.digest)
-            let outcome = try await admit(
-                status, message: "the deletion is admitted with plan \(plan)\(result.emergency)",
-                isApproved: result.assessment.verdict.decision == .requireApproval, now: now)
-            return (outcome, nil)
+        switch decided {
+        case .admitted(_, let write): return outcome(of: write)
+        case .stopped(.refused(let result)):
+            return try await writer.record(.refused(explained(result)), of: pool, earlier: earlier, now: now)
+        case .stopped(let stop): return try await writer.record(stop, of: pool, earlier: earlier, now: now)
         }
     }
 
-    private func admit(
-        _ earlier: GPUNodePoolStatus, message: String, isApproved: Bool, now: Timestamp
-    ) async throws -> Outcome {
-        guard context.role.contains(.admitting) else {
-            throw TerminalError(ControllerError.notAdmitting("\(GPUNodePool.kind.kind) \(pool.key)"))
-        }
+    private func outcome(of write: StatusWrite) -> Outcome { write == .outdated ? .requeue : .after(.requeueDelay) }
+
+    /// The status in which the deletion is admitted.
+    private func draining(_ earlier: GPUNodePoolStatus, plan: String, isApproved: Bool, now: Timestamp)
+        -> GPUNodePoolStatus
+    {
         var status = earlier
         status.withdrawPlan()
         status.isDeletionApproved = isApproved ? true : nil
         let release = reference.map { "; Interlock lets go of \($0), whose nodes keep running and count to no budget" }
-        let message = message + (release ?? "")
+        let message = "the deletion is admitted with plan \(plan)" + (release ?? "")
         let generation = pool.metadata.generation
         status.conditions.mark(
             ConditionType.draining, reason: ConditionReason.admitted, message: message, generation: generation, at: now)
         status.set(
-            ReadyState(progress: .reconciling, reason: reason, message: message),
-            generation: generation,
-            at: now)
-        let write = try await writer.save(status, of: pool)
-        if write == .written {
-            context.metrics.count(.admitted)
+            ReadyState(progress: .reconciling, reason: reason, message: message), generation: generation, at: now)
+        return status
+    }
+
+    private func save(_ status: GPUNodePoolStatus) async throws -> StatusWrite {
+        let write = try await writer.save(admitted: status, of: pool)
+        if write == .written, let message = status.conditions[ConditionType.draining]?.message {
             context.record(pool, [ResourceEvent(EventReason.admitted, message)])
         }
-        return write == .outdated ? .requeue : .after(.requeueDelay)
+        return write
     }
 
     /// The deletion as a change. The API server does not reveal who requested it.
@@ -91,14 +75,6 @@ extension PoolDeletion {
         )
         request.isRequesterUnknowable = true
         return request
-    }
-
-    private func gateResult(
-        _ request: ChangeRequest, earlier: GPUNodePoolStatus, evidence: ApprovalEvidence, now: Timestamp
-    ) -> GateResult {
-        GateResult(
-            ofEdit: request, in: admission.lock.assumed.gateContext(for: pool.metadata.uid, at: now),
-            evidence: evidence, stored: (earlier.plan, earlier.verdict, earlier.approvals))
     }
 
     private func explained(_ result: GateResult) -> GateResult {

@@ -10,7 +10,9 @@ import Providers
 /// provider gets the new size at the next reconcile.
 struct PoolLeases: Sendable {
     let context: ControllerContext
-    let admission: AdmissionService
+    let pipeline: AdmissionPipeline
+
+    private var admission: AdmissionService { pipeline.admission }
 
     /// Does what is due; nil if nothing is.
     func reconcile(_ pool: GPUNodePool, now: Timestamp) async throws -> Outcome? {
@@ -86,34 +88,37 @@ struct PoolLeases: Sendable {
                 let task = cached.value,
                 LeaseAdoption.activeLease(for: pool, by: task, at: now) != nil
             else { continue }
-            guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
-            let outcome = try await admission.lock.withLock { () -> (Outcome?, AssumedAdmissions.Entry?) in
-                try await adoptLease(of: cached.key, for: pool, now: now)
-            }
-            if let outcome { return outcome }
+            if let outcome = try await adoptLease(of: cached.key, for: pool, now: now) { return outcome }
         }
         return nil
     }
 
-    private func adoptLease(
-        of key: ObjectKey, for pool: GPUNodePool, now: Timestamp
-    ) async throws -> (Outcome?, AssumedAdmissions.Entry?) {
+    /// Nil if the lease does not begin now.
+    private func adoptLease(of key: ObjectKey, for pool: GPUNodePool, now: Timestamp) async throws -> Outcome? {
         // The cache may not show that the task was edited or deleted.
         guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)),
-            let task = decodedTask(json, key), let lease = LeaseAdoption.activeLease(for: pool, by: task, at: now),
-            // Otherwise the task shows that it is held.
-            admission.denialMessage(forLease: lease.replicas, of: task, on: pool, at: now) == nil
-        else { return (nil, nil) }
+            let task = decodedTask(json, key), let lease = LeaseAdoption.activeLease(for: pool, by: task, at: now)
+        else { return nil }
         var status = pool.status
         status.take(lease, at: now)
         let event = LeaseEvents.adopted(lease, status)
         status.report(event, on: pool, now: now)
-        let entry = AssumedAdmissions.Entry.pool(
-            pool.key, uid: pool.metadata.uid, version: pool.metadata.resourceVersion, status: status)
-        let written = try await admission.lock.writing(entry) { try await context.write(status, of: pool) }
-        guard written == .written else { return (.requeue, nil) }
-        context.record(pool, [event])
-        return (.waitForChange, entry)
+        let request = AdmissionRequest(
+            .lease, of: pool, change: admission.request(forLease: lease.replicas, of: task, on: pool),
+            basis: .admittedTask(task.status.changing, admission.agent(of: task)))
+        let outcome = try await pipeline.admit(request, at: now) { _ in
+            (status, .pool(pool.key, uid: pool.metadata.uid, version: pool.metadata.resourceVersion, status: status))
+        } save: { status in
+            try await context.write(status, of: pool)
+        }
+        switch outcome {
+        case .admitted(_, .written):
+            context.record(pool, [event])
+            return .waitForChange
+        case .admitted: return .requeue
+        // The task shows why it is held.
+        case .stopped: return nil
+        }
     }
 
     private func decodedTask(_ json: JSONValue, _ key: ObjectKey) -> AgentTask? {

@@ -5,7 +5,7 @@ import KubeCore
 /// What pools need to manage the objects of their providers.
 struct ProviderServices: Sendable {
     let context: ControllerContext
-    let admission: AdmissionService
+    let pipeline: AdmissionPipeline
     /// Nil in a preview, which reads no provider.
     let cache: ProviderCache?
     /// Nil where machines are not followed.
@@ -13,6 +13,8 @@ struct ProviderServices: Sendable {
     let driftBackoff: DriftBackoff
     /// How long a provider may take to make a node.
     let provisioningTimeout: Duration
+
+    var admission: AdmissionService { pipeline.admission }
 
     /// The strictest reaction to drift of all enforced policies that match the pool.
     func driftHandling(for pool: GPUNodePool) -> DriftHandling {

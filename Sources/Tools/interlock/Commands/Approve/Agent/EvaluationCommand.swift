@@ -10,10 +10,11 @@ struct EvaluationCommand: AsyncParsableCommand {
         abstract: "Sign the result of an evaluation of an agent's current configuration.",
         discussion: """
             A policy can require evaluations before the first session of a new revision. CI runs them, and signs the score. The \
-            signature is for this model, prompt, tools and indexes only.
+            signature is for this model, prompt, tools and indexes only. Read status.rollout.content before the \
+            evaluation and pass it as --digest, so that the score is not signed for a later edit.
 
               interlock agent evaluation checkout-assistant -n shop --suite safety --score 0.93 \\
-                  --principal ci --sign-with ci_key
+                  --digest "$content" --principal ci --sign-with ci_key
             """)
 
     @OptionGroup var agent: AgentArgument
@@ -23,6 +24,12 @@ struct EvaluationCommand: AsyncParsableCommand {
 
     @Option(help: ArgumentHelp("The score, as 0.93.", valueName: "number"))
     var score: String
+
+    @Option(
+        help: ArgumentHelp(
+            "The content that was evaluated, from status.rollout.content. Any other content is refused.",
+            valueName: "digest"))
+    var digest: String?
 
     @Option(help: ArgumentHelp("Your name (principal) in the policy's signers.", valueName: "principal"))
     var principal: String
@@ -37,13 +44,29 @@ struct EvaluationCommand: AsyncParsableCommand {
         guard let number = FixedDecimal(parsing: score) else {
             throw CommandExit.error("\"\(printable(score))\" is no score; write it as 0.93")
         }
+        if let digest, digest.trimmingPrefix("sha256:").count < 12 {
+            throw CommandExit.error("--digest needs at least 12 digits of status.rollout.content")
+        }
         let program = try SigningProgram(environment: ConnectionOptions.environment)
         try await connection.withObject(agent.address) { session, _ in
-            let result = try await session.sign(
-                SignedEvaluation(revision: "", suite: suite, score: number, principal: principal), of: agent.name,
+            let (result, isReleased) = try await session.sign(
+                SignedEvaluation(revision: digest ?? "", suite: suite, score: number, principal: principal),
+                of: agent.name,
                 with: key, program)
             Terminal.standardOutput(environment: ConnectionOptions.environment)
                 .line("Signed: \(printable(suite)) \(number) for \(result.revision)")
+            if digest == nil {
+                Terminal.writeError(
+                    "interlock: warning: without --digest, the score is signed for the current content, which may not be what was evaluated"
+                )
+            }
+            if isReleased {
+                Terminal.writeError(
+                    """
+                    interlock: warning: this content is released already, so the score has no effect on it; to take it back, run \
+                    \(Invocation.command("rollback agentconfig/\(printable(agent.name))"))
+                    """)
+            }
         }
     }
 }

@@ -134,6 +134,6 @@ struct EvaluationScenarioTests {
         }
     }
 
-    private static let publicKey =
+    static let publicKey =
         "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHg3zSAzIvlo8gkW3IwmEQVKCGAPUKXnzzUYV8o6YQ3P"
 }

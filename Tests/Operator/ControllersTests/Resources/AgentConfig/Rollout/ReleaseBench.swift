@@ -16,6 +16,8 @@ final class ReleaseBench: ReleaseFacts {
     var results: [String: [String: Bool]] = [:]
     /// By prompt; 0 without an entry.
     var errors: [String: Double] = [:]
+    /// The prompts for which Prometheus has no series.
+    var withoutData: Set<String> = []
     private(set) var maps: [String: AgentConfigSpec] = [:]
     private(set) var pointer = AgentPointer([:])
     /// The results and values that decisions have asked for, with their prompts.
@@ -134,6 +136,7 @@ final class ReleaseBench: ReleaseFacts {
 
     func value(of metric: RolloutMetric, for revision: String) -> MeasuredValue {
         let prompt = (maps[revision] ?? agent.spec).text
+        if withoutData.contains(prompt) { return .unknown("no series") }
         seenErrors.append((prompt, errors[prompt] ?? 0))
         return .known(errors[prompt] ?? 0)
     }

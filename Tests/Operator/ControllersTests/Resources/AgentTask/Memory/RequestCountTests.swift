@@ -19,6 +19,8 @@ struct RequestCountTests {
     /// The controller's requests in words, without those that it sends whether or not there is a task.
     private final class Requests: Sendable {
         private let sent = Mutex<[String]>([])
+        /// A controller that starts looks once for the field managers of earlier tasks.
+        private let atStart = Mutex<Set<String>>(["list GPUNodePool", "list AgentConfig"])
 
         /// Returns those since the last call.
         func take() -> [String] { sent.withLock { exchange(&$0, with: []) } }
@@ -27,7 +29,9 @@ struct RequestCountTests {
             to base: any ClusterClient, _ hook: @escaping FaultyAccess.Hook = { _, _ in }
         ) -> FaultyAccess {
             FaultyAccess(base) { [self] moment, call in
-                if moment == .before, let words = Self.words(for: call) { sent.withLock { $0.append(words) } }
+                if moment == .before, let words = Self.words(for: call), atStart.withLock({ $0.remove(words) }) == nil {
+                    sent.withLock { $0.append(words) }
+                }
                 try await hook(moment, call)
             }
         }

@@ -154,6 +154,33 @@ struct ObjectScenarioTests {
         }
     }
 
+    @Test("an approval of a new image survives an autoscaler that moves the replicas")
+    func approvalBesideAutoscaler() async throws {
+        try await ObjectScenario.run { objects in
+            try await objects.open(Self.deployments) { $0.approvals = [.make(quorum: 1, when: "true")] }
+            try await objects.addDeployment("web", replicas: 2)
+            let target: JSONValue = ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"]
+            try await objects.write(
+                .horizontalPodAutoscaler, "web",
+                ["spec": ["minReplicas": 2, "maxReplicas": 4, "scaleTargetRef": target]])
+            let key = try await objects.scenario.submit([
+                ObjectScenario.change(
+                    Self.deployments, "web",
+                    ["template": ["spec": ["containers": [["name": "web", "image": "web:2"]]]]])
+            ])
+            let plan = try #require(try await objects.cluster.expectPhase(.awaitingApproval, of: key).status.plan)
+            let web = objects.reference(ObjectScenario.deployment, "web")
+            _ = try await objects.cluster.access.merge(web, ["spec": ["replicas": 3]], into: .object)
+            try await objects.scenario.approve(key, by: "alice", digest: plan.digest)
+            let changed = try await objects.cluster.expectObject(
+                ObjectScenario.deployment, web.key, to: "have the image"
+            ) {
+                $0?[path: "spec", "template", "spec", "containers"]?.arrayValue?.first?["image"] == "web:2"
+            }
+            #expect(changed?[path: "spec", "replicas"] == 3)
+        }
+    }
+
     @Test("one task at a time holds an object")
     func oneAtATime() async throws {
         try await ObjectScenario.run { objects in

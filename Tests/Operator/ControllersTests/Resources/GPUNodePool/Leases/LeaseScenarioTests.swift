@@ -190,6 +190,23 @@ struct LeaseScenarioTests {
         }
     }
 
+    @Test("leases that follow each other for longer than maxLease need a person, whose approval starts the count again")
+    func renewed() async throws {
+        try await LeaseScenario.run { leases in
+            try await leases.scenario.policy {
+                $0.bounds = PolicyBounds()
+                $0.bounds?.maxLease = .minutes(4)
+            }
+            try await leases.cluster.expectPhase(.succeeded, of: leases.lease(3, for: .minutes(3), as: "first"))
+            try await leases.clock.advance(by: .seconds(100))
+            let second = try await leases.lease(3, for: .minutes(3), as: "second")
+            let plan = try await leases.cluster.expectPhase(.awaitingApproval, of: second).status.plan
+            try await leases.scenario.approve(second, by: "alice", digest: try #require(plan?.digest))
+            try await leases.cluster.expectPhase(.succeeded, of: second)
+            try await leases.cluster.expectPhase(.succeeded, of: leases.lease(3, for: .minutes(3), as: "third"))
+        }
+    }
+
     @Test("a lease longer than maxLease is denied, and its length limits the worst-case cost")
     func bounded() async throws {
         try await LeaseScenario.run { leases in

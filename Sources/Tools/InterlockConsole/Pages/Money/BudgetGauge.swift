@@ -5,7 +5,7 @@ import InterlockClient
 import KubeCore
 
 /// How much of one limit of a budget is used.
-struct BudgetUse: Sendable {
+struct BudgetGauge: Sendable {
     let policy: String
     let enforcement: Enforcement
     let window: BudgetWindow.Kind
@@ -24,7 +24,8 @@ struct BudgetUse: Sendable {
     var ledger: SpendLedger?
 
     /// The limits of a policy in a month. Days and hours have a use only in the present month.
-    static func all(of policy: GuardPolicy, in month: CostMonth, ledgers: [SpendLedger], now: Timestamp) -> [BudgetUse]
+    static func all(of policy: GuardPolicy, in month: CostMonth, ledgers: [SpendLedger], now: Timestamp)
+        -> [BudgetGauge]
     {
         guard let budget = policy.spec.budget else { return [] }
         let ledger = ledgers.first {
@@ -32,9 +33,9 @@ struct BudgetUse: Sendable {
                 && ($0.spec.timeZone ?? "UTC") == (budget.timeZone ?? "UTC") && CostMonth(of: $0.spec) == month
         }
         let isPresent = ledger?.spec.end.map { now < $0 } ?? (month == CostMonth(at: now))
-        func use(_ window: BudgetWindow.Kind, _ limit: Money?) -> BudgetUse? {
+        func use(_ window: BudgetWindow.Kind, _ limit: Money?) -> BudgetGauge? {
             limit.map {
-                BudgetUse(
+                BudgetGauge(
                     policy: policy.metadata.name, enforcement: policy.spec.enforcement, window: window,
                     currency: budget.currency, limit: $0, alerts: budget.alertAt, per: budget.per, ledger: ledger)
             }

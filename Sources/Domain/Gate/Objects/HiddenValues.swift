@@ -1,0 +1,114 @@
+import InterlockAPI
+import JSON
+
+/// The values of a target that a task must not show.
+///
+/// The controller reads a target with its own permissions, and more users can read the task than the target. They may see
+/// the `OpenFields`, and what the task itself contains.
+package struct HiddenValues: Sendable {
+    package static let placeholder = "(hidden)"
+    /// Shorter texts occur in messages by chance.
+    private static let shortestText: Int = 4
+
+    private let kind: TargetKind
+    /// The values in the task.
+    private let requested: Set<JSONValue>
+    /// The values of the target outside of open fields.
+    private let closed: [JSONValue]
+
+    /// - Parameters:
+    ///   - content: the spec or data of the target.
+    ///   - requested: what the task sets.
+    package init(in content: JSONValue?, of kind: TargetKind, requested: JSONValue?) {
+        self.kind = kind
+        self.requested = Set(Self.leaves(of: requested ?? .null).map(\.value))
+        closed =
+            kind.isOwn
+            ? [] : Self.leaves(of: content ?? .null).filter { !OpenFields.contain($0.path, of: kind) }.map(\.value)
+    }
+
+    init(of change: TargetChange, in request: ChangeRequest) {
+        self.init(
+            in: change.kind == .cloudResource ? nil : change.before, of: change.kind,
+            requested: FieldSummary.requestedContent(of: change.name, in: request.task?["spec"]))
+    }
+
+    package var isEmpty: Bool { closed.isEmpty }
+
+    /// A message without the hidden texts. Rules and the API server can quote them.
+    package func redacting(_ message: String) -> String {
+        let known = requested.compactMap(\.stringValue)
+        // What the task contains stays. Otherwise a requester could test guesses by looking for the placeholder.
+        let texts = closed.compactMap(\.stringValue).flatMap {
+            [$0] + $0.split(whereSeparator: \.isNewline).map(String.init)
+        }
+        .filter { text in text.utf8.count >= Self.shortestText && !known.contains { $0.contains(text) } }
+        return texts.sorted { $0.utf8.count > $1.utf8.count }.reduce(message) {
+            $0.replacing($1, with: Self.placeholder)
+        }
+    }
+
+    /// A field of the plan, with placeholders for hidden values.
+    ///
+    /// - Parameter whole: the same field, with nothing shortened.
+    func hiding(_ listed: FieldDifference, whole: FieldDifference) -> FieldDifference {
+        var field = listed
+        let path = OpenFields.steps(of: listed.path)
+        if let from = whole.from,
+            Self.leaves(of: from, at: path).contains(where: { !OpenFields.contain($0.path, of: kind) })
+        {
+            field.from = .string(Self.placeholder)
+            field.fromDigest = nil
+            field.isFromHidden = true
+        }
+        if let to = whole.to, hides(new: to, at: path) {
+            field.to = .string(Self.placeholder)
+            field.toDigest = nil
+            field.isToHidden = true
+        }
+        return field
+    }
+
+    /// Approvers must see what is written, including the defaults of the API server. So a new value is hidden only if it
+    /// does not come from the task, and a webhook has put it where secrets are, or it has moved within a list.
+    func hides(new value: JSONValue, at path: [String]) -> Bool {
+        Self.leaves(of: value, at: path).contains { path, value in
+            guard !requested.contains(value), !OpenFields.contain(path, of: kind) else { return false }
+            return kind == .configMap || path.contains("env") || path.first == "values"
+                || (path.contains { Int($0) != nil } && value.stringValue != nil && closed.contains(value))
+        }
+    }
+
+    private static func leaves(of value: JSONValue, at path: [String] = []) -> [(path: [String], value: JSONValue)] {
+        switch value {
+        case .object(let members): members.flatMap { leaves(of: $0.value, at: path + [$0.key]) }
+        case .array(let elements): elements.flatMap { leaves(of: $0, at: path + ["*"]) }
+        case .null: []
+        case .bool, .integer, .double, .string: [(path, value)]
+        }
+    }
+}
+
+extension PlanStatus {
+    /// Replaces the values that a task must not show. The digests stay, so a reader of the target can check what it has.
+    package mutating func hideValues(of request: ChangeRequest) {
+        for (index, change) in zip(changes.indices, request.changes) where changes[index].hasForeignTarget {
+            let hidden = HiddenValues(of: change, in: request)
+            var planned = changes[index]
+            let listed = planned.differences.count - (planned.omitted == nil ? 0 : 1)
+            for (place, whole) in zip(0..<listed, DecodedChange(change).differences) {
+                planned.differences[place] = hidden.hiding(planned.differences[place], whole: whole)
+            }
+            var remainder = planned.remainder ?? ChangeRemainder()
+            let further = remainder.differences.count
+            remainder.differences.removeAll { field in
+                field.to.map { hidden.hides(new: $0, at: OpenFields.steps(of: field.path)) } == true
+                    && !field.path.hasSuffix("/[order]")
+            }
+            let isAnyHidden = planned.differences.contains { $0.isToHidden == true }
+            remainder.missing = max(remainder.missing + further - remainder.differences.count, isAnyHidden ? 1 : 0)
+            if remainder != ChangeRemainder() { planned.remainder = remainder }
+            changes[index] = planned
+        }
+    }
+}

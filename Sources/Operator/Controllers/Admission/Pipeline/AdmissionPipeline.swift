@@ -1,0 +1,134 @@
+import Gate
+import InterlockAPI
+import KubeCore
+import KubeRuntime
+
+/// The only code that admits a change. Every subject takes the same steps in the same order.
+struct AdmissionPipeline: Sendable {
+    let admission: AdmissionService
+    let ledgers: Ledgers
+
+    var context: ControllerContext { admission.context }
+    var autonomy: AgentAutonomy { AgentAutonomy(context: context, lock: admission.lock) }
+
+    /// The status that stores an admission, and what the admission adds to limits and budgets.
+    typealias Record<Stored> = (status: Stored, entry: AssumedAdmissions.Entry?)
+
+    /// Admits a request, or says why not. Throws `ControllerError` if something was read too early.
+    ///
+    /// - Parameters:
+    ///   - record: is called under the lock with the deciding result, which is nil for a step of an admitted task.
+    ///   - save: writes the status, with the version of the object that the request was made from.
+    func admit<Stored: Sendable>(
+        _ request: AdmissionRequest, at now: Timestamp, record: (GateResult?) throws -> Record<Stored>,
+        save: (Stored) async throws -> StatusWrite
+    ) async throws -> AdmissionOutcome<Stored> {
+        guard context.role.contains(.admitting) else {
+            throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
+        }
+        // 1. Most requests wait for a person or are denied, and need neither the lock nor the API server.
+        let first: GateResult?
+        switch judge(request, isStored: true, at: now) {
+        case .success(let result): first = result
+        case .failure(let stop):
+            recordJudgement(stop.result, of: request, at: now)
+            return stopped(stop, request, at: now)
+        }
+        // 2. What policies require to be on record.
+        recordJudgement(first, of: request, at: now)
+        if let first, let message = await missingRecord(for: request, first.assessment) {
+            return .stopped(.held(message, until: nil, first))
+        }
+        // 3. The caches must not lag behind the API server where that could let the request through.
+        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
+        try await request.newPlan?.confirmEvidence()
+        // 4. Another change may have been admitted since step 1, so only the decision under the lock counts.
+        let (decided, write) = try await admission.lock.admitting {
+            try await decideAndReserve(request, after: first, at: now, record)
+        } then: { decided in
+            try await save(try decided.get().status)
+        }
+        switch decided {
+        case .failure(let stop): return stopped(stop, request, at: now)
+        case .success(let (status, result)):
+            if write == .written { recordDenials(result, of: request, at: now) }
+            return .admitted(status, write ?? .outdated)
+        }
+    }
+
+    /// What `admit` would decide, without the lock and without any write.
+    ///
+    /// - Returns: the gate's result, and what would hold the request although the gate admits it.
+    func preview(_ request: AdmissionRequest, at now: Timestamp) -> Result<GateResult?, AdmissionStop> {
+        judge(request, isStored: false, at: now).flatMap { result in
+            guard let result, let task = request.newPlan?.task,
+                let hold = autonomy.foreseenHold(of: task, under: result.assessment.autonomy, at: now)
+            else { return .success(result) }
+            return .failure(.held(hold.message, until: hold.until, result))
+        }
+    }
+
+    private typealias Decided<Stored> = Result<(status: Stored, result: GateResult?), AdmissionStop>
+
+    private func decideAndReserve<Stored: Sendable>(
+        _ request: AdmissionRequest, after first: GateResult?, at now: Timestamp,
+        _ record: (GateResult?) throws -> Record<Stored>
+    ) async throws -> AdmissionLock.Decision<Decided<Stored>> {
+        // The ledgers are opened before the decision, so that a reservation fails if they have changed since. A step of an
+        // admitted task reserves nothing new.
+        let plan = request.newPlan
+        if let plan, let task = plan.task { try requireSoleUse(of: plan.targets, by: task) }
+        let budgets = plan == nil ? [] : try await ledgers.openLedgers(for: request.change, at: now)
+        let workloads = plan == nil ? nil : try ledgers.workloadLedger(for: request.change)
+        let result: GateResult?
+        switch judge(request, isStored: true, reusing: (first?.assessment.plan, first?.assessment.verdict), at: now) {
+        case .success(let passed): result = passed
+        case .failure(let stop): return .stop(.failure(stop))
+        }
+        let (status, entry) = try record(result)
+        guard let plan, let assessment = result?.assessment else { return .admit(.success((status, result)), entry) }
+        if workloads == nil { try await ledgers.createWorkloadLedger(ifNeededBy: request.change, at: now) }
+        if let task = plan.task, let hold = try await autonomy.begin(task, under: assessment.autonomy, at: now) {
+            return .stop(.failure(.held(hold.message, until: hold.until, result)))
+        }
+        try await ledgers.reserve(assessment.plan.digest, for: request.holder, in: budgets, at: now)
+        if let workloads {
+            try await ledgers.count(
+                request.change, isApproved: assessment.verdict.decision == .requireApproval, jobs: plan.jobs,
+                in: workloads, at: now)
+        }
+        return .admit(.success((status, result)), entry)
+    }
+
+    /// Throws if another task for one of the targets was admitted after the plan was made.
+    private func requireSoleUse(of targets: [ChangeTarget], by task: AgentTask) throws {
+        for target in targets where !target.kind.isOwn {
+            guard admission.lock.assumed.task(changing: target, besides: task) == nil else {
+                throw ControllerError.outdatedRead("\(target.kind.name) \(target.name)")
+            }
+        }
+    }
+
+    private func missingRecord(for request: AdmissionRequest, _ assessment: Assessment) async -> String? {
+        if let task = request.newPlan?.task, let message = context.missingTelemetry(of: task) { return message }
+        return await context.missingEvidence(for: assessment)
+    }
+
+    private func stopped<Stored>(
+        _ stop: AdmissionStop, _ request: AdmissionRequest, at now: Timestamp
+    ) -> AdmissionOutcome<Stored> {
+        if case .refused(let result) = stop { recordDenials(result, of: request, at: now) }
+        return .stopped(stop)
+    }
+
+    private func recordJudgement(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {
+        guard let result else { return }
+        context.recordJudgement(
+            request.change, result: result, of: request.holder.kind, metadata: request.metadata, at: now)
+    }
+
+    private func recordDenials(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {
+        guard let result else { return }
+        admission.recordDenials(result.assessment, of: request.holder.kind, request.metadata, at: now)
+    }
+}

@@ -1,0 +1,91 @@
+import Gate
+import InterlockAPI
+import KubeCore
+import KubeRuntime
+
+/// The kinds of things that are admitted.
+enum AdmissionSubject: String, Sendable, CaseIterable {
+    case task
+    /// A direct edit of a pool or an agent.
+    case edit
+    /// The direct deletion of a pool.
+    case deletion
+    /// The start of an admitted task's lease on its pool.
+    case lease
+    /// The earlier spec that a rollback has written to a pool or an agent.
+    case rollback
+}
+
+/// What a reconciler asks `AdmissionPipeline` to admit.
+struct AdmissionRequest: Sendable {
+    /// A plan that has not been admitted before, with the approvals on its object.
+    struct NewPlan: Sendable {
+        var evidence: ApprovalEvidence
+        /// What the status of the object says about the last decision.
+        var stored: GateResult.Stored
+        /// Has the API server confirm the admission policies that prove the requester and the approvers.
+        var confirmEvidence: @Sendable () async throws -> Void = {}
+        /// The task with the status of the run that would begin; nil for other subjects.
+        var task: AgentTask?
+        /// The targets of the task, including the Jobs of its checks.
+        var targets: [ChangeTarget] = []
+        /// The names of the task's Jobs, by their changes.
+        var jobs: [String: String] = [:]
+    }
+
+    enum Basis: Sendable {
+        case newPlan(NewPlan)
+        /// A step of a task whose plan is admitted. Its approvals still count, and its evidence is on record.
+        case admittedTask(WritePurpose, AgentEligibility)
+    }
+
+    let subject: AdmissionSubject
+    /// The object whose status stores the admission.
+    let holder: ReservationHolder
+    let metadata: ObjectMeta
+    let change: ChangeRequest
+    let basis: Basis
+
+    init(_ subject: AdmissionSubject, of resource: some CustomResource, change: ChangeRequest, basis: Basis) {
+        self.subject = subject
+        holder = ReservationHolder(resource)
+        metadata = resource.metadata
+        self.change = change
+        self.basis = basis
+    }
+
+    var newPlan: NewPlan? {
+        if case .newPlan(let plan) = basis { plan } else { nil }
+    }
+}
+
+/// Why a request is not admitted now.
+enum AdmissionStop: Error {
+    /// The controller cannot decide yet, for example because a cache or a ledger is not up to date.
+    case undecided(String)
+    /// The plan is denied, or waits for approval.
+    case refused(GateResult)
+    /// Something that passes holds the request. `until` is nil if its end is unknown.
+    case held(String, until: Timestamp?, GateResult?)
+
+    var result: GateResult? {
+        switch self {
+        case .undecided: nil
+        case .refused(let result): result
+        case .held(_, _, let result): result
+        }
+    }
+
+    var message: String {
+        switch self {
+        case .undecided(let message), .held(let message, _, _): message
+        case .refused(let result): result.denialMessage
+        }
+    }
+}
+
+enum AdmissionOutcome<Stored: Sendable>: Sendable {
+    /// With the status that admits, and what became of its write.
+    case admitted(Stored, StatusWrite)
+    case stopped(AdmissionStop)
+}

@@ -1,0 +1,42 @@
+import JSON
+import KubeCore
+import Logging
+import Providers
+
+/// Keeps the managed fields of a target from growing with the number of tasks. It changes no value.
+struct FieldManagerCleanup: Sendable {
+    let context: ControllerContext
+    let client: any ClusterClient
+
+    /// The controller of the target writes its status at the same time.
+    private static let attempts: Int = 5
+
+    /// A failure is only logged, because the next task on the target cleans up, too.
+    ///
+    /// - Parameters:
+    ///   - object: the target as the API server has it.
+    ///   - task: the task that has just written the target; nil if none has.
+    func clean(_ object: JSONValue, at reference: ResourceReference, writtenBy task: ObjectKey?) async {
+        let besides = task ?? ObjectKey(namespace: reference.key.namespace, name: "")
+        var latest: JSONValue? = object
+        do {
+            for _ in 0..<Self.attempts {
+                let cleaned = TakenFields.cleaned(
+                    latest?[path: "metadata", "managedFields"], writer: task.map(TaskFieldManager.name)
+                ) { context.cluster.isActive(manager: $0, besides: besides) }
+                guard let cleaned, let version = latest?[path: "metadata", "resourceVersion"] else { return }
+                do {
+                    let patch: JSONValue = ["metadata": ["resourceVersion": version, "managedFields": cleaned]]
+                    _ = try await client.merge(reference, patch, into: .object)
+                    return
+                } catch let answer as Status where answer.hasCode(.conflict) {
+                    latest = try await client.get(reference)
+                }
+            }
+        } catch {
+            context.logger.warning(
+                "the field managers of tasks could not be merged",
+                metadata: ["target": "\(reference.kind.kind) \(reference.key)", "error": "\(error)"])
+        }
+    }
+}

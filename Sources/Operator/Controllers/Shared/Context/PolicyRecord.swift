@@ -1,0 +1,35 @@
+import Gate
+import JSON
+import KubeCore
+import Providers
+
+/// A ConfigMap with the names of the enforced policies. It tells a new process which policies were deleted while no
+/// controller was running.
+enum PolicyRecord {
+    static let name = "interlock-policies"
+
+    static func reference(in cluster: ClusterCache) -> ResourceReference {
+        ResourceReference(kind: .configMap, key: ObjectKey(namespace: cluster.signerFilesNow.namespace, name: name))
+    }
+
+    static func names(in record: JSONValue?) -> [String] {
+        (record?[path: "data", "enforced"]?.stringValue ?? "").split(separator: "\n").map(String.init)
+    }
+
+    static func manifest(with names: [String], in namespace: String) -> JSONValue {
+        [
+            "apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": ["name": .string(name), "namespace": .string(namespace)],
+            "data": ["enforced": .string(names.joined(separator: "\n"))],
+        ]
+    }
+}
+
+extension ControllerContext {
+    /// Reads the record once in each process.
+    func restoreDeletedPolicies() async throws {
+        guard cluster.deletedPolicies.needsRecord else { return }
+        let record = try await client.get(PolicyRecord.reference(in: cluster))
+        cluster.deletedPolicies.restore(PolicyRecord.names(in: record), beside: cluster.policySetNow)
+    }
+}
