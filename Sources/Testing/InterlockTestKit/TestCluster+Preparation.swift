@@ -35,6 +35,14 @@ extension TestCluster {
                     ResourceReference(kind: kind, key: metadata.key), uid: metadata.uid, resourceVersion: nil)
             }
         }
+        // Otherwise the next controller would hold every change until the deletion of the policies has settled.
+        for record in try await client.listAll(
+            .configMap, options: ListOptions(fieldSelector: "metadata.name=interlock-policies")
+        ).objects {
+            let metadata = try ObjectMeta(json: record["metadata"] ?? [:])
+            try await access.delete(
+                ResourceReference(kind: .configMap, key: metadata.key), uid: metadata.uid, resourceVersion: nil)
+        }
     }
 
     /// Closes a ledger, like the controller at the end of its month. Only closed ledgers can be deleted.

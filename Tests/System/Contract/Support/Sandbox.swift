@@ -147,6 +147,12 @@ struct Sandbox: Sendable {
                 }
             }
         }
+        // The controller of the next test would hold every change until the deletion of the policies has settled.
+        do throws(APIError) {
+            try await server.controller.delete(.configMap, namespace: "interlock-system", name: "interlock-policies")
+        } catch {
+            guard error.isNotFound else { throw error }
+        }
         // The controller of the next test would take up a remaining pool, set its finalizer again, and create its nodes.
         try await eventually("the pools to go with their namespace") { try await pools().isEmpty }
     }
