@@ -109,7 +109,7 @@ struct PlannedDifferenceTests {
         let planned = try Self.plan(.configMap, ["p": .string(Self.long)], content, asking: content)
         let difference = Self.read(planned, task: content, before: ["p": .string(Self.long + "later")])
         #expect(!difference.isVerified && !difference.shown.contains("later"))
-        #expect(difference.gap?.contains("has changed since the plan") == true)
+        #expect(difference.gap?.contains("has changed since this plan") == true)
     }
 
     @Test("fields beyond the limit come from the task, and what the server adds from the status")
