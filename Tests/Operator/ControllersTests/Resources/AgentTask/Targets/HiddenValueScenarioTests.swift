@@ -1,4 +1,4 @@
-import ClusterAccess
+import Controllers
 import Gate
 import InterlockAPI
 import InterlockTestKit
