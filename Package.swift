@@ -124,8 +124,8 @@ let package = Package(
         Layer.domain.library(
             "Gate",
             [
-                "CEL", "Cryptography", "InterlockAPI", "JSON", "KubeCEL", "KubeCore", "SSHSignature", "Text",
-                "TimeZones", hashTree,
+                "CDataFiles", "CEL", "Cryptography", "InterlockAPI", "JSON", "KubeCEL", "KubeCore", "Machines",
+                "SSHSignature", "Text", "TimeZones", "YAML", hashTree,
             ]),
         Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
         Layer.domain.library("Differences", ["Gate", "InterlockAPI", "JSON", "Text", "YAML"], settings: quickly),
@@ -296,7 +296,10 @@ let package = Package(
             ["Cryptography", "Evidence", "JSON", "KubeCore", "Programs", "RepositoryRoot", "Seeds", "SSHSignature"]),
         Layer.domain.tests(
             "GateTests",
-            ["Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "Seeds", "SSHSignature", "Text", "TimeZones"]),
+            [
+                "Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "SSHSignature",
+                "Text", "TimeZones", "YAML",
+            ], exclude: ["Workloads/Kinds"]),
         Layer.domain.tests(
             "InterlockAPITests", ["InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "YAML"]),
         Layer.domain.tests("SummariesTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries", "YAML"]),

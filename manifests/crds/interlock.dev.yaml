@@ -327,8 +327,8 @@ spec:
                     message: operation Delete takes no spec and no data
                   - rule: "self.target.kind == 'ConfigMap' ? !has(self.spec) : !has(self.data)"
                     message: a ConfigMap takes data, and every other kind takes spec
-                  - rule: (self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete')
-                    message: operation Run is for Jobs, and a Job cannot be applied
+                  - rule: (self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete' && (!has(self.target.apiVersion) || self.target.apiVersion.startsWith('batch/')))
+                    message: operation Run is for Jobs of batch/v1, and such a Job cannot be applied
                   - rule: "!has(self.pool) || self.operation == 'Run'"
                     message: pool is only for operation Run
                   - rule: '!has(self.dependsOn) || !(self.name in self.dependsOn)'
@@ -723,6 +723,9 @@ spec:
                     - hourlyBefore
                     - hourlyAfter
                     - hourlyDelta
+                  unknownCost:
+                    description: Why the cost is unknown. A plan with neither this field nor cost adds no cost for GPUs.
+                    type: string
                   changes:
                     description: Changes, in order.
                     type: array
@@ -1182,6 +1185,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -1233,6 +1237,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -2296,7 +2301,7 @@ spec:
                         x-kubernetes-list-type: set
                         maxItems: 256
                   kinds:
-                    description: "Kinds of the target, such as GPUNodePool, ConfigMap or Deployment.apps. If empty, all kinds. Tasks can change a kind that is not Interlock's own only if a policy names it here. Maximum: 16 entries."
+                    description: "Kinds of the target, such as GPUNodePool, ConfigMap or Deployment.apps. If empty, all kinds. Tasks can change a kind that is not Interlock's own only if a policy names it here. Maximum: 64 entries."
                     type: array
                     items:
                       type: string
@@ -2305,7 +2310,7 @@ spec:
                       - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
                         message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
                     x-kubernetes-list-type: set
-                    maxItems: 16
+                    maxItems: 64
                   operations:
                     description: 'Operations of the change. If empty, all operations. Maximum: 4 entries.'
                     type: array
@@ -2919,14 +2924,20 @@ spec:
                     x-kubernetes-list-type: set
                     maxItems: 16
                   per:
-                    description: 'Scope of the amounts. With Policy, they apply to the total of all matching objects; otherwise to each namespace, agent or task. Default: Policy.'
+                    description: 'Scope of the amounts. With Policy, they apply to the total of all matching objects; otherwise to each team, namespace, agent or task. Default: Policy.'
                     type: string
                     enum:
                     - Policy
+                    - Team
                     - Namespace
                     - Agent
                     - Task
                     default: Policy
+                  teamLabel:
+                    description: 'For per Team: the label of namespaces that names their team. Namespaces without it share one amount. Default: team. Maximum: 317 characters.'
+                    type: string
+                    minLength: 1
+                    maxLength: 317
                   onExhausted:
                     description: 'Reaction to a daily or monthly budget that is used up. Block stops changes that add cost. ScaleToFloor also scales the matching pools down to their floor. Default: Block.'
                     type: string
@@ -2945,6 +2956,8 @@ spec:
                 x-kubernetes-validations:
                 - rule: has(self.maxHourly) || has(self.maxDaily) || has(self.maxMonthly) || has(self.maxPerTask)
                   message: 'set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask'
+                - rule: "!has(self.teamLabel) || self.per == 'Team'"
+                  message: 'teamLabel is only for per: Team'
               nodePools:
                 description: 'Existing NodePools, each with the one pool that may govern it. They apply whatever the policy matches and enforces. Maximum: 256 entries.'
                 type: array
@@ -2968,6 +2981,211 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              workloadKinds:
+                description: 'Definitions of the pods that objects of other kinds run. They apply to all policies, and replace built-in definitions. Maximum: 64 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    kind:
+                      description: Kind with its API group, such as RayCluster.ray.io.
+                      type: string
+                      maxLength: 317
+                    version:
+                      description: API version in which Interlock lists existing objects, such as v1. podSets need it.
+                      type: string
+                      maxLength: 63
+                      pattern: ^[a-z][a-z0-9]*$
+                    creates:
+                      description: 'Kinds that own its pods on its behalf, such as ReplicaSet.apps. What they own is not counted a second time. Maximum: 16 entries.'
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 317
+                      maxItems: 16
+                      x-kubernetes-list-type: set
+                    references:
+                      description: "CEL expression for a list of maps with apiVersion, kind and name. The other expressions read these objects as references['Kind/name']. Maximum: 8192 characters."
+                      type: string
+                      minLength: 1
+                      maxLength: 8192
+                    variables:
+                      description: 'Named expressions. Each can use those before it. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            description: Name of the variable. Expressions use it as variables.<name>.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            pattern: ^[A-Za-z_][A-Za-z0-9_]*$
+                          expression:
+                            description: 'CEL expression for the value. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                        required:
+                        - name
+                        - expression
+                      maxItems: 32
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                      - name
+                    replicas:
+                      description: "CEL expression for the number of copies of all pod sets. An autoscaler's range replaces it. Default: one copy, and an autoscaler makes the number unknown. Maximum: 8192 characters."
+                      type: string
+                      minLength: 1
+                      maxLength: 8192
+                    podSets:
+                      description: 'Groups of identical pods. Without any, the kind runs no pods and costs nothing. Maximum: 16 entries.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            description: 'Name of the pod set. Maximum: 63 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                          forEach:
+                            description: 'CEL expression for a list. The pod set exists once for each element, which its expressions read as item. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          pod:
+                            description: 'CEL expression for a PodSpec, or for a list of partial PodSpecs that are merged in order. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          minCount:
+                            description: 'CEL expression for the minimum number of pods. Default: maxCount. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          maxCount:
+                            description: 'CEL expression for the maximum number of pods. Default: 1. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          currentCount:
+                            description: 'CEL expression for the number of pods that run now, which counts as spent. Default: maxCount. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          unlimited:
+                            description: 'Conditions under which the number of pods has no maximum. Maximum: 8 entries.'
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                when:
+                                  description: 'CEL expression that is true if the condition applies. Maximum: 8192 characters.'
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 8192
+                                message:
+                                  description: 'Explanation for people. Maximum: 1024 characters.'
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 1024
+                                messageExpression:
+                                  description: 'CEL expression for the explanation, instead of message. Maximum: 8192 characters.'
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 8192
+                              required:
+                              - when
+                            maxItems: 8
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - name
+                        - pod
+                      maxItems: 16
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                      - name
+                    unknown:
+                      description: 'Conditions under which the pods of an object are unknown. Maximum: 16 entries.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          when:
+                            description: 'CEL expression that is true if the condition applies. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          message:
+                            description: 'Explanation for people. Maximum: 1024 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 1024
+                          messageExpression:
+                            description: 'CEL expression for the explanation, instead of message. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                        required:
+                        - when
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                    suspended:
+                      description: 'CEL expression that is true if the object is stopped and runs no pods. Maximum: 8192 characters.'
+                      type: string
+                      minLength: 1
+                      maxLength: 8192
+                    finished:
+                      description: 'CEL expression that is true if the object has ended. Maximum: 8192 characters.'
+                      type: string
+                      minLength: 1
+                      maxLength: 8192
+                    deadline:
+                      description: 'CEL expression for the seconds after which all pods are stopped, or 0. Maximum: 8192 characters.'
+                      type: string
+                      minLength: 1
+                      maxLength: 8192
+                    notReady:
+                      description: 'Conditions under which a task still waits for the object. Default: the conditions Ready, Reconciling and Stalled decide. Maximum: 16 entries.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          when:
+                            description: 'CEL expression that is true if the condition applies. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                          message:
+                            description: 'Explanation for people. Maximum: 1024 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 1024
+                          messageExpression:
+                            description: 'CEL expression for the explanation, instead of message. Maximum: 8192 characters.'
+                            type: string
+                            minLength: 1
+                            maxLength: 8192
+                        required:
+                        - when
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                    scaleFields:
+                      description: 'Fields that only set a number of pods, such as /spec/workers/*/replicas. A small change of them needs no approval. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                        pattern: ^/spec(/[^/ ]+)+$
+                      maxItems: 32
+                      x-kubernetes-list-type: set
+                  required:
+                  - kind
+                maxItems: 64
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - kind
               idleness:
                 description: When the GPUs of a pool are idle, and when an idle pool scales down.
                 type: object
@@ -5893,6 +6111,9 @@ spec:
                     - hourlyBefore
                     - hourlyAfter
                     - hourlyDelta
+                  unknownCost:
+                    description: Why the cost is unknown. A plan with neither this field nor cost adds no cost for GPUs.
+                    type: string
                   changes:
                     description: Changes, in order.
                     type: array
@@ -6352,6 +6573,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -6403,6 +6625,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -8404,6 +8627,9 @@ spec:
                     - hourlyBefore
                     - hourlyAfter
                     - hourlyDelta
+                  unknownCost:
+                    description: Why the cost is unknown. A plan with neither this field nor cost adds no cost for GPUs.
+                    type: string
                   changes:
                     description: Changes, in order.
                     type: array
@@ -8863,6 +9089,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -8914,6 +9141,7 @@ spec:
                           - WarmPool
                           - Bound
                           - Price
+                          - UnknownWorkload
                           - ClosedTarget
                           - HighImpact
                           - Request
@@ -9402,6 +9630,18 @@ spec:
                       type: string
                       maxLength: 317
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                    cpus:
+                      description: Number of its CPUs, for the share that a pod takes. Interlock knows those of AWS. From 1 to 4096.
+                      type: integer
+                      format: int64
+                      minimum: 1
+                      maximum: 4096
+                    memoryGiB:
+                      description: Its memory in GiB, for the share that a pod takes. Interlock knows that of AWS. From 1 to 1048576.
+                      type: integer
+                      format: int64
+                      minimum: 1
+                      maximum: 1048576
                   required:
                   - name
                   - gpuClass
@@ -10015,6 +10255,11 @@ spec:
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                    minHourly:
+                      description: Hourly cost at its minimum size, if that is lower.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
                     running:
                       description: Hourly cost of its present replicas. It counts as spent.
                       type: string
@@ -10050,7 +10295,7 @@ spec:
                       type: string
                       format: date-time
                     until:
-                      description: Deadline of a Job.
+                      description: Deadline of the workload.
                       type: string
                       format: date-time
                     endedAt:
@@ -10080,6 +10325,9 @@ spec:
                             type: string
                             pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                          minimum:
+                            description: Whether these are the workload's minimum sizes, and not its maximum.
+                            type: boolean
                         required:
                         - pods
                         - gpus
@@ -10095,6 +10343,65 @@ spec:
                   - hourly
                   - running
                 x-kubernetes-list-type: atomic
+              increases:
+                description: 'Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved. Maximum: 512 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    requester:
+                      description: User who requested it.
+                      type: string
+                    agent:
+                      description: Agent that requested it.
+                      type: string
+                    namespace:
+                      description: Namespace of the target and the agent.
+                      type: string
+                    kind:
+                      description: Kind of the target.
+                      type: string
+                      maxLength: 317
+                    name:
+                      description: Name of the target. An entry without a name combines several targets.
+                      type: string
+                    at:
+                      description: When Interlock admitted it.
+                      type: string
+                      format: date-time
+                    hourly:
+                      description: Hourly cost that it added.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                    pods:
+                      description: Pods that it added outside of pools.
+                      type: integer
+                      format: int64
+                    hourlyBefore:
+                      description: Maximum hourly cost of the target before it.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                    minHourlyBefore:
+                      description: Minimum hourly cost of the target before it.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                  required:
+                  - namespace
+                  - kind
+                  - hourly
+                  - pods
+                  - hourlyBefore
+                  - minHourlyBefore
+                maxItems: 512
+                x-kubernetes-list-type: atomic
+              teams:
+                description: 'For a budget per team: the team of each namespace that has an account.'
+                type: object
+                additionalProperties:
+                  type: string
               alerts:
                 description: Alerts that Interlock sent.
                 type: array
@@ -10595,8 +10902,8 @@ spec:
                             message: operation Delete takes no spec and no data
                           - rule: "self.target.kind == 'ConfigMap' ? !has(self.spec) : !has(self.data)"
                             message: a ConfigMap takes data, and every other kind takes spec
-                          - rule: (self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete')
-                            message: operation Run is for Jobs, and a Job cannot be applied
+                          - rule: (self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete' && (!has(self.target.apiVersion) || self.target.apiVersion.startsWith('batch/')))
+                            message: operation Run is for Jobs of batch/v1, and such a Job cannot be applied
                           - rule: "!has(self.pool) || self.operation == 'Run'"
                             message: pool is only for operation Run
                           - rule: '!has(self.dependsOn) || !(self.name in self.dependsOn)'

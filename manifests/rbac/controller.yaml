@@ -108,11 +108,11 @@ rules:
 # A task must not set replicas that an autoscaler would overwrite.
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
-  verbs: [list]
-# To count the GPUs of workloads: those beside the one that a task raises, and those of claims.
+  verbs: [list, watch]
+# To count the GPUs of existing workloads and their claims. It watches only the kinds that a policy limits.
 - apiGroups: [apps]
   resources: [deployments, statefulsets]
-  verbs: [list]
+  verbs: [list, watch]
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]
   verbs: [get]

@@ -123,3 +123,15 @@ END_FILE
 BEGIN_FILE(il_scan_style)
 #embed "data/scan.css"
 END_FILE
+
+BEGIN_FILE(il_machine_sizes)
+#embed "data/gpus/machine-sizes.txt"
+END_FILE
+
+BEGIN_FILE(il_workloads_kubernetes)
+#embed "data/workloads/kubernetes.yaml"
+END_FILE
+
+BEGIN_FILE(il_workloads_operators)
+#embed "data/workloads/operators.yaml"
+END_FILE

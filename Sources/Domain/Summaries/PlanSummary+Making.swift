@@ -49,6 +49,11 @@ extension PlanSummary {
         (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
         term = Term(plan, lease: explanation.lease)
         cost = plan.knownCost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
+        // A plan of an earlier release has no reason.
+        let needsPrice = plan.changes.contains {
+            $0.kind == .gpuNodePool || $0.effect?.contains("unknown number") == true
+        }
+        unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no price" : nil)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
         undo = Undo(plan, explanation)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []

@@ -16,8 +16,10 @@ package struct PlanSummary: Sendable, Hashable {
     package var impactCause: String = ""
     /// One entry for each change of a pool that drains busy nodes.
     package var evictions: [Evictions] = []
-    /// Nil if the plan has no price. That is not zero.
+    /// Nil if the plan has no price: `unknownCost` tells whether that means nothing, or an unknown amount.
     package var cost: Cost?
+    /// Why the cost is unknown; nil if it is known, or the plan adds no GPUs.
+    package var unknownCost: String?
     package var term: Term = .permanent
     package var budgets: [Budget] = []
     package var undo: Undo = Undo()
@@ -28,6 +30,9 @@ package struct PlanSummary: Sendable, Hashable {
 
     /// Whether the plan has been admitted, so that nothing is left to decide.
     package var wasAdmitted: Bool = false
+
+    /// What to show where `cost` is nil.
+    package var costAbsence: String { unknownCost.map { "unknown: \($0)" } ?? "no GPU cost" }
 
     /// The names of the objects that the plan deletes. An approver types them.
     package var deletedNames: [String] { changes.filter { $0.operation == .delete }.map(\.target) }

@@ -71,7 +71,7 @@ struct QueuedWorkload: Sendable, Hashable {
             let name = set["name"]?.stringValue ?? "main"
             let count = admitted[name] ?? set["count"]?.integerValue ?? 1
             return PodSet(
-                count: Int(min(max(count, 0), 1 << 20)), devices: PodDevices(pod: set[path: "template", "spec"] ?? [:]))
+                count: Int(min(max(count, 0), 1 << 20)), pod: set[path: "template", "spec"] ?? [:])
         }
     }
 }

@@ -86,6 +86,10 @@ package final class ControllerCaches: InformerFactory {
         base.events(withReason: reason).map { tracked($0) }
     }
 
+    package func source(of kind: ResourceKind, in namespace: String) throws -> any ObjectSource {
+        try base.source(of: kind, in: namespace)
+    }
+
     package func serves(_ kind: ResourceKind) async throws -> Bool { try await base.serves(kind) }
 
     package func definition(of kind: ResourceKind) async throws -> JSONValue? { try await base.definition(of: kind) }

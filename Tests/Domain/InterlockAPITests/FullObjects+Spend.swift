@@ -11,7 +11,8 @@ extension FullObjects {
           prices:
           - {gpuClass: nvidia-l4, instanceType: g6.xlarge, region: eu-west-1, capacityType: Spot, hourly: "0.8048",
              from: "2026-11-01T00:00:00Z", until: "2027-01-01T00:00:00Z"}
-          instanceTypes: [{name: g6.xlarge, gpuClass: nvidia-l4, gpus: 2, gpuName: l4, resource: nvidia.com/gpu}]
+          instanceTypes: [{name: g6.xlarge, gpuClass: nvidia-l4, gpus: 2, gpuName: l4, resource: nvidia.com/gpu,
+            cpus: 4, memoryGiB: 16}]
           devices: [{name: example.com/npu, gpus: "0.50"}]
           models: [{model: large-*, input: "2.50", cachedInput: "0.25", cacheWrite: "3.125", output: "10"}]
         status:
@@ -66,7 +67,12 @@ extension FullObjects {
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
-             endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20"}]}
+             endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",
+             minimum: true}], minHourly: "20"}
+          increases:
+          - {requester: r, agent: a, namespace: ns, kind: Deployment.apps, name: w, at: "2026-11-21T10:08:59Z", hourly: "20", pods: 1,
+             hourlyBefore: "60", minHourlyBefore: "20"}
+          teams: {ns: search}
           reservations:
           - {holder: AgentTask/n/t, uid: u, digest: "\(digest)", hourly: "393.28", at: "2026-11-21T10:08:59Z"}
           conditions:

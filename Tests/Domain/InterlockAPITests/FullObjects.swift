@@ -26,6 +26,7 @@ enum FullObjects {
           plan:
             digest: \(digest)
             impact: Destructive
+            unknownCost: why
             cost: {currency: USD, hourlyBefore: "196.64", hourlyAfter: "589.92", hourlyDelta: "393.28", hourlyOverlap: "196.64",
               worstCase: "1573.12", note: why}
             changes:
@@ -295,7 +296,24 @@ enum FullObjects {
             per: Namespace
             onExhausted: ScaleToFloor
             charge: Running
+            teamLabel: example.com/team
           nodePools: [{name: gpu, pool: ml/gpu}]
+          workloadKinds:
+          - kind: Trainer.example.com
+            version: v1
+            creates: [Job.batch]
+            references: "[]"
+            variables: [{name: size, expression: object.spec.size}]
+            replicas: "1"
+            podSets:
+            - {name: main, forEach: "[1]", pod: object.spec.pod, minCount: "1", maxCount: variables.size, currentCount: "1",
+               unlimited: [{when: "false", message: m, messageExpression: "'m'"}]}
+            unknown: [{when: "false", message: m, messageExpression: "'m'"}]
+            suspended: "false"
+            finished: "false"
+            deadline: "0"
+            notReady: [{when: "false", message: m, messageExpression: "'m'"}]
+            scaleFields: [/spec/size]
           idleness: {retireAfter: 2h, query: avg(up), below: "0.10"}
           shadowChanges: PutBack
           rules:

@@ -52,7 +52,7 @@ struct CheckLiveTests {
             $0.allowsNoPrices = false
         }
         let set = input.manifests(defaultNamespace: session.namespace)
-        return input.report(set, live: try await LiveSide.read(session, for: set.subjects), settings: settings)
+        return input.report(set, live: try await LiveSide.read(session, for: set), settings: settings)
     }
 
     @Test("a change is compared with the admitted pool, and the cluster's policies and prices apply")

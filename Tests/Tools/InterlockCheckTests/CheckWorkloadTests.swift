@@ -4,7 +4,7 @@ import Testing
 @testable import InterlockCheck
 @testable import ToolFixtures
 
-@Suite("interlock check over tasks that change workloads")
+@Suite("interlock check over workloads, and tasks that change them")
 struct CheckWorkloadTests {
     private static let policy = """
         apiVersion: interlock.dev/v1alpha1
@@ -49,6 +49,77 @@ struct CheckWorkloadTests {
         #expect(change.plan?.cost?.hourlyDelta == Money(2))
         #expect(change.answer == .allowed, "\(change.findings)")
         #expect(report(replicas: 7).findings.filter { $0.level == .denied }.map(\.rule) == ["serving/maxGPUs"])
+    }
+
+    private static func manifest(_ name: String = "rank", replicas: Int) -> String {
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: \(name), namespace: dev}
+        spec:
+          replicas: \(replicas)
+          template:
+            spec:
+              nodeSelector: {cloud.google.com/gke-accelerator: nvidia-l4}
+              containers: [{name: main, image: rank, resources: {limits: {nvidia.com/gpu: 2}}}]
+        ---
+
+        """
+    }
+
+    private static func scaler(_ range: ClosedRange<Int>) -> String {
+        """
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: rank, namespace: dev}
+        spec:
+          scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: rank}
+          minReplicas: \(range.lowerBound)
+          maxReplicas: \(range.upperBound)
+
+        """
+    }
+
+    private func report(_ head: String, base: String? = nil) -> CheckReport {
+        var input = CheckFixture.input([head], policies: [Self.policy, CheckFixture.prices])
+        input.base = base.map { [CheckFixture.text($0, name: "base.yaml")] }
+        return input.report(CheckFixture.settings())
+    }
+
+    private func denials(_ report: CheckReport) -> [String] {
+        report.findings.filter { $0.level == .denied }.map(\.rule)
+    }
+
+    @Test("a manifest of a kind that a policy names is judged, with its autoscaler, and is not reported as skipped")
+    func manifests() {
+        let large = report(Self.manifest(replicas: 40))
+        #expect(denials(large) == ["serving/maxGPUs"])
+        #expect(large.changes.map(\.plan?.cost?.hourlyDelta) == [Money(80)])
+        let scaled = report(Self.manifest(replicas: 1) + Self.scaler(1...7))
+        #expect(denials(scaled) == ["serving/maxGPUs"])
+        #expect(!scaled.remarks.contains { $0.rule == "manifest/passed-over" })
+        #expect(denials(report(Self.scaler(1...7))) == ["check/target"])
+    }
+
+    @Test("against a base, the cost is the difference, unchanged workloads count, and what is removed makes room")
+    func base() {
+        let other = Self.manifest("other", replicas: 3)
+        let base = other + Self.manifest(replicas: 2)
+        let grown = report(other + Self.manifest(replicas: 3), base: base)
+        #expect(grown.changes.map(\.plan?.cost?.hourlyDelta) == [Money(2)])
+        #expect(grown.unchanged == 1 && denials(grown).isEmpty)
+        #expect(denials(report(other + Self.manifest(replicas: 4), base: base)) == ["serving/maxGPUs"])
+        let moved = report(Self.manifest(replicas: 6), base: base)
+        #expect(moved.changes.map(\.plan?.cost?.hourlyDelta) == [Money(-6), Money(8)])
+        #expect(denials(moved).isEmpty)
+    }
+
+    @Test(
+        "against a base, a change of only the autoscaler has a cost", arguments: [(2...6, 4), (4...4, 4), (2...3, 0)])
+    func autoscaler(range: ClosedRange<Int>, delta: Int64) {
+        let workload = Self.manifest(replicas: 2)
+        let changed = report(workload + Self.scaler(range), base: workload + Self.scaler(2...4))
+        #expect(changed.changes.map(\.plan?.cost?.hourlyDelta) == [Money(delta)])
     }
 
     @Test("under a limit on GPUs, a workload that is in no file is unknown")

@@ -14,6 +14,13 @@ const char *il_gpu_instance_types(void);
 // The names that clouds use for each GPU class. `GPUNames` describes the format.
 const char *il_gpu_names(void);
 
+// The CPUs and memory of AWS's instance types with GPUs, as EC2 describes them. `InstanceCapacity` describes the format.
+const char *il_machine_sizes(void);
+
+// The built-in definitions of workload kinds, as in a GuardPolicy's `spec.workloadKinds`. See `WorkloadKinds`.
+const char *il_workloads_kubernetes(void);
+const char *il_workloads_operators(void);
+
 // Stand-ins for the CustomResourceDefinitions of Karpenter, Cluster API and Kueue. See `ProviderDefinitions`.
 const char *il_crd_machinedeployments(void);
 const char *il_crd_machinepools(void);

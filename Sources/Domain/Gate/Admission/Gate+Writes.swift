@@ -29,7 +29,8 @@ extension WritePurpose {
         switch self {
         case .change: true
         case .sandbox: [.halt, .invalidPolicy, .freeze, .warmPool].contains(kind)
-        case .rollback: [.halt, .invalidPolicy, .closedTarget, .gpuTotal].contains(kind) || kind.isBudget
+        case .rollback:
+            [.halt, .invalidPolicy, .closedTarget, .gpuTotal, .unknownWorkload].contains(kind) || kind.isBudget
         case .upkeep: kind == .halt
         }
     }

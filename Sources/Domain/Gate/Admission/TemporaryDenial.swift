@@ -15,7 +15,8 @@ public struct TemporaryDenial: Sendable, Hashable {
 
     /// Nil where a rule denies the request itself.
     ///
-    /// A freeze, a halt, a policy that has to be corrected, and a missing price of the existing pool are temporary.
+    /// A freeze, a halt, a policy that has to be corrected, another workload of unknown size, and a missing price of the
+    /// existing pool are temporary.
     /// Bounds and budgets are not, even if the budget renews: a request from last month must not spend the money of
     /// this month by itself.
     public init?(_ assessment: Assessment, of request: ChangeRequest, in context: GateContext) {
@@ -36,7 +37,7 @@ public struct TemporaryDenial: Sendable, Hashable {
                     return nil
                 }
                 until += ends.map { end -> Timestamp? in if case .at(let time) = end { time } else { nil } }
-            case .halt, .invalidPolicy: until.append(nil)
+            case .halt, .invalidPolicy, .unknownWorkload: until.append(nil)
             case _ where isUnusable && denial.isAboutPrices: until.append(nil)
             default: return nil
             }

@@ -54,6 +54,8 @@ struct TotalCheck: Sendable {
 
     enum Finding: Sendable {
         case denied(String)
+        /// The amount of another workload is not known.
+        case held(String)
         /// The sum is not known. `isUncounted` where the spend ledger will know it soon.
         case unknown(String, isUncounted: Bool)
     }

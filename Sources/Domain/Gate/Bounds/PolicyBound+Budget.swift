@@ -67,7 +67,7 @@ extension PolicyBound {
         // Beneath a lease, the permanent cost can rise while the total does not.
         let lasting = (total.costBefore.lasting, total.costAfter.lasting)
         guard total.raise > 0 || lasting.1 > lasting.0 else { return [] }
-        if let problem = total.problem { return [unknownCost(problem, bound)] }
+        if let problem = total.problem { return [unknownCost(problem, of: total, bound)] }
         let (before, after) = total.raise > 0 ? (total.before, total.after) : lasting
         guard after > Int128(limit.millionths) else { return [] }
         return [
@@ -96,7 +96,7 @@ extension PolicyBound {
         _ check: WindowCheck, _ budget: Budget, _ total: PolicyTotal, _ bound: String
     ) -> [TotalCheck.Finding] {
         guard check.raises else { return [] }
-        if let problem = total.problem { return [unknownCost(problem, bound)] }
+        if let problem = total.problem { return [unknownCost(problem, of: total, bound)] }
         if let unknown = check.unknown {
             return [
                 .unknown("the change cannot be checked against \(bound): \(unknown)", isUncounted: check.isUncounted)
@@ -140,8 +140,8 @@ extension PolicyBound {
         return findings
     }
 
-    private static func unknownCost(_ problem: String, _ bound: String) -> TotalCheck.Finding {
-        .denied("the cost that \(bound) limits is unknown: \(problem)")
+    private static func unknownCost(_ problem: String, of total: PolicyTotal, _ bound: String) -> TotalCheck.Finding {
+        total.unknownFinding("the cost that \(bound) limits is unknown: \(problem)")
     }
 }
 

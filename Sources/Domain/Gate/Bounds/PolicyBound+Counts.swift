@@ -15,7 +15,7 @@ extension PolicyBound {
         PolicyBound(name, limit, kind: .gpuTotal, limits: LimitedField.size + [.pool("gpusPerNode")]) { limit, _ in
             let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total, bound in
                 if total.raise > 0, let problem = total.problem {
-                    return [.denied("the \(count.unit) that \(bound) limits are unknown: \(problem)")]
+                    return [total.unknownFinding("the \(count.unit) that \(bound) limits are unknown: \(problem)")]
                 }
                 guard total.raise > 0, total.after > Int128(limit) else { return [] }
                 return [
@@ -43,6 +43,7 @@ extension BudgetScope {
     var pools: String {
         switch self {
         case .policy: "all matching pools"
+        case .team: "all pools of one team"
         case .namespace: "all pools of one namespace"
         case .agent: "all pools of one agent"
         case .task: "all pools of one task"

@@ -22,6 +22,8 @@ struct PolicyTotal {
     /// Why it is not known what the request adds; nil where it is.
     private(set) var unknownIncrease: ChangeProblem?
     private var hasWorkloads = false
+    /// Why the amount of a workload that the request does not change is not known.
+    private var otherWorkloadProblem: String?
     let measure: Measure
     /// What the days and months of a budget that charges what runs count; nil for any other total.
     private var running: (before: ChargedCost, after: ChargedCost)?
@@ -89,6 +91,7 @@ struct PolicyTotal {
     private mutating func add(_ workloads: WorkloadTotal) {
         increase += workloads.increase
         problem = problem ?? workloads.problem
+        otherWorkloadProblem = workloads.problem
         unknownIncrease = workloads.unknownIncrease
         hasWorkloads = !workloads.isNothing
         guard hasWorkloads else { return }
@@ -111,6 +114,11 @@ struct PolicyTotal {
 
     private mutating func note(_ date: Timestamp, _ message: String) {
         if ending.map({ date < $0.from }) ?? true { ending = (date, message) }
+    }
+
+    /// The finding for a total with a `problem`. A request cannot mend another workload, so it waits for that.
+    func unknownFinding(_ message: String) -> TotalCheck.Finding {
+        problem == otherWorkloadProblem ? .held(message) : .denied(message)
     }
 
     /// The pools that are added up, for people.

@@ -15,19 +15,17 @@ struct WorkloadTotal {
     init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, input: GateInput) {
         let request = input.request
         func amount(gpus: Int, hourly: Money) -> Int128 { measure == .cost ? Int128(hourly.millionths) : Int128(gpus) }
-        for other in input.workloads.others {
-            let labels =
-                other.namespace == request.namespace
-                ? request.namespaceLabels : input.context.commitments.namespaceLabels[other.namespace]
-            guard scope.counts(namespace: other.namespace, agent: other.agent, task: other.task),
-                policy.covers(other.kind, labels: other.labels, namespace: other.namespace, namespaceLabels: labels)
-            else { continue }
-            let cost = HourlyCost(mostOf: [(amount: amount(gpus: other.gpus, hourly: other.hourly), until: other.until)]
+        for other in input.workloads.others(of: policy, in: input.context) {
+            let entry = other.entry
+            // Objects that cannot be read may be in any namespace, but no agent or task has raised them.
+            let namespace = entry.namespace.isEmpty ? request.namespace : entry.namespace
+            guard scope.counts(namespace: namespace, agent: entry.agent, task: entry.task) else { continue }
+            let cost = HourlyCost(mostOf: [(amount: amount(gpus: entry.gpus, hourly: entry.hourly), until: entry.until)]
             )
             before.add(cost)
             after.add(cost)
-            let reason = other.unknownGPUs ?? (measure == .cost ? other.unknownPrice : nil)
-            problem = problem ?? reason.map { "\(other.title): \($0)" }
+            let reason = entry.unknownGPUs ?? (measure == .cost ? entry.unknownPrice : nil)
+            problem = [problem, reason.map { "\(entry.title): \($0)" }].compactMap(\.self).min()
         }
         for workload in input.workloads.changed {
             let change = workload.change
@@ -35,10 +33,24 @@ struct WorkloadTotal {
                 change.kind, labels: change.labels, unknown: change.unprovenLabels, namespace: request.namespace,
                 namespaceLabels: request.namespaceLabels)
             guard isCounted else { continue }
-            let old = amount(gpus: workload.before.gpusOutside, hourly: workload.before.hourly)
-            var new = amount(gpus: workload.after.gpusOutside, hourly: workload.after.hourly)
+            func amounts(_ sizes: WorkloadChange.Sizes) -> (old: Int128, new: Int128) {
+                (
+                    amount(gpus: sizes.before.gpusOutside, hourly: sizes.before.hourly),
+                    amount(gpus: sizes.after.gpusOutside, hourly: sizes.after.hourly)
+                )
+            }
+            var (old, new) = amounts(workload.most)
             // A missing price is no saving.
-            if measure == .cost, workload.after.problem != nil { new = old }
+            if measure == .cost, workload.most.after.problem != nil { new = old }
+            // A higher minimum is an increase, too. The maximum has counted before, so the total stays.
+            let least = amounts(workload.least)
+            if least.new > least.old { old = max(0, min(old, new - (least.new - least.old))) }
+            // What was unknown before was no less.
+            if !workload.raises { old = max(old, new) }
+            // Its owner counts with what it was before.
+            if change.state.owner.map(input.context.policies.countedOwners(for: policy).contains) == true {
+                (old, new) = (0, max(0, new - old))
+            }
             increase += new - old
             // Whoever raises a workload pays for all of it from then on, as for a pool.
             let wasOwn = scope.counts(
@@ -47,9 +59,11 @@ struct WorkloadTotal {
                 workload.raises
                 ? scope.counts(namespace: request.namespace, agent: request.agent?.name, task: request.taskName)
                 : wasOwn
-            let until = workload.duration.map { input.context.now + $0.duration }
-            if wasOwn { before.add(HourlyCost(mostOf: [(amount: old, until: workload.counted?.until)])) }
-            if isOwn { after.add(HourlyCost(mostOf: [(amount: new, until: until ?? workload.counted?.until)])) }
+            let now = input.context.now
+            let untilBefore = workload.counted?.until ?? workload.durationBefore.map { now + $0.duration }
+            let until = workload.raises ? workload.duration.map { now + $0.duration } : untilBefore
+            if wasOwn { before.add(HourlyCost(mostOf: [(amount: old, until: untilBefore)])) }
+            if isOwn { after.add(HourlyCost(mostOf: [(amount: new, until: until)])) }
             if measure == .cost || workload.after.unknownOutside != nil {
                 unknownIncrease = unknownIncrease ?? workload.problem.map { ChangeProblem($0, of: workload.change) }
             }
@@ -62,11 +76,15 @@ struct WorkloadTotal {
 extension CompiledPolicy {
     /// Whether the policy may limit the GPUs or the cost of workloads of a kind.
     public func limitsWorkloads(of kind: TargetKind, in namespace: String) -> Bool {
-        !totalChecks.isEmpty && (content.match.kinds.isEmpty || content.match.kinds.contains(kind))
-            && covers(namespace: namespace, labels: nil)
+        !totalChecks.isEmpty && matches(kind) && covers(namespace: namespace, labels: nil)
     }
 
-    /// The workloads that count to this policy now.
+    func matches(_ kind: TargetKind) -> Bool {
+        let kinds = content.match.kinds
+        return kinds.isEmpty || kinds.contains(kind)
+    }
+
+    /// The workloads of the ledger that count to this policy now.
     func workloads(in commitments: Commitments) -> [CountedWorkload] {
         commitments.workloads.filter {
             $0.endedAt == nil

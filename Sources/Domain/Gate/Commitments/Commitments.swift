@@ -20,12 +20,16 @@ public struct Commitments: Sendable {
     private(set) var timeline: [PriceTable] = []
     /// When each of these prices begins.
     private(set) var dates: [Timestamp] = []
-    /// By the digest of the policy's content.
+    /// By the `totalsKey` of the policy.
     private var ledgers: [String: PolicyLedger] = [:]
     /// How many pools were priced to make this value.
     private(set) var appraisals = 0
     /// The workloads to which tasks have added GPUs. They are few, and are added up for each request.
     public var workloads: [CountedWorkload] = []
+    /// The workloads of the kinds that policies name, whoever created them.
+    package var existing: [ExistingWorkloads] = []
+    /// The recent increases that nobody approved.
+    package var increases: [RecentIncrease] = []
     /// Of the namespaces of these workloads. A policy that selects namespaces matches those that are missing.
     public var namespaceLabels: [String: [String: String]] = [:]
 
@@ -67,7 +71,7 @@ public struct Commitments: Sendable {
         if isPrepared(for: policies, at: prices) { return self }
         var next = self
         if next.prices?.isSame(as: prices) != true { next.appraise(at: prices) }
-        let wanted = Dictionary(policies.policies.map { ($0.contentDigest, $0) }) { first, _ in first }
+        let wanted = Dictionary(policies.policies.map { ($0.totalsKey, $0) }) { first, _ in first }
         next.ledgers = next.ledgers.filter { wanted[$0.key] != nil }
         for (digest, policy) in wanted where next.ledgers[digest] == nil {
             next.ledgers[digest] = next.ledger(of: policy)
@@ -79,11 +83,11 @@ public struct Commitments: Sendable {
         self.prices?.isSame(as: prices) == true && policies.policies.allSatisfy { hasLedger(of: $0) }
     }
 
-    func hasLedger(of policy: CompiledPolicy) -> Bool { ledgers[policy.contentDigest] != nil }
+    func hasLedger(of policy: CompiledPolicy) -> Bool { ledgers[policy.totalsKey] != nil }
 
     /// The sums of a policy. Looks through all pools where the commitments are not prepared for it.
     func ledger(of policy: CompiledPolicy) -> PolicyLedger {
-        if let ledger = ledgers[policy.contentDigest] { return ledger }
+        if let ledger = ledgers[policy.totalsKey] { return ledger }
         var ledger = PolicyLedger(policy, dates: dates)
         for (_, entry) in entries { ledger.replace(nil, by: entry) }
         return ledger
@@ -101,7 +105,9 @@ public struct Commitments: Sendable {
 
     /// The scopes that have a part in a pool without a price, of those that the ledger's policy matches.
     func unpricedScopes(_ per: BudgetScope, _ ledger: PolicyLedger) -> [SpendScope] {
-        unpriced.keys.compactMap { entries[$0] }.filter(ledger.counts).flatMap { $0.cost.amounts.scopes(per) }
+        unpriced.keys.compactMap { entries[$0] }.filter(ledger.counts).flatMap {
+            $0.cost.amounts.scopes(per, ledger.teams)
+        }
     }
 
     private mutating func appraise(at prices: PriceTable) {

@@ -31,15 +31,32 @@ extension CompiledPolicy {
         content.match.answer(for: request) != .no
     }
 
-    /// The sums of the pools that the policy matches; nil where the commitments are not prepared for the policy.
+    /// The sums of the pools and workloads that the policy matches; nil where the commitments are not prepared for the policy.
     public func totals(in commitments: Commitments) -> CommittedTotals? {
         commitments.hasLedger(of: self)
             ? CommittedTotals(commitments.ledger(of: self), workloads(in: commitments), self) : nil
     }
 
-    /// The same, prepared if necessary.
-    public func totals(in commitments: Commitments, prices: PriceTable) -> CommittedTotals? {
-        totals(in: commitments.prepared(for: PolicySet([self]), at: prices))
+    /// The same with the existing workloads, prepared if necessary.
+    ///
+    /// - Parameter others: all policies, for their definitions of kinds.
+    public func totals(in commitments: Commitments, prices: PriceTable, among others: PolicySet = PolicySet([]))
+        -> CommittedTotals?
+    {
+        let policies = PolicySet(others.policies.filter { $0.name != name } + [self])
+        let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
+        let workloads = WorkloadSurvey(in: context).others(of: self, in: context).map(\.entry)
+        var totals = CommittedTotals(context.commitments.ledger(of: self), workloads, self)
+        guard !totalChecks.isEmpty else { return totals }
+        let limitsCost = totalChecks.contains { $0.measure == .cost }
+        totals.unknownWorkloads =
+            workloads.compactMap { entry in
+                (entry.unknownGPUs ?? (limitsCost ? entry.unknownPrice : nil)).map { "\(entry.title): \($0)" }
+            }.sorted()
+        totals.undefinedKinds = content.match.kinds.filter {
+            policies.workloadKinds.mayRunPods($0) && policies.workloadKinds[$0] == nil
+        }
+        return totals
     }
 }
 
@@ -53,6 +70,10 @@ public struct CommittedTotals: Sendable, Hashable {
     /// Sums that exceed a bound or the budget of the policy already, a message each. The policy may have changed, or match
     /// more pools than before. Empty for a policy that is not enforced.
     public let overruns: [String]
+    /// Workloads whose size or price a limit needs and lacks, a message each. They hold all increases.
+    package var unknownWorkloads: [String] = []
+    /// The kinds that the policy limits, and whose objects cannot be counted.
+    package var undefinedKinds: [TargetKind] = []
 
     init(_ ledger: PolicyLedger, _ workloads: [CountedWorkload], _ policy: CompiledPolicy) {
         pools = ledger.pools

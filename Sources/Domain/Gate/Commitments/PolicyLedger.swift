@@ -31,6 +31,8 @@ struct PolicyLedger: Sendable {
         }
     }
 
+    var teams: Teams { policy.teams }
+
     private func place(of measure: Measure, per: BudgetScope) -> Int? {
         kept.indices.first { kept[$0].measure == measure && kept[$0].per == per }
     }
@@ -50,7 +52,7 @@ struct PolicyLedger: Sendable {
     private mutating func add(_ entry: Commitments.Entry, times sign: Int) {
         pools += sign
         for (index, later) in entry.laterCosts.enumerated() where later.ending != nil { endings[index + 1] += sign }
-        for index in kept.indices { kept[index].add(entry, times: Int128(sign)) }
+        for index in kept.indices { kept[index].add(entry, of: teams, times: Int128(sign)) }
         admittedCost += entry.cost.admitted * Int128(sign)
         if !entry.cost.isAdmittedPriced { unpricedAdmitted += sign }
         if !entry.cost.problems.isEmpty { unpriced += sign }

@@ -112,9 +112,9 @@ struct PoolAmounts: Sendable, Hashable {
     }
 
     /// The scopes that have a part in it, each once.
-    func scopes(_ per: BudgetScope) -> [SpendScope] {
+    func scopes(_ per: BudgetScope, _ teams: Teams) -> [SpendScope] {
         ([base] + shares).reduce(into: []) { scopes, share in
-            let scope = SpendScope(per, namespace: namespace, agent: share.agent, task: share.task)
+            let scope = SpendScope(per, teams, namespace: namespace, agent: share.agent, task: share.task)
             if !scopes.contains(scope) { scopes.append(scope) }
         }
     }
@@ -124,7 +124,7 @@ extension SpendScope {
     /// Whether it is one agent or one task.
     fileprivate var isOneOwner: Bool {
         switch self {
-        case .all, .namespace: false
+        case .all, .team, .namespace: false
         case .agent, .task: true
         }
     }

@@ -25,8 +25,8 @@ struct ScopeSums: Sendable {
 
     var scopes: Set<SpendScope> { Set(sums.keys) }
 
-    mutating func add(_ entry: Commitments.Entry, times sign: Int128) {
-        for scope in entry.cost.amounts.scopes(per) {
+    mutating func add(_ entry: Commitments.Entry, of teams: Teams, times sign: Int128) {
+        for scope in entry.cost.amounts.scopes(per, teams) {
             var sum = sums[scope] ?? CostForecast([], from: [])
             sum.add(entry.forecast(measure, of: scope), times: sign)
             sums[scope] = sum.isNothing ? nil : sum

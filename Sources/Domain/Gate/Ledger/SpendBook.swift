@@ -129,7 +129,10 @@ extension SpendLedgerStatus {
     /// What a scope spent in a window of this ledger's month.
     func spent(in window: BudgetWindow, by scope: SpendScope) -> ExactAmount {
         accounts.reduce(.zero) { sum, account in
-            guard scope.counts(namespace: account.namespace, agent: account.agent, task: account.task) else {
+            let wasInTeam =
+                scope.per == .team && teams[account.namespace] != nil && self.scope(of: account, per: .team) == scope
+            guard wasInTeam || scope.counts(namespace: account.namespace, agent: account.agent, task: account.task)
+            else {
                 return sum
             }
             switch window.kind {

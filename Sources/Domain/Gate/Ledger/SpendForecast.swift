@@ -54,7 +54,8 @@ package struct SpendForecast: Sendable {
         // The order decides who gets a rounding difference, so it must be the same in every count.
         for pool in payers.keys.sorted(by: { ($0.namespace, $0.name) < ($1.namespace, $1.name) }) {
             for payer in payers[pool] ?? [] {
-                let scope = SpendScope(budget.per, namespace: pool.namespace, agent: payer.agent, task: payer.task)
+                let scope = SpendScope(
+                    budget.per, Teams(ledger.teams), namespace: pool.namespace, agent: payer.agent, task: payer.task)
                 scopes[scope, default: []].append(payer)
             }
         }

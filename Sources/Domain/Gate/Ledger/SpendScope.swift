@@ -4,6 +4,7 @@ import KubeCore
 /// Whose spending counts. Agents and tasks belong to a namespace.
 public enum SpendScope: Sendable, Hashable, Comparable {
     case all
+    case team(Team)
     case namespace(String)
     /// Nil: what no agent brought.
     case agent(namespace: String, name: String?)
@@ -21,10 +22,11 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     }
 
     /// The scope that a budget with this `per` has for an agent's task in a namespace.
-    public init(_ per: BudgetScope, namespace: String, agent: String?, task: String?) {
+    package init(_ per: BudgetScope, _ teams: Teams, namespace: String, agent: String?, task: String?) {
         self =
             switch per {
             case .policy: .all
+            case .team: .team(teams.team(of: namespace))
             case .namespace: .namespace(namespace)
             case .agent: .agent(namespace: namespace, name: agent)
             case .task: .task(namespace: namespace, name: task)
@@ -35,6 +37,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     var per: BudgetScope {
         switch self {
         case .all: .policy
+        case .team: .team
         case .namespace: .namespace
         case .agent: .agent
         case .task: .task
@@ -45,7 +48,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     /// own, and neither have shared accounts.
     var hasOwner: Bool {
         switch self {
-        case .all, .namespace: true
+        case .all, .team, .namespace: true
         case .agent(_, let name), .task(_, let name): name.map { !$0.hasPrefix(Self.several) } ?? false
         }
     }
@@ -54,6 +57,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     public func counts(namespace: String, agent: String?, task: String?) -> Bool {
         switch self {
         case .all: true
+        case .team(let team): team.contains(namespace)
         case .namespace(let name): name == namespace
         case .agent(let place, let name): place == namespace && Self.counts(agent, for: name) { _ in Self.several }
         case .task(let place, let name): place == namespace && Self.counts(task, for: name, Self.several(like:))
@@ -70,7 +74,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
                 self, .task(namespace: place, name: Self.several),
                 .task(namespace: place, name: Self.several(like: name)),
             ]
-        case .all, .namespace, .agent, .task: [self]
+        case .all, .team, .namespace, .agent, .task: [self]
         }
     }
 
@@ -85,6 +89,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     func isAbout(_ place: String) -> Bool {
         switch self {
         case .all: true
+        case .team(let team): team.contains(place)
         case .namespace(let name), .agent(let name, _), .task(let name, _): name == place
         }
     }
@@ -93,6 +98,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     public var title: String? {
         switch self {
         case .all: nil
+        case .team(let team): team.name.isEmpty ? "the namespaces without a team" : "team \(team.name)"
         case .namespace(let name): "namespace \(name)"
         case .agent(let namespace, let name?): "agent \(namespace)/\(name)"
         case .agent(let namespace, nil): "no agent in namespace \(namespace)"
@@ -105,10 +111,15 @@ public enum SpendScope: Sendable, Hashable, Comparable {
 }
 
 extension SpendLedgerStatus {
+    /// The scope that an account counts to. The ledger remembers teams, so that deleting a namespace refunds nothing.
+    package func scope(of account: SpendAccount, per: BudgetScope) -> SpendScope {
+        SpendScope(per, Teams(teams), namespace: account.namespace, agent: account.agent, task: account.task)
+    }
+
     /// The scopes that have an amount of the budget and have spent something.
     public func scopes(_ per: BudgetScope) -> Set<SpendScope> {
         if per == .policy { return [.all] }
-        let all = accounts.map { SpendScope(per, namespace: $0.namespace, agent: $0.agent, task: $0.task) }
+        let all = accounts.map { scope(of: $0, per: per) }
         return Set(all).filter(\.hasOwner)
     }
 }

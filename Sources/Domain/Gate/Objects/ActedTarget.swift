@@ -1,12 +1,13 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// An object on which another one acts, as the Deployment of an autoscaler. A change of the actor counts as one of this target.
 public struct ActedTarget: Sendable, Hashable {
     public let target: ChangeTarget
-    /// The most replicas that the actor may give it, before and after the change; nil where it does not scale it.
-    private var limitBefore: Int64?
-    private var limitAfter: Int64?
+    /// The replicas that the actor may give it, before and after the change; nil where it does not scale it.
+    private var limitBefore: ClosedRange<Int>?
+    private var limitAfter: ClosedRange<Int>?
 
     /// All that the object of a change acts on, before or after it.
     public static func all(of change: TargetChange) -> [ActedTarget] {
@@ -20,14 +21,10 @@ public struct ActedTarget: Sendable, Hashable {
         }
     }
 
-    /// The most replicas that any of these autoscalers may give a workload; nil where none scales it.
-    ///
-    /// - Parameter scalers: whole objects.
-    public static func mostReplicas(of kind: TargetKind, named name: String, by scalers: [JSONValue]) -> Int? {
-        scalers.flatMap { references(in: $0["spec"] ?? .null) }.filter {
-            $0.target.kind == kind && $0.target.name == name
-        }
-        .compactMap(\.limit).max().map { Int(clamping: $0) }
+    /// The workload that an autoscaler scales, and the replicas that it may give it; nil for other objects.
+    package static func scaling(by scaler: JSONValue) -> (target: ChangeTarget, replicas: ClosedRange<Int>)? {
+        references(in: scaler["spec"] ?? .null).lazy.compactMap { found in found.limit.map { (found.target, $0) } }
+            .first
     }
 
     /// The change that the gate judges.
@@ -36,37 +33,47 @@ public struct ActedTarget: Sendable, Hashable {
     public func change(by actor: TargetChange, live: JSONValue?) -> TargetChange {
         var before = live?[target.kind.contentField] ?? [:]
         // Not the replicas of this moment: the autoscaler moves them, and each move would void the approvals.
-        if let limit = limitBefore { before["replicas"] = .integer(limit) }
+        if let limit = limitBefore { before["replicas"] = limit.upperBound.json }
         var after = before
-        if let limit = limitAfter { after["replicas"] = .integer(limit) }
+        if let limit = limitAfter { after["replicas"] = limit.upperBound.json }
         var labels: [String: String] = [:]
         for (key, value) in live?[path: "metadata", "labels"]?.objectValue ?? [:] { labels[key] = value.stringValue }
         var change = TargetChange(
             name: "\(actor.name)/\(target.kind.name)/\(target.name)", kind: target.kind, target: target.name,
             targetUID: live?[path: "metadata", "uid"]?.stringValue, labels: labels, before: before, after: after)
         change.apiVersion = target.apiVersion
+        change.state = live.map(WorkloadState.init(of:)) ?? WorkloadState()
+        let present = live?[path: "spec", "replicas"]?.integerValue.map { Int(clamping: $0) }
+        change.state.minReplicasBefore = limitBefore?.lowerBound ?? (limitAfter == nil ? nil : present ?? 1)
+        change.state.minReplicasAfter = limitAfter?.lowerBound ?? limitBefore?.lowerBound
         change.through = "\(actor.kind.name) \(actor.target)"
         return change
     }
 
     /// Operators share no type for this, only a habit in names: `scaleTargetRef`, `targetRefs`, `workloadRef`.
-    private static func references(in value: JSONValue) -> [(target: ChangeTarget, limit: Int64?)] {
+    private static func references(in value: JSONValue) -> [(target: ChangeTarget, limit: ClosedRange<Int>?)] {
         var found = (value.arrayValue ?? []).flatMap(references)
         for (key, member) in value.objectValue ?? [:] {
             let name = key.lowercased()
             let isScaled = name == "scaletargetref"
             let isActedOn = ["targetref", "targetrefs", "workloadref"].contains(where: name.hasSuffix)
             for reference in member.arrayValue ?? [member] {
-                // KEDA scales a Deployment, up to 100 replicas, unless it is told otherwise.
+                // KEDA scales a Deployment unless it is told otherwise.
                 guard let target = target(of: reference, orKind: isScaled ? "Deployment" : nil),
                     isActedOn || ProtectedKinds.providesNodes(target.kind)
                 else { continue }
-                let limit = value["maxReplicas"]?.integerValue ?? value["maxReplicaCount"]?.integerValue ?? 100
-                found.append((target, isScaled ? limit : nil))
+                found.append((target, isScaled ? replicas(in: value) : nil))
             }
             found += references(in: member)
         }
         return found
+    }
+
+    /// With the defaults of a HorizontalPodAutoscaler and of KEDA.
+    private static func replicas(in spec: JSONValue) -> ClosedRange<Int> {
+        func count(_ field: String) -> Int? { spec[field]?.integerValue.map { max(0, Int(clamping: $0)) } }
+        let least = count("minReplicas") ?? count("minReplicaCount") ?? (spec["maxReplicas"] == nil ? 0 : 1)
+        return least...max(least, count("maxReplicas") ?? count("maxReplicaCount") ?? 100)
     }
 
     private static func target(of reference: JSONValue, orKind usual: String?) -> ChangeTarget? {

@@ -23,6 +23,8 @@ struct CostEstimate: Sendable {
     private let now: Timestamp
     private var millionthsBefore: Int128 = 0
     private var millionthsAfter: Int128 = 0
+    /// What the requester has recently added per hour to other targets, without approval.
+    var earlier: Money = .zero
 
     /// - Parameters:
     ///   - isSum: whether workloads count from their size before the recent steps that nobody approved.
@@ -56,7 +58,7 @@ struct CostEstimate: Sendable {
 
     private mutating func add(_ workload: WorkloadChange, isSum: Bool) {
         if let problem = workload.problem {
-            if workload.isUncountable {
+            if workload.after.isUncountable {
                 uncountable.append(problem)
             } else {
                 problems.append(ChangeProblem(problem, of: workload.change))
@@ -70,8 +72,8 @@ struct CostEstimate: Sendable {
         let after = Int128(workload.after.hourly.millionths)
         millionthsBefore += before
         millionthsAfter += after
-        if let duration = workload.duration {
-            jobs.hourly += after
+        if let duration = workload.duration, workload.raises {
+            jobs.hourly += after - before
             jobs.total += ExactAmount(rate: after, seconds: duration.milliseconds / 1_000)
         } else {
             for index in deltas.indices { deltas[index].delta += after - before }
@@ -116,9 +118,12 @@ struct CostEstimate: Sendable {
 
     var hourlyBefore: Money { Money(millionths: Int64(clamping: millionthsBefore)) }
     var hourlyAfter: Money { Money(millionths: Int64(clamping: millionthsAfter)) }
-    var hourlyDelta: Money { hourlyAfter - hourlyBefore }
+    var hourlyDelta: Money { hourlyAfter - hourlyBefore + earlier }
     var hourlyOfJobs: Money { Money(clamping: jobs.hourly) }
     var isKnown: Bool { problems.isEmpty && unproven.isEmpty && uncountable.isEmpty }
+
+    /// Why the cost is not known; nil if it is.
+    var unknown: String? { problems.first?.message ?? unproven.first?.message ?? uncountable.first }
 
     /// Why the worst case has no limit; nil where it has one.
     var unlimited: String? { removal.unlimited }
@@ -139,7 +144,7 @@ struct CostEstimate: Sendable {
         let sum = deltas.indices.reduce(ExactAmount.zero) { sum, index in
             let from = index == 0 ? now : max(now, deltas[index].from)
             let until = deltas.indices.contains(index + 1) ? min(end, deltas[index + 1].from) : end
-            let rate = deltas[index].delta + removal.overlap
+            let rate = deltas[index].delta + Int128(earlier.millionths) + removal.overlap
             return sum + ExactAmount(rate: rate, seconds: until.secondRoundedUp - from.second)
         }
         return sum.money

@@ -4,7 +4,7 @@ import KubeCore
 
 /// A change with decoded specs, or the reason why they cannot be decoded.
 ///
-/// A class, because it is large and every policy reads it. `@unchecked`: only its initialisers set its properties.
+/// A class, because it is large and every policy reads it. `@unchecked`: only its initialisers and that of `GateInput` set its properties.
 final class DecodedChange: @unchecked Sendable {
     /// Indirect, because specs are large.
     indirect enum Content: Sendable {
@@ -25,6 +25,8 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var job: JobEstimate?
     /// For an object that may have pods.
     private(set) var workload: WorkloadChange?
+    /// The pods that the requester has recently added to other workloads without approval.
+    var earlierPods: Int = 0
     /// For a pool that is mixed before or after the change.
     private(set) var machines: MachineChange?
     /// The paths of the fields that are not known to be harmless.
@@ -59,8 +61,10 @@ final class DecodedChange: @unchecked Sendable {
     convenience init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
         self.init(request.changes[place])
         workload = workloads.changes[place]
-        if change.operation == .run, let size = workload?.after {
-            job = JobEstimate(change, size: size, in: request.namespace, workloads.pools, prices: context.prices)
+        if change.operation == .run, let workload {
+            job = JobEstimate(
+                change, size: workload.after, duration: workload.duration, in: request.namespace, workloads.pools,
+                prices: context.prices)
         }
         if case .pool(let before, let after) = content {
             machines = MachineChange(from: before, to: after, prices: context.prices)
@@ -100,8 +104,15 @@ final class DecodedChange: @unchecked Sendable {
         if let job { return "runs with \(job.summary)" }
         if let actor = change.through {
             let old = change.before?["replicas"]?.integerValue
-            guard let new = change.after?["replicas"]?.integerValue, new != old else { return "\(actor) acts on it" }
-            return "up to \(old.map { "\($0) → " } ?? "")\(new) replicas, through \(actor)"
+            var limits: [String] = []
+            if let from = change.state.minReplicasBefore, let to = change.state.minReplicasAfter, from != to {
+                limits.append("at least \(from) → \(to)")
+            }
+            if let new = change.after?["replicas"]?.integerValue, new != old {
+                limits.append("up to \(old.map { "\($0) → " } ?? "")\(new)")
+            }
+            return limits.isEmpty
+                ? "\(actor) acts on it" : "\(limits.joined(separator: " and ")) replicas, through \(actor)"
         }
         if case .object(let before?, let after?) = content, let old = before["replicas"]?.integerValue,
             let new = after["replicas"]?.integerValue, old != new

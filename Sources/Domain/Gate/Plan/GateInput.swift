@@ -13,6 +13,7 @@ final class GateInput: Sendable {
     let estimate: CostEstimate
     /// With the recent steps that nobody approved. Expressions see this one.
     let summedEstimate: CostEstimate
+    let requesterSum: RequesterSum?
     /// In the order of the request, each once.
     let pools: [ChangedPool]
     let workloads: WorkloadSurvey
@@ -26,6 +27,9 @@ final class GateInput: Sendable {
         self.workloads = workloads
         let changes = request.changes.indices.map { DecodedChange(at: $0, of: request, workloads, in: context) }
         self.changes = changes
+        let requesterSum = RequesterSum(of: request, changes, in: context)
+        self.requesterSum = requesterSum
+        for change in changes { change.earlierPods = requesterSum?.pods ?? 0 }
         impacts = changes.map(ImpactTable.impact)
         // Without a Terraform plan, which lists every resource.
         changesMany = changes.count { $0.change.kind != .cloudResource && $0.hasChanges } >= Self.manyObjects
@@ -33,11 +37,13 @@ final class GateInput: Sendable {
             impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : ImpactTable.sandbox)
         let isLease = request.lease != nil
         estimate = CostEstimate(of: changes, isLease: isLease, prices: context.prices, at: context.now)
-        summedEstimate =
+        var summed =
             changes.contains { $0.sum?.isGrowth == true || $0.workload?.start != nil }
             ? CostEstimate(
                 of: changes.map(Self.summed), isLease: isLease, isSum: true, prices: context.prices, at: context.now)
             : estimate
+        summed.earlier = requesterSum?.hourly ?? .zero
+        summedEstimate = summed
         pools = ChangedPool.all(in: changes, of: request, context)
         facts =
             context.policies.hasRules

@@ -6,14 +6,28 @@ import KubeCore
 ///
 /// A class, because every policy has a copy of each change.
 final class WorkloadChange: Sendable {
+    /// A size before and after the change.
+    struct Sizes: Sendable {
+        var before: WorkloadSize
+        var after: WorkloadSize
+
+        var growth: (hourly: Money, parts: Int) { after.growth(from: before) }
+    }
+
     /// The change that the plan shows it at.
     let change: TargetChange
-    let before: WorkloadSize
-    let after: WorkloadSize
-    /// Whether it may need more GPUs outside of pools afterwards, or dearer ones. Nothing else needs a price.
+    /// The least and the most that it can make the cluster run.
+    let least: Sizes
+    let most: Sizes
+    /// Whether the least rises by more than the most. The plan is about the one that rises more.
+    let isAboutLeast: Bool
+    /// Whether it may need more GPUs outside of pools afterwards, dearer ones, or more time. Nothing else needs a price.
     let raises: Bool
-    /// Whether no PriceBook could make its GPUs known.
-    let isUncountable: Bool
+    /// Whether its owner restores what the change takes away.
+    let isRestored: Bool
+    /// How long it may run, before and after the change; nil for what lasts.
+    let durationBefore: DurationString?
+    let duration: DurationString?
     /// The entry with which it counts so far.
     let counted: CountedWorkload?
     /// Its smallest size before the recent increases that nobody approved; nil where the change counts alone.
@@ -21,55 +35,66 @@ final class WorkloadChange: Sendable {
     let window: DurationString
     let scaler: WorkloadScaler?
 
+    var before: WorkloadSize { isAboutLeast ? least.before : most.before }
+    var after: WorkloadSize { isAboutLeast ? least.after : most.after }
+
     /// - Parameter changes: of the workload, the direct one first. Not empty.
     init(
         _ changes: [TargetChange], counted: CountedWorkload?, of request: ChangeRequest, _ pools: PoolRoom,
         in context: GateContext
     ) {
         let change = changes[0]
-        let scalings = changes.filter { $0.through != nil }
+        var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
+        let mayGrow = Self.mayGrow(from: old, to: new, changes)
+        isRestored = !mayGrow && change.state.owner != nil && old != new
+        if isRestored { new = old }
+        func sizes(_ bound: WorkloadShape.Bound) -> Sizes {
+            let pool = change.pool.map { ObjectKey(namespace: request.namespace, name: $0) }
+            return Sizes(
+                before: WorkloadSize(of: old, bound, in: request.namespace, on: pool, pools, prices: context.prices),
+                after: WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices))
+        }
+        let (least, most) = (sizes(.least), sizes(.most))
+        let isAboutLeast = most.after.problem == nil && least.growth > most.growth
+        let isLonger = new?.outlasts(old) == true && most.after.hourly > .zero
+        let raises =
+            mayGrow
+            && (most.after.problem != nil || most.after.exceeds(most.before) || least.after.exceeds(least.before)
+                || isLonger)
+        let window = StepSum.window(for: change, of: request, in: context)
+        (self.change, self.counted, self.least, self.most) = (change, counted, least, most)
+        (self.isAboutLeast, self.raises, self.window) = (isAboutLeast, raises, window)
+        (durationBefore, duration) = (old?.deadline, new?.deadline)
+        let steps = counted?.unapproved.filter { ($0.isMinimum == true) == isAboutLeast } ?? []
+        start =
+            raises ? steps.smallest(below: (isAboutLeast ? least : most).before, within: window, at: context.now) : nil
+        scaler = changes.first { $0.through != nil }.flatMap { Self.scaler(of: $0, in: request) }
+    }
+
+    /// With the widest range that its autoscalers allow on each side.
+    fileprivate static func shapes(of changes: [TargetChange], _ kinds: WorkloadKinds)
+        -> (before: WorkloadShape?, after: WorkloadShape?)
+    {
+        let scalings = changes.filter { $0.through != nil && $0.state.minReplicasAfter != nil }
         func most(_ side: KeyPath<TargetChange, JSONValue?>) -> Int? {
             let limits = scalings.compactMap { $0[keyPath: side]?["replicas"]?.integerValue }
             return (limits.map { Int(clamping: $0) } + changes.compactMap(\.mostReplicas)).max()
         }
-        func size(_ shape: WorkloadShape?) -> WorkloadSize {
-            let pool = change.pool.map { ObjectKey(namespace: request.namespace, name: $0) }
-            return shape.map {
-                WorkloadSize(
-                    of: $0, in: request.namespace, claims: change.claims, on: pool, pools, prices: context.prices)
-            }
-                ?? WorkloadSize()
-        }
-        let spec = change.operation == .delete ? nil : change.after
-        let old = WorkloadShape(of: change.before, kind: change.kind, scaledTo: most(\.before))
-        let new = WorkloadShape(of: spec, kind: change.kind, scaledTo: most(\.after))
-        let (before, after) = (size(old), size(new))
-        let raises = after.problem == nil ? after.exceeds(before) : Self.mayGrow(from: old, to: new, changes)
-        let window = StepSum.window(for: change, of: request, in: context)
-        self.change = change
-        self.counted = counted
-        self.before = before
-        self.after = after
-        self.raises = raises
-        self.window = window
-        isUncountable = new?.uncountable != nil
-        start = raises ? counted?.smallestStep(below: before, within: window, at: context.now) : nil
-        scaler = scalings.first.flatMap { Self.scaler(of: $0, in: request) }
+        let (old, new) = kinds.shapes(of: changes[0])
+        return (
+            old?.scaled(least: changes.compactMap(\.state.minReplicasBefore).max(), most: most(\.before)),
+            new?.scaled(least: changes.compactMap(\.state.minReplicasAfter).max(), most: most(\.after))
+        )
     }
 
-    private static func mayGrow(from old: WorkloadShape?, to new: WorkloadShape?, _ changes: [TargetChange]) -> Bool {
+    fileprivate static func mayGrow(from old: WorkloadShape?, to new: WorkloadShape?, _ changes: [TargetChange]) -> Bool
+    {
         guard let new else { return false }
-        guard let old else { return true }
-        guard new.isOpaque else {
-            return new.pods > old.pods || new.devices != old.devices || new.placement != old.placement
-                || new.uncountable != old.uncountable
-        }
-        return changes.flatMap { JSONDifference.between(before: $0.before, after: $0.after) }.contains { field in
-            guard field.path.lowercased().hasSuffix("replicas"), let from = field.from?.integerValue,
-                let to = field.to?.integerValue
-            else { return true }
-            return to > from
-        }
+        guard new.unknown != nil || old?.unknown != nil else { return new.mayGrow(from: old ?? WorkloadShape()) }
+        guard new.mayCost else { return false }
+        let raisesMinimum = changes.contains { ($0.state.minReplicasAfter ?? 0) > ($0.state.minReplicasBefore ?? 0) }
+        let differences = changes.flatMap { JSONDifference.between(before: $0.before, after: $0.after) }
+        return old?.unknown == nil || raisesMinimum || !differences.allSatisfy(\.stopsOrShrinks)
     }
 
     private static func scaler(of scaling: TargetChange, in request: ChangeRequest) -> WorkloadScaler? {
@@ -83,9 +108,6 @@ final class WorkloadChange: Sendable {
 
     var title: String { "\(change.kind.name) \(change.target)" }
 
-    /// How long a Job may run; nil for what lasts.
-    var duration: DurationString? { change.operation == .run ? JobEstimate.deadline(in: change.after) : nil }
-
     /// Why the cost of an increase is not known.
     var problem: String? {
         guard raises else { return nil }
@@ -94,22 +116,37 @@ final class WorkloadChange: Sendable {
     }
 
     /// Whether the plan has its cost.
-    var isPriced: Bool { after.problem == nil && (before.hourly > .zero || after.hourly > .zero) }
+    var isPriced: Bool {
+        // A change that only shrinks a workload of unknown size has neither a saving nor an increase to show.
+        after.problem == nil && (raises || most.before.problem == nil)
+            && (most.before.hourly > .zero || most.after.hourly > .zero)
+    }
 
-    /// As for the nodes of a pool: twice the GPUs, or four more pods. A Job ends, and has bounds of its own.
-    var isSteep: Bool {
-        guard raises, change.operation != .run else { return false }
+    /// As for the nodes of a pool: twice the GPUs, or four more pods. Every Job starts from nothing, so only its pods count.
+    ///
+    /// - Parameter earlierPods: those that the requester has recently added to other workloads without approval.
+    func isSteep(after earlierPods: Int) -> Bool {
+        guard raises else { return false }
         if after.unknownOutside != nil { return true }
-        let gpus = start?.gpus ?? before.gpusOutside
-        return after.gpusOutside / 2 >= gpus || after.pods - 4 >= (start?.pods ?? before.pods)
+        let added = after.pods - (start?.pods ?? before.pods)
+        if added > 0, added + earlierPods >= 4 { return true }
+        let doubles =
+            after.gpusOutside > 0
+            ? after.gpusOutside / 2 >= (start?.gpus ?? before.gpusOutside)
+            : after.pods / 2 >= (start?.pods ?? before.pods)
+        return doubles && change.operation != .run
     }
 
     /// For the plan: `8 → 320 GPUs`.
     var summary: String? {
+        if isRestored, before.hasAccelerators, let owner = change.state.owner {
+            return "no GPU is freed, because its \(owner.name) restores it"
+        }
         guard before.hasAccelerators || after.hasAccelerators else { return nil }
         guard after.unknownGPUs == nil else { return "an unknown number of GPUs" }
         let old = before.unknownGPUs == nil && before.gpus != after.gpus ? "\(before.gpus) → " : ""
-        let gpus = "\(old)\(after.gpus) \(old.isEmpty && after.gpus == 1 ? "GPU" : "GPUs")"
+        var gpus = "\(old)\(after.gpus) \(old.isEmpty && after.gpus == 1 ? "GPU" : "GPUs")"
+        if isAboutLeast { gpus = "at least \(gpus) of at most \(most.after.gpus)" }
         guard let pool = after.pool, after.gpusOnPool > 0 else { return gpus }
         let part = after.gpusOutside == 0 ? "" : ", \(after.gpusOnPool) of them"
         return "\(gpus)\(part) on GPUNodePool \(pool.name)"
@@ -127,11 +164,33 @@ final class WorkloadChange: Sendable {
     var sumChangesAt: Timestamp? { start?.at.map { $0 + min(window.duration, .seconds(366 * 86_400)) } }
 }
 
-extension CountedWorkload {
-    fileprivate func smallestStep(below size: WorkloadSize, within window: DurationString, at now: Timestamp)
+extension WorkloadKinds {
+    /// False if the changes of one workload, the direct one first, certainly add nothing.
+    package func mayGrow(by changes: [TargetChange]) -> Bool {
+        guard !changes.isEmpty else { return false }
+        let (old, new) = WorkloadChange.shapes(of: changes, self)
+        return WorkloadChange.mayGrow(from: old, to: new, changes)
+    }
+}
+
+extension FieldChange {
+    /// For workloads whose pods are unknown: whether the field only lowers a number of replicas, or suspends the workload.
+    fileprivate var stopsOrShrinks: Bool {
+        let name = path.split(separator: "/").last?.lowercased() ?? ""
+        if name == "suspend" { return to == true }
+        guard name.hasSuffix("replicas") || name == "replicacount", let from = from?.integerValue,
+            let to = to?.integerValue
+        else { return false }
+        // A maximum of zero means no maximum to several operators.
+        return to < from && to >= (name.hasPrefix("max") ? 1 : 0)
+    }
+}
+
+extension [WorkloadStep] {
+    fileprivate func smallest(below size: WorkloadSize, within window: DurationString, at now: Timestamp)
         -> WorkloadStep?
     {
-        let recent = unapproved.filter { step in
+        let recent = filter { step in
             (step.at.map { now - $0 < window.duration } ?? true)
                 && (step.gpus < size.gpusOutside || step.hourly < size.hourly)
         }

@@ -2,15 +2,20 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The workloads that count to limits and budgets, as their ledger lists them. Values in, values out.
+/// The workloads that tasks have raised and the recent increases, as their ledger lists them. Values in, values out.
 public struct WorkloadList: Sendable, Hashable {
     public private(set) var entries: [CountedWorkload]
+    package private(set) var increases: [RecentIncrease] = []
 
     public init(_ entries: [CountedWorkload]) { self.entries = entries }
 
+    package init(_ entries: [CountedWorkload], increases: [RecentIncrease]) {
+        (self.entries, self.increases) = (entries, increases)
+    }
+
     /// What was found out about a counted workload.
     public struct Reading: Sendable {
-        /// The workload, unchanged; nil if it does not exist, or is a Job that has ended.
+        /// The workload, unchanged; nil if it does not exist.
         let live: TargetChange?
         /// Of a Job.
         let startedAt: Timestamp?
@@ -24,33 +29,40 @@ public struct WorkloadList: Sendable, Hashable {
         }
     }
 
-    /// Whether a request may add GPUs outside of pools, or dearer ones.
-    public static func isRaised(by request: ChangeRequest, in context: GateContext) -> Bool {
-        request.changes.contains(where: \.mayHavePods)
-            && WorkloadSurvey(of: request, in: context).changed.contains(where: \.raises)
+    /// False if the admission of a request leaves the list as it is.
+    package static func mayRecord(_ request: ChangeRequest, under policies: PolicySet) -> Bool {
+        request.changes.contains {
+            $0.kind == .gpuNodePool ? policies.mayReadCost : policies.workloadKinds.mayRunPods($0.kind)
+        }
     }
 
-    /// Counts the workloads of a request that is being admitted, each with the larger of its two sizes.
+    /// Counts the workloads of a request that is being admitted, each with the larger of its two sizes, and its increases.
     ///
     /// - Parameter jobs: the names of the Jobs, by their changes.
     public mutating func admit(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in context: GateContext
     ) {
-        let changed = WorkloadSurvey(of: request, in: context).changed
+        guard Self.mayRecord(request, under: context.policies) else { return }
+        let input = GateInput(request, in: context)
+        increases.record(input, isApproved: isApproved, jobs: jobs)
+        let changed = input.workloads.changed
         // A Job takes room on its pool even if it adds nothing.
-        guard changed.contains(where: { $0.raises || $0.after.takesRoom(after: $0.before) }) else { return }
+        guard changed.contains(where: \.grows) else { return }
         let now = context.now.withoutFraction
-        for workload in changed where !workload.isUncountable {
-            let grows = workload.raises || workload.after.takesRoom(after: workload.before)
+        for workload in changed where !workload.most.after.isUncountable {
             // What the request lowers has made room for the rest, so it counts from now on, too.
-            guard grows || (workload.counted == nil && workload.before.gpusOutside > 0) else { continue }
+            guard
+                workload.grows
+                    || (workload.counted == nil && workload.most.before.gpusOutside > 0 && !workload.isRestored)
+            else { continue }
             var entry = CountedWorkload(workload.change, in: request.namespace)
             entry.name = jobs[workload.change.name] ?? entry.name
-            entry.set(grows ? workload.after : workload.before)
+            entry.set(workload.grows ? workload.most.after : workload.most.before)
+            entry.setMinimum(workload.grows ? workload.least.after : workload.least.before)
             entry.scaler = workload.scaler ?? workload.counted?.scaler
             entry.running = workload.counted?.running ?? .zero
             entry.from = now
-            if grows { entry.raise(workload, by: request, isApproved: isApproved, at: now) }
+            if workload.grows { entry.raise(workload, by: request, isApproved: isApproved, at: now) }
             replace(workload.counted, by: entry, at: now)
         }
     }
@@ -64,25 +76,29 @@ public struct WorkloadList: Sendable, Hashable {
         for other in entries where other.endedAt == nil && other != entry {
             pools.take(other.gpusOnPool ?? 0, of: other.pool)
         }
-        func size(scaledTo replicas: Int?) -> WorkloadSize {
-            guard let live, let shape = WorkloadShape(of: live.after, kind: entry.kind, scaledTo: replicas) else {
-                return WorkloadSize()
-            }
+        let shape = live.flatMap { live in
+            context.policies.workloadKinds.shapes(of: live).after?
+                .scaled(least: live.state.minReplicasAfter, most: live.mostReplicas)
+        }
+        func size(_ bound: WorkloadShape.Bound) -> WorkloadSize {
             let pool = entry.kind == .job ? entry.pool?.split(separator: "/").last.map(String.init) : nil
             let key = pool.map { ObjectKey(namespace: entry.namespace, name: $0) }
-            return WorkloadSize(
-                of: shape, in: entry.namespace, claims: live.claims, on: key, pools, prices: context.prices)
+            return WorkloadSize(of: shape, bound, in: entry.namespace, on: key, pools, prices: context.prices)
         }
-        let most = size(scaledTo: live?.mostReplicas)
-        guard isHeld || (most.hasAccelerators && !most.isBound) else { return replace(entry, by: nil, at: now) }
+        let most = size(.most)
+        guard isHeld || most.isUnbound else { return replace(entry, by: nil, at: now) }
         var next = entry
         next.labels = live?.labels ?? entry.labels
-        if !isHeld { next.set(most) }
-        if entry.kind == .job, let deadline = JobEstimate.deadline(in: live?.after) {
+        if !isHeld {
+            next.set(most)
+            next.setMinimum(size(.least))
+            next.until = nil
+        }
+        if let deadline = shape?.deadline, !isHeld || entry.kind == .job {
             next.until = (reading.startedAt ?? now) + deadline.duration
         }
         // Without a price, the last one counts on.
-        if most.problem == nil { next.running = size(scaledTo: nil).hourly } else { next.hourly = entry.hourly }
+        if most.problem == nil { next.running = size(.current).hourly } else { next.hourly = entry.hourly }
         replace(entry, by: next, at: now)
     }
 
@@ -108,11 +124,14 @@ public struct WorkloadList: Sendable, Hashable {
     }
 }
 
-extension WorkloadSize {
-    fileprivate func takesRoom(after before: WorkloadSize) -> Bool { !isBound && gpusOnPool > before.gpusOnPool }
+extension WorkloadChange {
+    /// Whether it needs more outside of pools, or more room on a pool that its pods are not bound to.
+    fileprivate var grows: Bool { raises || (most.after.isUnbound && most.after.gpusOnPool > most.before.gpusOnPool) }
 }
 
 extension CountedWorkload {
+    fileprivate mutating func setMinimum(_ size: WorkloadSize) { minHourly = size.hourly < hourly ? size.hourly : nil }
+
     fileprivate mutating func raise(
         _ workload: WorkloadChange, by request: ChangeRequest, isApproved: Bool, at now: Timestamp
     ) {
@@ -128,6 +147,7 @@ extension CountedWorkload {
         step.pods = workload.before.pods
         step.gpus = workload.before.gpusOutside
         step.hourly = workload.before.hourly
+        step.isMinimum = workload.isAboutLeast ? true : nil
         unapproved = [step] + (workload.counted?.unapproved ?? [])
         // The two oldest become one, so that a full history never allows more.
         while unapproved.count > WorkloadStep.maximumKept {

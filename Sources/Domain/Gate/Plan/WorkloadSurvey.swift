@@ -3,31 +3,52 @@ import KubeCore
 
 /// The workloads that count for one request: those that it changes, and all others.
 struct WorkloadSurvey: Sendable {
+    /// Workloads that the request leaves as they are.
+    final class Other: Sendable {
+        let entry: CountedWorkload
+        let owner: TargetKind?
+        /// Whether it stands for objects that cannot be read, whose labels are therefore unknown.
+        let isUnread: Bool
+
+        init(_ entry: CountedWorkload, owner: TargetKind? = nil, isUnread: Bool = false) {
+            (self.entry, self.owner, self.isUnread) = (entry, owner, isUnread)
+        }
+    }
+
     /// By the place of the change in the request.
     private(set) var changes: [Int: WorkloadChange] = [:]
-    /// Those that the request leaves as they are.
-    private(set) var others: [CountedWorkload]
+    private(set) var others: [Other] = []
     private(set) var pools: PoolRoom
+    /// Those of the request's namespace, which may be newer than those of the commitments.
+    private var ownLabels: [String: [String: String]] = [:]
 
     init(of request: ChangeRequest, in context: GateContext) {
-        others = context.commitments.workloads.filter { $0.endedAt == nil }
+        var listed = context.commitments.workloads.filter { $0.endedAt == nil }
         pools = PoolRoom(context.commitments)
-        let groups = Self.groups(in: request)
-        guard !groups.isEmpty else { return }
-        for change in request.changes where change.kind == .gpuNodePool {
+        ownLabels[request.namespace] = request.namespaceLabels
+        let groups = Self.groups(in: request, context.policies.workloadKinds)
+        for change in request.changes where change.kind == .gpuNodePool && !groups.isEmpty {
             pools.assume(DecodedChange(change).pool, for: ObjectKey(namespace: request.namespace, name: change.target))
         }
+        let targets = request.changes.filter { $0.operation != .run }.map { CountedWorkload($0, in: request.namespace) }
+        let known = listed + targets
         let counted = groups.map { places in
-            others.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { others.remove(at: $0) }
+            listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
         }
-        for other in others { pools.take(other.gpusOnPool ?? 0, of: other.pool) }
-        addNeighbours(of: request, prices: context.prices)
+        add(listed, andExistingBesides: known, in: context)
         for (places, counted) in zip(groups, counted) {
             let change = WorkloadChange(
                 places.map { request.changes[$0] }, counted: counted, of: request, pools, in: context)
-            pools.take(change.after)
+            pools.take(change.most.after)
             changes[places[0]] = change
         }
+    }
+
+    /// All workloads, without a request.
+    init(in context: GateContext) {
+        let listed = context.commitments.workloads.filter { $0.endedAt == nil }
+        pools = PoolRoom(context.commitments)
+        add(listed, andExistingBesides: listed, in: context)
     }
 
     var isEmpty: Bool { changes.isEmpty && others.isEmpty }
@@ -36,9 +57,9 @@ struct WorkloadSurvey: Sendable {
     var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value) }
 
     /// The places of the changes of each object that may have pods, the direct change first.
-    private static func groups(in request: ChangeRequest) -> [[Int]] {
+    private static func groups(in request: ChangeRequest, _ kinds: WorkloadKinds) -> [[Int]] {
         var groups: [[Int]] = []
-        for (place, change) in request.changes.enumerated() where change.mayHavePods {
+        for (place, change) in request.changes.enumerated() where kinds.mayRunPods(change.kind) {
             let same = groups.firstIndex { places in
                 let other = request.changes[places[0]]
                 return other.kind == change.kind && other.target == change.target && other.operation != .run
@@ -53,27 +74,59 @@ struct WorkloadSurvey: Sendable {
         return groups
     }
 
-    private mutating func addNeighbours(of request: ChangeRequest, prices: PriceTable) {
-        for neighbour in request.neighbours {
-            let isKnown =
-                others.contains { $0.isTarget(of: neighbour, in: request) }
-                || request.changes.contains { $0.kind == neighbour.kind && $0.target == neighbour.target }
-            guard !isKnown,
-                let shape = WorkloadShape(of: neighbour.after, kind: neighbour.kind, scaledTo: neighbour.mostReplicas)
-            else { continue }
+    /// - Parameters:
+    ///   - listed: the entries of the ledger.
+    ///   - known: the workloads that count in another way.
+    private mutating func add(
+        _ listed: [CountedWorkload], andExistingBesides known: [CountedWorkload], in context: GateContext
+    ) {
+        for entry in listed { pools.take(entry.gpusOnPool ?? 0, of: entry.pool) }
+        others = listed.map { Other($0) }
+        guard !context.commitments.existing.isEmpty else { return }
+        let byNamespace = Dictionary(grouping: known, by: \.namespace)
+        let kinds = context.policies.countedKinds
+        for group in context.commitments.existing {
+            let labels = ownLabels[group.namespace] ?? context.commitments.namespaceLabels[group.namespace]
+            let isNamed = kinds[group.kind]?.contains {
+                group.namespace.isEmpty || $0.covers(namespace: group.namespace, labels: labels)
+            }
+            let twice = Set((byNamespace[group.namespace] ?? []).filter { $0.kind == group.kind }.map(\.name))
+                .filter(group.names.contains)
+            guard isNamed == true, group.names.isEmpty || group.names.count > twice.count else { continue }
             let size = WorkloadSize(
-                of: shape, in: request.namespace, claims: neighbour.claims, on: nil, pools, prices: prices)
-            var entry = CountedWorkload(neighbour, in: request.namespace)
+                of: group.shape, copies: group.names.count - twice.count, in: group.namespace, pools,
+                prices: context.prices)
+            guard size.isUnbound else { continue }
+            var entry = CountedWorkload()
+            (entry.namespace, entry.kind, entry.labels) = (group.namespace, group.kind, group.labels)
+            // Only a message needs the name.
+            if size.problem != nil { entry.name = group.names.subtracting(twice).min() ?? "" }
+            entry.until = group.shape.deadline.map { context.now + $0.duration }
             entry.set(size)
             pools.take(size)
-            others.append(entry)
+            others.append(Other(entry, owner: group.owner, isUnread: group.names.isEmpty))
         }
     }
-}
 
-extension TargetChange {
-    /// Whether the target is of a kind that can run pods.
-    public var mayHavePods: Bool { !kind.isOwn && kind != .configMap }
+    /// The other workloads that count to a policy. An object whose owner counts is left out.
+    func others(of policy: CompiledPolicy, in context: GateContext) -> [Other] {
+        guard !others.isEmpty else { return [] }
+        let owners = context.policies.countedOwners(for: policy)
+        return others.filter { other in
+            let (kind, namespace) = (other.entry.kind, other.entry.namespace)
+            let labels = ownLabels[namespace] ?? context.commitments.namespaceLabels[namespace]
+            guard !other.isUnread else {
+                // An autoscaler that cannot be read hides the size of the workload that it scales.
+                let scaled = policy.content.match.kinds.contains {
+                    context.policies.workloadKinds[$0]?.hasReplicas == true
+                }
+                return (policy.matches(kind) || (kind == .horizontalPodAutoscaler && scaled))
+                    && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels))
+            }
+            return other.owner.map(owners.contains) != true
+                && policy.covers(kind, labels: other.entry.labels, namespace: namespace, namespaceLabels: labels)
+        }
+    }
 }
 
 extension CountedWorkload {
@@ -102,5 +155,8 @@ extension CountedWorkload {
     }
 
     /// `Deployment shop/web`.
-    public var title: String { "\(kind.name) \(namespace)/\(name)" }
+    public var title: String {
+        guard name.isEmpty else { return "\(kind.name) \(namespace)/\(name)" }
+        return "objects of kind \(kind.rawValue)" + (namespace.isEmpty ? "" : " in namespace \(namespace)")
+    }
 }

@@ -33,11 +33,19 @@ public final class CompiledPolicy: Sendable {
     let longestWindow: DurationString
     /// The checks of `bounds` that limit a sum over pools.
     let totalChecks: [TotalCheck]
+    let workloadKinds: [CompiledWorkloadKind]
+    /// For a budget per team: the team of each namespace.
+    package let teams: Teams
+    /// Equal for policies that have the same totals.
+    let totalsKey: String
 
     init(
         name: String, spec: GuardPolicySpec?, bounds: [SetBound] = [], problems: [PolicyProblem], rules: CompiledRules,
-        freezes: [Freeze] = [], budgetZone: (any TimeZoneRules)? = nil
+        freezes: [Freeze] = [], budgetZone: (any TimeZoneRules)? = nil, workloadKinds: [CompiledWorkloadKind] = [],
+        teams: Teams = Teams()
     ) {
+        self.workloadKinds = workloadKinds
+        self.teams = teams
         self.name = name
         self.spec = spec
         self.problems = problems
@@ -47,6 +55,7 @@ public final class CompiledPolicy: Sendable {
         self.bounds = bounds
         ignoredEntries = spec.map { EntryCheck($0, bounds).ignored } ?? []
         contentDigest = spec.map { ContentDigest.sha256($0.json) } ?? ""
+        totalsKey = teams.names.isEmpty ? contentDigest : contentDigest + ContentDigest.sha256(teams.names.json)
         enforcement = spec?.enforcement ?? .enforce
         isEnforced = enforcement == .enforce
         title = Self.title(of: name)
@@ -58,11 +67,27 @@ public final class CompiledPolicy: Sendable {
         }
     }
 
+    /// The label of namespaces that names their team; nil unless the budget is per team.
+    package var teamLabel: String? {
+        content.budget.flatMap { $0.per == .team ? $0.teamLabel ?? Budget.defaultTeamLabel : nil }
+    }
+
+    /// The policy with the teams of these namespaces, if its budget is per team.
+    ///
+    /// - Parameter namespaces: the labels of each namespace.
+    package func withTeams(of namespaces: @autoclosure () -> [String: [String: String]]) -> CompiledPolicy {
+        guard let teamLabel else { return self }
+        return CompiledPolicy(
+            name: name, spec: spec, bounds: bounds, problems: problems, rules: rules, freezes: freezes,
+            budgetZone: budgetZone, workloadKinds: workloadKinds,
+            teams: Teams(namespaces().compactMapValues { $0[teamLabel] }))
+    }
+
     static func title(of name: String) -> String { "policy \(name)" }
 
     /// Whether both have the same content, and so the same verdicts.
     public func isSame(as other: CompiledPolicy) -> Bool {
-        name == other.name && contentDigest == other.contentDigest && problems == other.problems
+        name == other.name && totalsKey == other.totalsKey && problems == other.problems
     }
 }
 
@@ -72,12 +97,18 @@ public struct PolicySet: Sendable {
     /// From all policies, whatever they match and whether they are enforced.
     public let identities: [PersonIdentity]
     let hasRules: Bool
+    /// False only if no expression reads `cost`.
+    let mayReadCost: Bool
+    /// From all policies, too.
+    package let workloadKinds: WorkloadKinds
 
     public init(_ policies: [CompiledPolicy]) {
         // Names are unique in a cluster, but not in files for the command line.
         self.policies = policies.sorted { ($0.name, $0.contentDigest) < ($1.name, $1.contentDigest) }
         identities = self.policies.flatMap { $0.spec?.identities ?? [] }
         hasRules = policies.contains { !$0.rules.isEmpty }
+        mayReadCost = policies.contains(where: \.rules.mayReadCost)
+        workloadKinds = WorkloadKinds(self.policies)
     }
 
     /// Compiles a policy and finds all its errors.
@@ -91,10 +122,13 @@ public struct PolicySet: Sendable {
         let rules = CompiledRules(policy.spec, problems: &problems)
         let freezes = freezes(of: policy.spec, zones: zones, problems: &problems)
         let zone = budgetZone(of: policy.spec, zones: zones, problems: &problems)
+        let kinds = policy.spec.workloadKinds.enumerated().map {
+            CompiledWorkloadKind($1, at: "spec.workloadKinds[\($0)]")
+        }
         return CompiledPolicy(
-            name: policy.metadata.name, spec: policy.spec, bounds: bounds, problems: problems, rules: rules,
-            freezes: freezes,
-            budgetZone: zone)
+            name: policy.metadata.name, spec: policy.spec, bounds: bounds,
+            problems: problems + kinds.flatMap(\.problems),
+            rules: rules, freezes: freezes, budgetZone: zone, workloadKinds: kinds)
     }
 
     private static func budgetZone(

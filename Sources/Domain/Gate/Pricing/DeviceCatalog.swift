@@ -63,12 +63,13 @@ struct DeviceCatalog: Sendable {
         AcceleratorResources.intel: ["gpu.intel.com/millicores", "gpu.intel.com/memory.max", "gpu.intel.com/tiles"],
     ]
 
-    /// Network cards, links between GPUs, and small devices of the node. `*` stands for any text.
+    /// Network cards, links between GPUs, small devices of the node, and Kubernetes' own names. `*` stands for any text.
     private static let others = [
         "nvidia.com/hostdev", "nvidia.com/mlnxnics", "nvidia.com/rdma*", "nvidia.com/roce*", "nvidia.com/sriov*",
         "rdma/*", "mellanox.com/*", "intel.com/*sriov*", "vpc.amazonaws.com/*", "networking.gke.io.networks/*",
         "devices.kubevirt.io/*", "sgx.intel.com/*", "aws.ec2.nitro/*", "*/fuse", "*/tun",
-        "management.workload.openshift.io/cores", "compute-domain-*.nvidia.com", "dra.net", "efa.networking.k8s.aws",
+        "kubernetes.io/*", "management.workload.openshift.io/cores", "compute-domain-*.nvidia.com", "dra.net",
+        "efa.networking.k8s.aws",
     ]
 
     private static func builtIn(_ name: String, on gpuClass: String?) -> Device? {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Synchronization
 
 /// The prices of all PriceBooks at one time.
 ///
@@ -30,9 +31,12 @@ public struct PriceTable: Sendable {
     private var carriedSince: Timestamp?
     /// Later times that this table covers, too: the highest price of all counts.
     private var others: [Timestamp] = []
-    private let identity: Identity
+    let identity: Identity
 
-    private final class Identity: Sendable {}
+    /// Tells tables apart, and keeps what was derived from one.
+    final class Identity: Sendable {
+        let offers: Mutex<[Selection: Result<[Offer], PriceProblem>]> = Mutex([:])
+    }
 
     /// Whether both are the same table. Another table of the same books is not.
     public func isSame(as other: PriceTable) -> Bool { identity === other.identity }

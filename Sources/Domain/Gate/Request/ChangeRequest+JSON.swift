@@ -80,6 +80,10 @@ extension TargetChange {
             members["claims"] = .object(JSONObject(claims.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }))
         }
         members["mostReplicas"] = mostReplicas?.json
+        // Annotations, statuses and referenced objects can contain secrets, and stay out.
+        members["owner"] = state.owner?.json
+        members["minReplicasBefore"] = state.minReplicasBefore?.json
+        members["minReplicasAfter"] = state.minReplicasAfter?.json
         members["leasedSince"] = leasedSince?.json
         return .object(members)
     }
@@ -98,6 +102,9 @@ extension TargetChange {
         pool = try members.decodeIfPresent("pool")
         for (title, requests) in members["claims"]?.objectValue ?? [:] { claims[title] = requests }
         mostReplicas = try members.decodeIfPresent("mostReplicas")
+        state.owner = try members.decodeIfPresent("owner")
+        state.minReplicasBefore = try members.decodeIfPresent("minReplicasBefore")
+        state.minReplicasAfter = try members.decodeIfPresent("minReplicasAfter")
         leasedSince = try members.decodeIfPresent("leasedSince")
     }
 }

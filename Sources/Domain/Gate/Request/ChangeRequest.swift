@@ -31,8 +31,10 @@ public struct ChangeRequest: Sendable, Hashable {
     public var unavailable: [String]
     /// Whether a rule warns if it needs a field that is not known yet. Otherwise it denies.
     public var allowsUnproven = false
-    /// The other workloads of the namespace, unchanged. They count to totals, and are not part of the digest.
-    public var neighbours: [TargetChange] = []
+    /// Whether it stands for a manifest that somebody else will apply, so that no policy has to open its kind to tasks.
+    package var isManifest: Bool = false
+    /// Whether it was admitted already. The earlier increases of its requester then do not add to its cost again.
+    var isAdmitted: Bool = false
 
     public init(
         uid: String, namespace: String, namespaceLabels: [String: String]?, requester: String?,
@@ -152,6 +154,8 @@ public struct TargetChange: Sendable, Hashable {
     public var claims: ClaimRequests = [:]
     /// For a workload: the most replicas that an autoscaler may give it.
     public var mostReplicas: Int?
+    /// For a workload.
+    package var state: WorkloadState = WorkloadState()
 
     public init(
         name: String, kind: TargetKind, target: String, targetUID: String? = nil, labels: [String: String] = [:],

@@ -57,6 +57,8 @@ struct CompiledRules: Sendable {
     private(set) var approvals: [Approval] = []
     /// False only if no expression reads `budget`.
     private(set) var mayReadBudget: Bool = false
+    /// False only if no expression reads `cost`.
+    private(set) var mayReadCost: Bool = false
 
     static let none = CompiledRules()
 
@@ -105,7 +107,7 @@ struct CompiledRules: Sendable {
             approvals.append(Approval(rule, when: when))
         }
         environment = compiler.environment
-        mayReadBudget = compiler.mayReadBudget
+        (mayReadBudget, mayReadCost) = (compiler.mayReadBudget, compiler.mayReadCost)
         problems += compiler.problems
         for (index, check) in (spec.verification?.checks ?? []).enumerated() {
             if check.job != nil {
@@ -126,8 +128,7 @@ struct CompiledRules: Sendable {
         /// What the variables so far read.
         var variables: MachineFields = []
         var mayReadBudget: Bool = false
-        /// The most errors that are reported for one expression.
-        private static let maximumProblems = 4
+        var mayReadCost: Bool = false
 
         init(environment: Environment) {
             self.environment = environment
@@ -136,19 +137,18 @@ struct CompiledRules: Sendable {
         mutating func compile(_ text: String, _ field: String, expecting type: ValueType? = nil) -> RuleProgram? {
             // A name cannot be written in any other way.
             let bytes = Array(text.utf8)
-            if bytes.indices.contains(where: { bytes[$0...].starts(with: "budget".utf8) }) { mayReadBudget = true }
+            func names(_ variable: String) -> Bool {
+                bytes.indices.contains { bytes[$0...].starts(with: variable.utf8) }
+            }
+            if names("budget") { mayReadBudget = true }
+            if names("cost") { mayReadCost = true }
             do throws(CompileError) {
                 let parsed = try environment.parse(Source(text))
                 return RuleProgram(
                     program: Program(try environment.check(parsed, expecting: type), in: environment),
                     syntax: parsed.root, reads: .read(by: parsed.root, variables: variables))
             } catch {
-                for problem in error.problems.prefix(Self.maximumProblems) {
-                    let (line, column) = error.source.position(at: problem.offset)
-                    problems.append(
-                        PolicyProblem(
-                            field: field, place: .init(line: line, column: column), message: problem.message))
-                }
+                problems += PolicyProblem.all(of: error, in: field)
                 return nil
             }
         }

@@ -1,3 +1,5 @@
+import CEL
+
 /// An error in a policy. An enforced policy with an error blocks what it matches.
 public struct PolicyProblem: Error, Sendable, Hashable, CustomStringConvertible {
     /// A place in the text of a field, in lines and characters from 1.
@@ -28,5 +30,15 @@ public struct PolicyProblem: Error, Sendable, Hashable, CustomStringConvertible 
     public var description: String {
         let place = place.map { ":\($0.line):\($0.column)" } ?? ""
         return field.isEmpty ? message : "\(field)\(place): \(message)"
+    }
+}
+
+extension PolicyProblem {
+    /// The first errors of an expression.
+    static func all(of error: CompileError, in field: String) -> [PolicyProblem] {
+        error.problems.prefix(4).map { problem in
+            let (line, column) = error.source.position(at: problem.offset)
+            return PolicyProblem(field: field, place: .init(line: line, column: column), message: problem.message)
+        }
     }
 }

@@ -56,6 +56,8 @@ extension Gate {
     public static func denials(
         of request: ChangeRequest, past emergencies: Set<String> = [], in context: GateContext
     ) -> [RuleVerdict] {
+        var request = request
+        request.isAdmitted = true
         let input = GateInput(request, in: context)
         let scopes = context.policies.policies.filter { $0.enforcement == .enforce }
             .compactMap { PolicyScope($0, of: input) }

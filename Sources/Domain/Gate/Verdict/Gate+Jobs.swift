@@ -1,5 +1,4 @@
 import InterlockAPI
-import JSON
 import KubeCore
 
 extension Gate {
@@ -11,16 +10,15 @@ extension Gate {
     )
         -> (amount: Money, currency: String)?
     {
-        var change = change
-        change.after?["activeDeadlineSeconds"] = .integer(max(0, duration.components.seconds))
-        guard let shape = WorkloadShape(of: change.after, kind: .job) else { return nil }
         // The pool may have become smaller since.
         var pools = PoolRoom(context.commitments)
         pools.isEndless = true
-        let pool = change.pool.map { ObjectKey(namespace: namespace, name: $0) }
         let size = WorkloadSize(
-            of: shape, in: namespace, claims: change.claims, on: pool, pools, prices: context.prices)
-        let estimate = JobEstimate(change, size: size, in: namespace, pools, prices: context.prices)
+            of: context.policies.workloadKinds.shapes(of: change).after, in: namespace,
+            on: change.pool.map { ObjectKey(namespace: namespace, name: $0) }, pools, prices: context.prices)
+        let estimate = JobEstimate(
+            change, size: size, duration: .seconds(max(0, duration.components.seconds)), in: namespace, pools,
+            prices: context.prices)
         return estimate.cost.flatMap { cost in estimate.currency.map { (cost, $0) } }
     }
 }

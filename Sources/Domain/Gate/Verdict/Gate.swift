@@ -49,7 +49,8 @@ public enum Gate {
             plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
             advisories: findings.advisories)
         assessment.uncounted = findings.uncounted
-        assessment.sumChangesAt = input.changes.compactMap { $0.sum?.until ?? $0.workload?.sumChangesAt }.min()
+        let ends = input.changes.map { $0.sum?.until ?? $0.workload?.sumChangesAt } + [input.requesterSum?.until]
+        assessment.sumChangesAt = ends.compactMap(\.self).min()
         assessment.uid = request.uid
         assessment.involved = InvolvedPerson.all(in: request, input.changes)
         assessment.identities = context.policies.identities
@@ -66,6 +67,15 @@ public enum Gate {
         plan.impact = input.impact
         plan.cost = input.estimate.planCost(over: window)
         plan.changes = zip(input.changes, input.impacts).map { planned($0, impact: $1, of: input) }
+        plan.unknownCost = input.estimate.unknown
+        if let sum = input.requesterSum, let currency = input.estimate.currency,
+            let first = input.changes.firstIndex(where: {
+                RecentIncrease(of: $0, in: input.request, input.context) != nil
+            })
+        {
+            let total = sum.summary(total: input.summedEstimate.hourlyDelta, currency: currency)
+            plan.changes[first].sum = [plan.changes[first].sum, total].compactMap(\.self).joined(separator: "; ")
+        }
         if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
         plan.digest = PlanDigest.of(input.request, cost: plan.cost, rules: rules)
         plan.purpose = PlanDigest.ofPurpose(input.request)

@@ -14,6 +14,7 @@ enum OpenKinds {
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
             if let message = problem(with: change, input) { return [denial("kind", .closedTarget, message, at: place)] }
             guard matching.contains(where: { $0.policy.spec?.match.kinds.contains(kind) == true }) else {
+                if input.request.isManifest { return [] }
                 let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
                 return [denial("kind", .closedTarget, closed(title, kind), at: place)]
             }

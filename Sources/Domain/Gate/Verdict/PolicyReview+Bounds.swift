@@ -68,7 +68,7 @@ extension PolicyReview {
         // The built-in price rule reports a cost that is not known.
         if check.measure != .cost { for change in changes { reportUnproven(set, change) } }
         // An amount for each agent or task does not limit a change that no agent or task asked for.
-        guard let scope = input.request.scope(check.per) else { return }
+        guard let scope = input.request.scope(check.per, of: policy) else { return }
         if latest?.measure != check.measure || latest?.scope != scope {
             latest = PolicyTotal(of: policy, check.measure, for: scope, input: input)
         }
@@ -82,6 +82,10 @@ extension PolicyReview {
         for finding in check.findings(total, set.title) {
             switch finding {
             case .denied(let message): deny(set.bound, message)
+            case .held(let message):
+                deny(
+                    PolicyRule(name: set.bound.rule.name, kind: .unknownWorkload), message, at: set.bound.place(in: nil)
+                )
             case .unknown(let message, let isUncounted):
                 if isUncounted { uncounted.insert(set.bound.rule) }
                 reportUnknown(set.bound, message)
@@ -111,8 +115,8 @@ extension PolicyReview {
 
 extension ChangeRequest {
     /// The part of a budget that the request counts to; nil where it is for agents or tasks, and none asked.
-    func scope(_ per: BudgetScope) -> SpendScope? {
-        let scope = SpendScope(per, namespace: namespace, agent: agent?.name, task: taskName)
+    func scope(_ per: BudgetScope, of policy: CompiledPolicy) -> SpendScope? {
+        let scope = SpendScope(per, policy.teams, namespace: namespace, agent: agent?.name, task: taskName)
         return scope.hasOwner ? scope : nil
     }
 }

@@ -15,10 +15,13 @@ struct JobEstimate: Sendable, Hashable {
     private(set) var problem: String?
 
     /// - Parameter change: with the operation Run.
-    init(_ change: TargetChange, size: WorkloadSize, in namespace: String, _ pools: PoolRoom, prices: PriceTable) {
+    init(
+        _ change: TargetChange, size: WorkloadSize, duration: DurationString?, in namespace: String, _ pools: PoolRoom,
+        prices: PriceTable
+    ) {
         gpus = size.unknownGPUs == nil ? size.gpus : nil
-        duration = Self.deadline(in: change.after)
-        guard gpus != 0 else {
+        self.duration = duration
+        guard gpus != 0 || size.hourly > .zero || size.unknownPrice != nil else {
             cost = .zero
             return
         }
@@ -56,10 +59,6 @@ struct JobEstimate: Sendable, Hashable {
             }
             return .success(dearest)
         }
-    }
-
-    static func deadline(in spec: JSONValue?) -> DurationString? {
-        spec?["activeDeadlineSeconds"]?.integerValue.map { .seconds(min(max($0, 0), 1 << 31)) }
     }
 
     /// For the plan: `8 GPUs for at most 2h, at most 160.00 USD`.

@@ -9,39 +9,32 @@ public struct PodDevices: Sendable, Hashable {
 
     /// - Parameter pod: a PodSpec.
     public init(pod: JSONValue) {
+        resources = Self.total(of: pod, amounts: Self.amounts)
+        claims = (pod["resourceClaims"]?.arrayValue ?? []).map(DeviceClaim.init(entry:))
+    }
+
+    /// Adds up the resources of a pod as the scheduler does.
+    static func total(of pod: JSONValue, amounts: (JSONValue?) -> [String: Int]) -> [String: Int] {
         var sidecars: [String: Int] = [:]
         var starting: [String: Int] = [:]
-        // A sidecar keeps its devices beside all containers that start after it.
+        // A sidecar keeps its resources beside all containers that start after it.
         for container in pod["initContainers"]?.arrayValue ?? [] {
-            let sum = sidecars.merging(Self.amounts(in: container["resources"]), uniquingKeysWith: +)
+            let sum = sidecars.merging(amounts(container["resources"]), uniquingKeysWith: +)
             if container["restartPolicy"] == "Always" {
                 sidecars = sum
             } else {
                 starting.merge(sum, uniquingKeysWith: max)
             }
         }
-        resources = (pod["containers"]?.arrayValue ?? []).reduce(into: sidecars) { sum, container in
-            sum.merge(Self.amounts(in: container["resources"]), uniquingKeysWith: +)
-        }
-        resources.merge(starting, uniquingKeysWith: max)
-        resources.merge(Self.amounts(in: ["requests": pod["overhead"] ?? [:]]), uniquingKeysWith: +)
-        claims = (pod["resourceClaims"]?.arrayValue ?? []).map(DeviceClaim.init(entry:))
+        return (pod["containers"]?.arrayValue ?? [])
+            .reduce(sidecars) { $0.merging(amounts($1["resources"]), uniquingKeysWith: +) }
+            .merging(starting, uniquingKeysWith: max)
+            .merging(amounts(["requests": pod["overhead"] ?? [:]]), uniquingKeysWith: +)
     }
 
     /// - Parameter resources: amounts of extended resources, by name.
     public init(resources: [String: Int]) {
         self.resources = resources
-    }
-
-    /// What an object names at any depth: each operator has its own place for pods.
-    init(anywhereIn value: JSONValue) {
-        resources = Self.amounts(in: value)
-        claims = (value["resourceClaims"]?.arrayValue ?? []).map(DeviceClaim.init(entry:))
-        for member in value.arrayValue ?? value.objectValue?.values ?? [] {
-            let inner = PodDevices(anywhereIn: member)
-            resources.merge(inner.resources, uniquingKeysWith: max)
-            claims += inner.claims
-        }
     }
 
     public var isEmpty: Bool { resources.isEmpty && claims.isEmpty }
@@ -70,10 +63,9 @@ public struct PodDevices: Sendable, Hashable {
     }
 
     /// What is no quantity counts as too many.
-    static func amount(_ value: JSONValue) -> Int {
-        let most = 1 << 20
+    static func amount(_ value: JSONValue, unit: Double = 1, most: Int = 1 << 20) -> Int {
         do throws(Quantity.Problem) {
-            let number = try Quantity(parsing: value.stringValue ?? value.text()).approximateDouble
+            let number = try Quantity(parsing: value.stringValue ?? value.text()).approximateDouble / unit
             // 1000m is one, although its nearest double may be a little more.
             return number < Double(most) ? Int(max(0, number - 1e-9).rounded(.up)) : most
         } catch {

@@ -8,6 +8,9 @@ struct PodPlacement: Sendable, Hashable {
     /// The values that a label can have. A label without an entry can have any.
     private var allowed: [String: Set<String>] = [:]
     private let nodeName: String?
+    private(set) var instanceTypes: [String] = []
+    /// As clouds and NVIDIA's feature discovery name them: `h100`, `nvidia-tesla-t4`, `NVIDIA-A100-SXM4-40GB`.
+    private(set) var models: [String] = []
 
     /// - Parameter pod: a PodSpec.
     init(pod: JSONValue) {
@@ -19,6 +22,12 @@ struct PodPlacement: Sendable, Hashable {
             allowed[key] = Set(terms.flatMap { $0[key] ?? [] })
         }
         for (key, value) in pod["nodeSelector"]?.objectValue ?? [:] { allowed[key] = [value.stringValue ?? ""] }
+        guard !allowed.isEmpty else { return }
+        instanceTypes = values("node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type")
+        models = values(
+            "nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "cloud.google.com/gke-tpu-accelerator",
+            "karpenter.k8s.aws/instance-gpu-name", "eks.amazonaws.com/instance-gpu-name",
+            "k8s.amazonaws.com/accelerator", "karpenter.azure.com/sku-gpu-name")
     }
 
     private static func values(ofTerm term: JSONValue) -> [String: Set<String>] {
@@ -34,18 +43,7 @@ struct PodPlacement: Sendable, Hashable {
     /// The values of all these labels, which mean the same; empty where the pod limits none of them.
     private func values(_ keys: String...) -> [String] { Set(keys.flatMap { allowed[$0] ?? [] }).sorted() }
 
-    var instanceTypes: [String] { values("node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type") }
-
     var regions: [String] { values("topology.kubernetes.io/region") }
-
-    /// As clouds and NVIDIA's feature discovery name them: `h100`, `nvidia-tesla-t4`, `NVIDIA-A100-SXM4-40GB`.
-    var models: [String] {
-        values(
-            "nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "cloud.google.com/gke-tpu-accelerator",
-            "karpenter.k8s.aws/instance-gpu-name", "eks.amazonaws.com/instance-gpu-name",
-            "k8s.amazonaws.com/accelerator",
-            "karpenter.azure.com/sku-gpu-name")
-    }
 
     private var capacities: [String] {
         let named = values(

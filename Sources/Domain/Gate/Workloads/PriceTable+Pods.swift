@@ -1,37 +1,88 @@
 import InterlockAPI
+import Machines
+import Synchronization
 
-/// The price of pods outside of pools: for each GPU the highest that their selectors allow.
+/// The price of pods outside of pools: their share of the most expensive machine that their selectors allow.
 extension PriceTable {
+    typealias PodPrice = Result<(hourly: Money, assumption: String?), PriceProblem>
+
     /// Machines on which pods may run, with the hourly cost of one.
-    private struct Offer {
+    struct Offer: Sendable {
         var name: String
         var hourly: Money
-        /// Nil where the PriceBooks do not say.
+        /// Each is nil where it is not known.
         var gpus: Int?
+        var cpus: Int?
+        var memoryGiB: Int?
+
+        /// The largest of the shares that the pods take by GPUs, CPU and memory.
+        func cost(parts: Int, _ requests: PodRequests, pods: Int) -> Money {
+            guard let gpus, parts > 0 || hasSize else { return hourly * pods }
+            func share(_ needed: Int, of capacity: Int?) -> Money {
+                capacity.map { hourly.scaled(by: Int64(min(needed, $0) * pods), over: Int64(max(1, $0))) } ?? .zero
+            }
+            return max(
+                hourly.scaled(by: Int64(parts * pods), over: Int64(gpus * Accelerators.partsPerGPU)),
+                share(requests.milliCPUs, of: cpus.map { $0 * 1_000 }),
+                share(requests.memoryMiB, of: memoryGiB.map { $0 * 1_024 }))
+        }
+
+        var hasSize: Bool { cpus != nil && memoryGiB != nil }
     }
 
-    func hourly(of pod: Accelerators, pods: Int, at placement: PodPlacement) -> Result<
-        (hourly: Money, assumption: String?), PriceProblem
-    > {
+    /// What offers depend on.
+    struct Selection: Hashable {
+        let resource: String?
+        let placement: PodPlacement
+    }
+
+    func hourly(of pod: Accelerators, _ requests: PodRequests, pods: Int, at placement: PodPlacement) -> PodPrice {
         if let problem { return .failure(PriceProblem(message: problem)) }
         var sum = Money.zero
         var assumption: String?
-        for (resource, parts) in pod.parts.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
+        let demands: [String?: Int] = pod.parts.isEmpty ? [nil: 0] : pod.parts
+        for (resource, parts) in demands.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
             let found: [Offer]
-            do throws(PriceProblem) { found = try offers(of: resource, at: placement) } catch { return .failure(error) }
-            func cost(_ offer: Offer) -> Money {
-                guard let gpus = offer.gpus else { return offer.hourly * pods }
-                return offer.hourly.scaled(by: Int64(parts * pods), over: Int64(gpus * Accelerators.partsPerGPU))
+            do throws(PriceProblem) {
+                found = try rememberedOffers(for: Selection(resource: resource, placement: placement)).get()
+            } catch {
+                return .failure(error)
             }
-            guard let dearest = found.max(by: { (cost($0), $1.name) < (cost($1), $0.name) }) else { continue }
-            sum = sum + cost(dearest)
+            let costs = found.map { (offer: $0, cost: $0.cost(parts: parts, requests, pods: pods)) }
+            guard let (dearest, cost) = costs.max(by: { ($0.cost, $1.offer.name) < ($1.cost, $0.offer.name) }) else {
+                continue
+            }
+            sum = sum + cost
             if dearest.gpus == nil {
                 assumption = "each pod is priced as a whole \(dearest.name), whose GPUs no PriceBook lists"
+            } else if parts == 0 {
+                assumption =
+                    dearest.hasSize
+                    ? "pods without a GPU are priced by their share of the CPUs or memory of \(dearest.name)"
+                    : "each pod without a GPU is priced as a whole \(dearest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
                 assumption = "priced as \(dearest.name), the dearest in the PriceBooks, because the pods select no GPU"
             }
         }
         return .success((sum, assumption))
+    }
+
+    /// Whether every machine that the selectors allow has GPUs.
+    func hasOnlyGPUMachines(at placement: PodPlacement) -> Bool {
+        let types = placement.instanceTypes
+        return !placement.models.isEmpty
+            || (!types.isEmpty && types.allSatisfy { facts[$0] != nil || GPUInstanceTypes.contains($0) })
+    }
+
+    /// Every verdict prices all workloads of the cluster, which have few different selectors.
+    private func rememberedOffers(for selection: Selection) -> Result<[Offer], PriceProblem> {
+        if let known = identity.offers.withLock({ $0[selection] }) { return known }
+        let found = Result { () throws(PriceProblem) in try offers(of: selection.resource, at: selection.placement) }
+        identity.offers.withLock { offers in
+            if offers.count >= 1_024 { offers.removeAll() }
+            offers[selection] = found
+        }
+        return found
     }
 
     /// The class of the GPUs, if the selectors allow only one.
@@ -87,8 +138,12 @@ extension PriceTable {
         node.instanceType = type
         node.gpuClass = known?.gpuClass ?? ""
         node.gpusPerNode = min(max(1, known?.gpus ?? 1), 1 << 20)
+        let builtIn = InstanceCapacity.builtIn[type]
         return highest(for: node, at: placement).map {
-            Offer(name: type, hourly: $0, gpus: known == nil ? nil : node.gpusPerNode)
+            Offer(
+                name: type, hourly: $0, gpus: known == nil ? nil : node.gpusPerNode,
+                cpus: (facts[type]?.compactMap(\.cpus).min() ?? builtIn?.cpus).map { min($0, 1 << 12) },
+                memoryGiB: (facts[type]?.compactMap(\.memoryGiB).min() ?? builtIn?.memoryGiB).map { min($0, 1 << 20) })
         }
     }
 

@@ -1,59 +1,91 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
-/// The pods that an object runs: how many, with which devices, and where.
-public struct WorkloadShape: Sendable, Hashable {
-    /// The kinds whose objects count to a total although no task has changed them.
-    public static let servingKinds = ["Deployment", "StatefulSet"].map { TargetKind(group: "apps", name: $0) }
+/// The pods that an object runs, as the definition of its kind describes them.
+package struct WorkloadShape: Sendable, Hashable {
+    /// Which number of pods a size is about.
+    enum Bound: Sendable {
+        case least, current, most
+    }
 
-    private static let replicated =
-        servingKinds + [
-            TargetKind(group: "apps", name: "ReplicaSet"), TargetKind(group: "", name: "ReplicationController"),
-            TargetKind(group: "argoproj.io", name: "Rollout"),
-        ]
+    /// For one replica.
+    package internal(set) var podSets: [PodSet] = []
+    /// Nil for a kind without replicas.
+    var replicas: ReplicaRange?
+    /// After this time, no pod runs.
+    var deadline: DurationString?
+    /// Why nothing is known about the pods, and what to do.
+    private(set) var unknown: String?
 
-    /// At a time.
-    private(set) var pods = 1
-    public let devices: PodDevices
-    let placement: PodPlacement
-    /// Why there may be any number of pods; nil where `pods` is the most.
-    private(set) var uncountable: String?
-    /// Whether the kind is one of an operator, in which any field may add pods.
-    private(set) var isOpaque = false
+    /// Without pods.
+    init() {}
 
-    /// Nil for Interlock's own kinds, and where there is no object.
-    ///
-    /// - Parameter replicas: the most that an autoscaler may set.
-    public init?(of spec: JSONValue?, kind: TargetKind, scaledTo replicas: Int? = nil) {
-        guard let spec, !kind.isOwn, kind != .configMap else { return nil }
-        var pod = spec[path: "template", "spec"]
-        switch kind {
-        case _ where Self.replicated.contains(kind): pods = max(Self.count(spec["replicas"]) ?? 1, replicas ?? 0)
-        case .job: pods = Self.pods(ofJob: spec)
-        case TargetKind(group: "", name: "Pod"): pod = spec
-        case TargetKind(group: "batch", name: "CronJob"):
-            let job = spec[path: "jobTemplate", "spec"] ?? [:]
-            pod = job[path: "template", "spec"]
-            pods = spec["suspend"] == true ? 0 : Self.pods(ofJob: job)
-            if spec["concurrencyPolicy"] != "Forbid", spec["concurrencyPolicy"] != "Replace" {
-                uncountable = "any number of its Jobs may run at once; set concurrencyPolicy to Forbid or Replace"
+    init(unknown: String) { self.unknown = unknown }
+
+    /// False if it certainly costs nothing.
+    package var mayCost: Bool { unknown != nil || podSets.contains(where: \.mayCost) }
+
+    /// Whether a claim or another object that it depends on may be missing.
+    package var lacksDependencies: Bool {
+        unknown != nil || podSets.contains { set in set.devices.claims.contains { set.claims[$0.title] == nil } }
+    }
+
+    func count(of set: PodSet, _ bound: Bound) -> Int {
+        let (pods, copies): (Int, Int?) =
+            switch bound {
+            case .least: (set.minCount, replicas?.least)
+            case .current: (set.currentCount, replicas?.current)
+            case .most: (set.count, replicas?.most)
             }
-        case TargetKind(group: "apps", name: "DaemonSet"): uncountable = "it has a pod on every node"
-        default:
-            uncountable = "Interlock does not know how many pods a \(kind.name) runs"
-            isOpaque = true
+        return min(min(pods, 1 << 20) * min(copies ?? 1, 1 << 20), 1 << 20)
+    }
+
+    /// The same under an autoscaler. Without `most`, there is none.
+    package func scaled(least: Int?, most: Int?) -> WorkloadShape {
+        guard let most else { return self }
+        var shape = self
+        if let current = replicas?.current {
+            shape.replicas = ReplicaRange(
+                least: min(least ?? current, most), current: current, most: max(current, most))
+        } else {
+            for index in podSets.indices {
+                shape.podSets[index].unlimited = "an autoscaler sets its size, and its definition has no replicas"
+            }
         }
-        pods = min(pods, 1 << 24)
-        devices = isOpaque ? PodDevices(anywhereIn: spec) : PodDevices(pod: pod ?? [:])
-        placement = PodPlacement(pod: isOpaque ? [:] : pod ?? [:])
+        return shape
     }
 
-    /// Whether the replicas of this kind are its pods.
-    public static func hasReplicas(_ kind: TargetKind) -> Bool { replicated.contains(kind) }
-
-    private static func pods(ofJob spec: JSONValue) -> Int {
-        min(count(spec["parallelism"]) ?? 1, count(spec["completions"]) ?? .max)
+    /// Whether its deadline is later than that of another shape.
+    func outlasts(_ old: WorkloadShape?) -> Bool {
+        old?.deadline.map { limit in deadline.map { $0 > limit } ?? true } ?? false
     }
 
-    private static func count(_ value: JSONValue?) -> Int? { value?.integerValue.map { max(0, Int(clamping: $0)) } }
+    /// False if each of its pods that may cost was there before, with at least the same needs and time.
+    func mayGrow(from old: WorkloadShape) -> Bool {
+        var earlier = old.podSets
+        for set in podSets where set.mayCost && (count(of: set, .most) > 0 || set.unlimited != nil) {
+            let match = earlier.firstIndex { other in
+                let fits =
+                    other.unlimited != nil
+                    || (set.unlimited == nil && count(of: set, .most) <= old.count(of: other, .most))
+                return fits && count(of: set, .least) <= old.count(of: other, .least) && set.devices == other.devices
+                    && set.placement == other.placement && !set.requests.exceeds(other.requests)
+            }
+            guard let match, !outlasts(old) else { return true }
+            earlier.remove(at: match)
+        }
+        return false
+    }
+}
+
+/// How many copies of its pod sets a workload has.
+struct ReplicaRange: Sendable, Hashable {
+    let least: Int
+    let current: Int
+    let most: Int
+}
+
+extension ReplicaRange {
+    init(exactly count: Int) { self.init(least: count, current: count, most: count) }
 }

@@ -3,68 +3,103 @@ import KubeCore
 
 /// The GPUs of all pods of a workload, who pays for them, and what they cost.
 struct WorkloadSize: Sendable, Hashable {
-    private(set) var pods = 0
+    /// The pods that have accelerators or take GPU machines, without those that can run only on a pool.
+    private(set) var pods: Int = 0
     /// In parts of a GPU.
-    private var parts = 0
-    private var partsOnPool = 0
-    /// The pool on which its pods run.
+    private var parts: Int = 0
+    private var partsOnPool: Int = 0
+    private var partsOutside: Int = 0
+    /// The pool on which its pods run; of several, the first.
     private(set) var pool: ObjectKey?
-    /// Whether they can run nowhere else. The pool then pays for all of them, and its size limits them.
-    private(set) var isBound = false
+    /// Whether some of its pods may run outside of pools. Otherwise pools pay for all, and their sizes limit them.
+    private(set) var isUnbound: Bool = false
     /// Whether its pods have accelerators, or may have some.
-    private(set) var hasAccelerators = false
-    /// Of the GPUs outside of the pool; zero where the price is missing.
-    private(set) var hourly = Money.zero
+    private(set) var hasAccelerators: Bool = false
+    /// Outside of pools; without the pods whose price is missing.
+    private(set) var hourly: Money = .zero
     /// Why it may have more GPUs, and what to do.
     private(set) var unknownGPUs: String?
+    /// The same for the GPUs outside of pools.
+    private(set) var unknownOutside: String?
     private(set) var unknownPrice: String?
+    /// Whether no PriceBook could make its GPUs known.
+    private(set) var isUncountable: Bool = false
     /// What the price assumes.
     private(set) var assumption: String?
     /// What the pods ask for that the pool which they name does not have.
     private(set) var contradiction: String?
-
     /// What the pods have to select to run on the pool that they name.
     private(set) var missingLabel: String?
 
     /// Of no workload.
     init() {}
 
-    /// - Parameter named: the pool that the change of a Job names.
+    /// - Parameters:
+    ///   - copies: the number of workloads with this shape.
+    ///   - named: the pool that the change of a Job names.
     init(
-        of shape: WorkloadShape, in namespace: String, claims: ClaimRequests, on named: ObjectKey?, _ pools: PoolRoom,
-        prices: PriceTable
+        of shape: WorkloadShape?, _ bound: WorkloadShape.Bound = .most, copies: Int = 1, in namespace: String,
+        on named: ObjectKey? = nil, _ pools: PoolRoom, prices: PriceTable
     ) {
-        let key = named ?? pools.pool(selectedBy: shape.placement, in: namespace)
-        let spec = key.flatMap(pools.spec)
-        let gpuClass = spec?.onlyGPUClass ?? prices.onlyClass(for: shape.placement)
-        let pod = shape.devices.accelerators(claims: claims, prices: prices, gpuClass: gpuClass)
-        pods = shape.pods
-        parts = pod.total * pods
-        hasAccelerators = !pod.isNothing
-        if hasAccelerators, pods > 0 { unknownGPUs = shape.uncountable ?? pod.unknown }
-        if let key, let spec {
-            contradiction =
-                shape.placement.contradiction(with: key, spec, prices: prices)
-                ?? pod.foreignResource(besidesAny: prices.resources(of: spec))
-            if named != nil { missingLabel = shape.placement.missingLabel(for: spec) }
-            if contradiction == nil { place(on: key, spec, shape.placement, pools) }
+        guard let shape else { return }
+        if let reason = shape.unknown {
+            (hasAccelerators, isUnbound, isUncountable) = (true, true, true)
+            (unknownGPUs, unknownOutside) = (reason, reason)
         }
-        guard parts > partsOnPool else { return }
-        switch prices.hourly(of: pod, pods: pods, at: shape.placement) {
-        case .success(let price):
-            hourly = price.hourly.scaled(by: Int64(parts - partsOnPool), over: Int64(parts))
-            assumption = price.assumption
-        case .failure(let problem): unknownPrice = problem.message
+        for var set in shape.podSets where set.mayCost || named != nil {
+            set.count = min(shape.count(of: set, bound) * copies, 1 << 20)
+            if bound != .most { set.unlimited = nil }
+            let key = named ?? pools.pool(selectedBy: set.placement, in: namespace)
+            add(set, on: key, isNamed: named != nil, pools, prices)
         }
     }
 
-    /// Where nothing proves that the pods run on the pool, it pays for no more GPUs than it has.
-    private mutating func place(
-        on key: ObjectKey, _ spec: GPUNodePoolSpec, _ placement: PodPlacement, _ pools: PoolRoom
-    ) {
-        pool = key
-        isBound = pools.binds(placement, to: key, spec)
-        partsOnPool = isBound ? parts : min(parts, pools.room(in: key) * Accelerators.partsPerGPU)
+    private mutating func add(_ set: PodSet, on key: ObjectKey?, isNamed: Bool, _ pools: PoolRoom, _ prices: PriceTable)
+    {
+        let spec = key.flatMap(pools.spec)
+        let gpuClass = spec?.onlyGPUClass ?? prices.onlyClass(for: set.placement)
+        let pod = set.devices.accelerators(claims: set.claims, prices: prices, gpuClass: gpuClass)
+        let own = min(pod.total, 1 << 30) * set.count
+        var (isBound, paid) = (false, 0)
+        if let key, let spec, fits(set, pod, on: key, spec, isNamed: isNamed, prices) {
+            pool = pool ?? key
+            isBound = pools.binds(set.placement, to: key, spec)
+            // Where nothing proves that the pods run on the pool, it pays for no more GPUs than it has.
+            let room = key == pool ? pools.room(in: key) * Accelerators.partsPerGPU - partsOnPool : 0
+            paid = isBound ? own : min(own, max(0, room))
+            if key == pool { partsOnPool += paid }
+        }
+        guard !pod.isNothing || prices.hasOnlyGPUMachines(at: set.placement) else { return }
+        hasAccelerators = hasAccelerators || !pod.isNothing
+        parts += own
+        let unknown = set.unlimited ?? (set.count > 0 ? pod.unknown : nil)
+        unknownGPUs = unknownGPUs ?? unknown
+        guard !isBound else { return }
+        isUnbound = true
+        isUncountable = isUncountable || set.unlimited != nil
+        unknownOutside = unknownOutside ?? unknown
+        pods += set.count
+        partsOutside += own - paid
+        guard set.count > 0, own > paid || pod.isNothing else { return }
+        switch prices.hourly(of: pod, set.requests, pods: set.count, at: set.placement) {
+        case .success(let price):
+            hourly = hourly + (paid == 0 ? price.hourly : price.hourly.scaled(by: Int64(own - paid), over: Int64(own)))
+            assumption = assumption ?? price.assumption
+        case .failure(let problem): unknownPrice = unknownPrice ?? problem.message
+        }
+    }
+
+    /// Whether the pods can run on a pool. Notes why not.
+    private mutating func fits(
+        _ set: PodSet, _ pod: Accelerators, on key: ObjectKey, _ spec: GPUNodePoolSpec, isNamed: Bool,
+        _ prices: PriceTable
+    ) -> Bool {
+        let mismatch =
+            set.placement.contradiction(with: key, spec, prices: prices)
+            ?? pod.foreignResource(besidesAny: prices.resources(of: spec))
+        contradiction = contradiction ?? mismatch
+        if isNamed { missingLabel = missingLabel ?? set.placement.missingLabel(for: spec) }
+        return mismatch == nil
     }
 
     /// Whole ones, rounded up.
@@ -73,17 +108,17 @@ struct WorkloadSize: Sendable, Hashable {
     var gpusOnPool: Int { Accelerators.gpus(inParts: partsOnPool) }
 
     /// Those that count to limits.
-    var gpusOutside: Int { Accelerators.gpus(inParts: parts - partsOnPool) }
+    var gpusOutside: Int { Accelerators.gpus(inParts: partsOutside) }
 
-    /// Why the GPUs outside of pools are not known.
-    var unknownOutside: String? { isBound ? nil : unknownGPUs }
-
-    /// Why their cost is not known.
+    /// Why the cost outside of pools is not known.
     var problem: String? { unknownOutside ?? unknownPrice }
 
-    func exceeds(_ other: WorkloadSize) -> Bool {
-        parts - partsOnPool > other.parts - other.partsOnPool || hourly > other.hourly
+    /// What it adds to another size: first the cost, then parts of GPUs.
+    func growth(from other: WorkloadSize) -> (hourly: Money, parts: Int) {
+        (hourly - other.hourly, partsOutside - other.partsOutside)
     }
+
+    func exceeds(_ other: WorkloadSize) -> Bool { partsOutside > other.partsOutside || hourly > other.hourly }
 
     /// The cost of the GPUs on the pool, from the hourly cost of one of its nodes.
     func hourlyOnPool(node: Money, gpusPerNode: Int) -> Money {

@@ -51,8 +51,11 @@ public struct TaskChange: SchemaObject {
             "self.target.kind == 'ConfigMap' ? !has(self.spec) : !has(self.data)",
             message: "a ConfigMap takes data, and every other kind takes spec"),
         SchemaRule(
-            "(self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete')",
-            message: "operation Run is for Jobs, and a Job cannot be applied"),
+            """
+            (self.operation == 'Run') == (self.target.kind == 'Job' && self.operation != 'Delete' \
+            && (!has(self.target.apiVersion) || self.target.apiVersion.startsWith('batch/')))
+            """,
+            message: "operation Run is for Jobs of batch/v1, and such a Job cannot be applied"),
         SchemaRule("!has(self.pool) || self.operation == 'Run'", message: "pool is only for operation Run"),
         SchemaRule(
             "!has(self.dependsOn) || !(self.name in self.dependsOn)", message: "a change cannot depend on itself"),

@@ -8,9 +8,12 @@ public struct Budget: SchemaObject {
     public var maxPerTask: Money?
     public var alertAt: [Int] = []
     public var per = BudgetScope.policy
+    package var teamLabel: String?
     public var onExhausted = OnExhausted.block
     /// Nil stands for `admitted`.
     public var charge: BudgetCharge?
+
+    package static let defaultTeamLabel: String = "team"
 
     public init() {}
 
@@ -41,8 +44,12 @@ public struct Budget: SchemaObject {
             .eachItem([.minimum(1), .maximum(100)])),
         .defaulted(
             "per", \.per, to: .policy,
-            "Scope of the amounts. With Policy, they apply to the total of all matching objects; otherwise to each namespace, agent or task."
+            "Scope of the amounts. With Policy, they apply to the total of all matching objects; otherwise to each team, namespace, agent or task."
         ),
+        .optional(
+            "teamLabel", \.teamLabel,
+            "For per Team: the label of namespaces that names their team. Namespaces without it share one amount. Default: team.",
+            .minimumLength(1), .maximumLength(317)),
         .defaulted(
             "onExhausted", \.onExhausted, to: .block,
             "Reaction to a daily or monthly budget that is used up. Block stops changes that add cost. ScaleToFloor also scales the matching pools down to their floor."
@@ -56,13 +63,15 @@ public struct Budget: SchemaObject {
     public static let rules: [SchemaRule] = [
         SchemaRule(
             "has(self.maxHourly) || has(self.maxDaily) || has(self.maxMonthly) || has(self.maxPerTask)",
-            message: "set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask")
+            message: "set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask"),
+        SchemaRule("!has(self.teamLabel) || self.per == 'Team'", message: "teamLabel is only for per: Team"),
     ]
 }
 
 /// The scope of a budget's amounts.
 public enum BudgetScope: String, SchemaEnum {
     case policy = "Policy"
+    case team = "Team"
     case namespace = "Namespace"
     case agent = "Agent"
     case task = "Task"

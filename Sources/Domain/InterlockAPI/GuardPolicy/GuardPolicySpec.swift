@@ -18,6 +18,7 @@ public struct GuardPolicySpec: SchemaObject {
     public var bounds: PolicyBounds?
     public var budget: Budget?
     public var nodePools: [NodePoolGrant] = []
+    package var workloadKinds: [WorkloadKind] = []
     public var idleness: Idleness?
     public var driftHandling = DriftHandling.report
     public var rules: PolicyRules?
@@ -53,6 +54,10 @@ public struct GuardPolicySpec: SchemaObject {
             "nodePools", \.nodePools,
             "Existing NodePools, each with the one pool that may govern it. They apply whatever the policy matches and enforces.",
             .maximumItems(256), .itemsByKey(["name"])),
+        .collection(
+            "workloadKinds", \.workloadKinds,
+            "Definitions of the pods that objects of other kinds run. They apply to all policies, and replace built-in definitions.",
+            .maximumItems(64), .itemsByKey(["kind"])),
         .optional("idleness", \.idleness, "When the GPUs of a pool are idle, and when an idle pool scales down."),
         .defaulted(
             "shadowChanges", \.driftHandling, to: .report,

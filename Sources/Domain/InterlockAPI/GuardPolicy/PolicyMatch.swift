@@ -29,7 +29,7 @@ public struct PolicyMatch: SchemaObject {
         .collection(
             "kinds", \.kinds,
             "Kinds of the target, such as GPUNodePool, ConfigMap or Deployment.apps. If empty, all kinds. Tasks can change a kind that is not Interlock's own only if a policy names it here.",
-            .setItems, .maximumItems(16), .eachItem([.rule(TargetKind.isKnown)])),
+            .setItems, .maximumItems(64), .eachItem([.rule(TargetKind.isKnown)])),
         .collection(
             "operations", \.operations, "Operations of the change. If empty, all operations.", .setItems,
             .maximumItems(4)),

@@ -118,6 +118,10 @@ package enum ConditionReason {
     package static let policyChanged = "PolicyChanged"
     /// `OutOfBounds` of a policy: its pools together exceed one of its limits.
     package static let totalExceeded = "TotalExceeded"
+    /// `WorkloadsUnknown` of a policy: the GPUs or the price of a workload are not known.
+    package static let sizeUnknown: String = "SizeUnknown"
+    /// `WorkloadsUnknown` of a policy: it limits a kind that has no definition.
+    package static let kindUndefined: String = "KindUndefined"
     /// `LeaseEnding`: a lease ends soon.
     package static let leaseEnding = "LeaseEnding"
     /// `CircuitBreakerOpen`: the agent's tasks keep failing.

@@ -9,6 +9,8 @@ public enum ConditionType {
     public static let stalled = "Stalled"
     /// On a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
     public static let outOfBounds = "OutOfBounds"
+    /// On a policy: its limits cannot count every workload that it matches.
+    package static let workloadsUnknown: String = "WorkloadsUnknown"
     /// On a task, pool or agent: a change that used break-glass has not been reviewed yet.
     public static let breakGlass = "BreakGlass"
     /// On a policy: the budget is used up to one of the percentages in `alertAt`.

@@ -12,6 +12,8 @@ extension EventReason {
     package static let taskCreated: String = "Created"
     /// Warning on a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
     package static let outOfBounds: String = "OutOfBounds"
+    /// Warning on a policy: its limits cannot count every workload that it matches.
+    package static let workloadsUnknown: String = "WorkloadsUnknown"
     /// Warning on a policy: the use of its budget reached a percentage of `alertAt`.
     package static let budgetAlert: String = "BudgetAlert"
     /// Warning on a policy: its budget for a day or a month is spent.

@@ -56,6 +56,7 @@ public struct PlanStatus: SchemaObject {
     public var digest = ""
     public var impact = Impact.none
     public var cost: PlanCost?
+    package var unknownCost: String?
     public var changes: [PlannedChange] = []
     /// A short digest of each field in `purposes` that the task sets.
     public var purpose: [String: String] = [:]
@@ -75,6 +76,9 @@ public struct PlanStatus: SchemaObject {
             "SHA-256 digest of the plan and everything that the verdict depends on. An approval names it."),
         .required("impact", \.impact, "Highest impact of all changes."),
         .optional("cost", \.cost, "Cost of the plan."),
+        .optional(
+            "unknownCost", \.unknownCost,
+            "Why the cost is unknown. A plan with neither this field nor cost adds no cost for GPUs."),
         .collection("changes", \.changes, "Changes, in order.", .atomicItems),
         .collection(
             "purpose", \.purpose,

@@ -22,6 +22,8 @@ public enum RuleKind: String, SchemaEnum {
     case bound = "Bound"
     /// A price or a cost is not known.
     case price = "Price"
+    /// The GPUs or the cost of another workload are not known, so a limit cannot be checked.
+    case unknownWorkload = "UnknownWorkload"
     /// Tasks may not change this kind or this object.
     case closedTarget = "ClosedTarget"
     /// The built-in approval of a change that no approval rule covers.

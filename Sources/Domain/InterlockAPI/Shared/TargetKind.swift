@@ -19,6 +19,8 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
     public static let cloudResource = TargetKind(group: InterlockGroup.name, name: "CloudResource")
     public static let configMap = TargetKind(group: "", name: "ConfigMap")
     public static let job = TargetKind(group: "batch", name: "Job")
+    package static let horizontalPodAutoscaler: TargetKind = TargetKind(
+        group: "autoscaling", name: "HorizontalPodAutoscaler")
     public static let sandboxClaim = TargetKind(group: "extensions.agents.x-k8s.io", name: "SandboxClaim")
 
     /// Interlock's own kinds.

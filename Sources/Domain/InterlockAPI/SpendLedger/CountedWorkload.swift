@@ -13,6 +13,8 @@ public struct CountedWorkload: SchemaObject {
     public var scaler: WorkloadScaler?
     public var gpus = 0
     public var hourly = Money.zero
+    /// Nil if it equals `hourly`.
+    package var minHourly: Money?
     public var running = Money.zero
     /// As `namespace/name`.
     public var pool: String?
@@ -39,6 +41,7 @@ public struct CountedWorkload: SchemaObject {
         .optional("scaler", \.scaler, "Autoscaler whose maximum a task has raised."),
         .required("gpus", \.gpus, "Most GPUs that it may have outside of pools."),
         .required("hourly", \.hourly, "Hourly cost of these GPUs."),
+        .optional("minHourly", \.minHourly, "Hourly cost at its minimum size, if that is lower."),
         .required("running", \.running, "Hourly cost of its present replicas. It counts as spent."),
         .optional("pool", \.pool, "GPUNodePool that pays for a part of its GPUs, as namespace/name."),
         .optional("gpusOnPool", \.gpusOnPool, "Number of these GPUs."),
@@ -49,7 +52,7 @@ public struct CountedWorkload: SchemaObject {
         .optional("taskUID", \.taskUID, "UID of this task."),
         .optional("change", \.change, "Change of this task. Until it is done, the admitted size counts."),
         .optional("from", \.from, "Since when it has this cost and this owner."),
-        .optional("until", \.until, "Deadline of a Job."),
+        .optional("until", \.until, "Deadline of the workload."),
         .optional("endedAt", \.endedAt, "When that ended. The entry stays until every ledger has counted it."),
         .collection(
             "unapproved", \.unapproved, "Sizes before the increases since the last approval, latest first.",
@@ -80,6 +83,7 @@ public struct WorkloadStep: SchemaObject {
     public var pods = 0
     public var gpus = 0
     public var hourly = Money.zero
+    package var isMinimum: Bool?
 
     public init() {}
 
@@ -88,6 +92,7 @@ public struct WorkloadStep: SchemaObject {
         .required("pods", \.pods, "Pods before it."),
         .required("gpus", \.gpus, "GPUs outside of pools before it."),
         .required("hourly", \.hourly, "Hourly cost of these GPUs."),
+        .optional("minimum", \.isMinimum, "Whether these are the workload's minimum sizes, and not its maximum."),
     ]
 }
 

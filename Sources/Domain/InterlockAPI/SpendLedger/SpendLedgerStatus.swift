@@ -19,6 +19,8 @@ public struct SpendLedgerStatus: SchemaObject {
     public var prices: [KnownPrice] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
+    package var increases: [RecentIncrease] = []
+    package var teams: [String: String] = [:]
     public var alerts: [SpendAlert] = []
     public var closings: [BudgetClosing] = []
     public var conditions: [Condition] = []
@@ -58,6 +60,11 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection(
             "workloads", \.workloads,
             "Only in the ledger interlock-workloads: the workloads to which tasks have added GPUs.", .atomicItems),
+        .collection(
+            "increases", \.increases,
+            "Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved.",
+            .maximumItems(RecentIncrease.maximumKept), .atomicItems),
+        .collection("teams", \.teams, "For a budget per team: the team of each namespace that has an account."),
         .collection("alerts", \.alerts, "Alerts that Interlock sent.", .atomicItems),
         .collection(
             "closings", \.closings,

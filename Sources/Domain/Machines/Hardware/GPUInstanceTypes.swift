@@ -20,6 +20,11 @@ package enum GPUInstanceTypes {
         }
     }
 
+    /// Whether any cloud has a machine type with GPUs of this name.
+    package static func contains(_ type: String) -> Bool {
+        [aws, google, azure].contains { $0[type.lowercased()] != nil }
+    }
+
     /// Each line has a cloud, an instance type, the number of GPUs (0 for a part of one) and the GPU class.
     private static let list = String(embedded: il_gpu_instance_types())
     private static let aws = table("aws")

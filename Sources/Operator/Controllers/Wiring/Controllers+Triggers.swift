@@ -162,6 +162,12 @@ extension Controllers {
         queryErrors.onChange(requeue)
         cluster.agents.onChange { change in if change.changesLabels { requeueAll() } }
         cluster.ledgers.onChange { change in if change.key.name == SpendLedger.workloadsName { requeueAll() } }
+        // Pods come and go all the time, so these wait, too. A change that another workload holds then continues.
+        cluster.workloads.onChange { [tasks, pools] in
+            requeueAll()
+            for key in cluster.tasks(in: [.planning]) { tasks.enqueue(key, after: .seconds(1)) }
+            for key in cluster.awaitingAdmission(cluster.pools) { pools.enqueue(key, after: .seconds(1)) }
+        }
         cluster.committed.onChange { names in for name in names { requeue(ObjectKey(name: name)) } }
         cluster.prices.onChange { change in if change.changesSpec { requeueAll() } }
         cluster.onDatedPrice { [tasks, pools] in

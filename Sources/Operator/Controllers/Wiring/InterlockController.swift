@@ -21,6 +21,7 @@ public final class InterlockController: Service {
     private let events: EventRecorder
     let escalations: Escalations
     let capacity: ProviderCache
+    private let workloads: WorkloadWatcher
     private let journal: Journal?
     private let traces: TraceExporter?
     /// Takes the spans of agents; fails if it cannot listen. Runs beside the controller.
@@ -73,6 +74,7 @@ public final class InterlockController: Service {
         var context = ControllerContext(
             client: access, cluster: cluster, now: now, events: events, metrics: InterlockMetrics(factory: factory),
             logger: logger)
+        workloads = WorkloadWatcher(context: context, sources: sources, clock: clock)
         let acts = JournalQueue()
         if configuration.journal != nil { context.journal = acts }
         journal = configuration.journal.map { [context] settings in
@@ -152,6 +154,7 @@ public final class InterlockController: Service {
             group.addTask { await self.events.run() }
             group.addTask { await self.cluster.run() }
             group.addTask { await self.capacity.run() }
+            group.addTask { await self.workloads.run() }
             group.addTask { await self.schedules.run() }
             group.addTask { await self.escalations.run() }
             if let monitor { group.addTask { await monitor.run() } }

@@ -73,7 +73,7 @@ extension AgentTools {
     }
 
     func budgets(of standing: Standing) async throws -> BudgetList {
-        let live = try await LiveSide.read(session, for: [])
+        let live = try await LiveSide.read(session)
         let now = Timestamp.systemNow()
         let ledgers = try await objects(SpendLedger.self).filter { ledger in
             (ledger.spec.start.map { $0 <= now } ?? true) && (ledger.spec.end.map { now < $0 } ?? true)

@@ -38,6 +38,10 @@ package struct ManifestSet {
     package private(set) var books: [PriceBook] = []
     /// Objects of other kinds by namespace, such as the Deployment that a task changes.
     private(set) var others: [String: [JSONValue]] = [:]
+    /// Those of them that the user gave to have them checked.
+    private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
+    /// The kinds of the objects that are not Interlock's own, by file.
+    private var skipped: [(source: String, objects: [(title: String, kind: String)])] = []
     /// Labels by the namespace's name.
     package var namespaces: [String: [String: String]] = [:]
     package private(set) var findings: [Finding] = []
@@ -86,27 +90,49 @@ package struct ManifestSet {
                 text.isNamed ? .invalid : .note, "manifest/empty", "there is no object in it",
                 at: SourcePlace(source: text.name))
         }
-        var skippedKinds: [String: Int] = [:]
+        var foreign: [(title: String, kind: String)] = []
         for object in documents.flatMap({ ManifestObject.objects(of: $0, source: text) }) {
             if let manifest = NodePoolManifest(object) {
                 if purpose == .subjects { nodePools.append(manifest) }
             } else if let kind = add(object, for: purpose) {
-                skippedKinds[kind, default: 0] += 1
-                let namespace = object.value[path: "metadata", "namespace"]?.stringValue ?? defaultNamespace
-                others[namespace, default: []].append(object.value)
+                let title = addOther(object, for: purpose)
+                // Folders with policies often contain tasks and pools, too.
+                let isOwn = [AgentTask.kind, GPUNodePool.kind, AgentConfig.kind].contains { $0.kind == kind }
+                if purpose == .subjects || !isOwn { foreign.append((title, kind)) }
             }
         }
-        // Folders with policies often contain tasks and pools, too.
-        if purpose == .policies {
-            for kind in [AgentTask.kind, GPUNodePool.kind, AgentConfig.kind] { skippedKinds[kind.kind] = nil }
+        skipped.append((text.name, foreign))
+    }
+
+    /// Adds an object of another kind than Interlock's own, and returns its title.
+    @discardableResult
+    mutating func addOther(_ object: ManifestObject, for purpose: Purpose) -> String {
+        var object = object
+        // The API server would drop both, and a status could declare a workload finished.
+        object.value = object.value.withoutNulls
+        if purpose == .subjects { object.value["status"] = nil }
+        let given = object.value[path: "metadata", "namespace"]?.stringValue ?? ""
+        let namespace = given.isEmpty ? defaultNamespace : given
+        // Files do not say which kinds have no namespace, but the names of those that workloads refer to do.
+        others[object.kind.hasPrefix("Cluster") ? "" : namespace, default: []].append(object.value)
+        if purpose == .subjects, !object.name.isEmpty { candidates.append((object, namespace)) }
+        return WorkloadManifest.title(of: object.value, in: namespace)
+    }
+
+    /// A note for each file about the objects that were not checked.
+    ///
+    /// - Parameter checked: the titles of the workloads that were.
+    func skippedNotes(besides checked: Set<String>) -> [Finding] {
+        skipped.compactMap { source, objects in
+            let kinds = objects.filter { !checked.contains($0.title) }.map(\.kind)
+            guard !kinds.isEmpty else { return nil }
+            let names = Set(kinds).sorted().joined(separator: ", ")
+            return Finding(
+                level: .note, rule: "manifest/passed-over",
+                message:
+                    "\(NumberText.count(kinds.count, "object")) skipped, because Interlock does not guard them: \(names)",
+                place: SourcePlace(source: source))
         }
-        guard !skippedKinds.isEmpty else { return }
-        let count = skippedKinds.values.reduce(0, +)
-        let kinds = skippedKinds.keys.sorted().joined(separator: ", ")
-        report(
-            .note, "manifest/passed-over",
-            "\(NumberText.count(count, "object")) skipped, because Interlock does not guard them: \(kinds)",
-            at: SourcePlace(source: text.name))
     }
 
     /// - Returns: the kind of a skipped object.
@@ -266,4 +292,12 @@ package struct ManifestSet {
 extension ManifestSet.Subject {
     /// As in `GPUNodePool checkout-dev/l4`.
     var title: String { "\(kind) \(key)" }
+}
+
+extension JSONValue {
+    fileprivate var withoutNulls: JSONValue {
+        if let elements = arrayValue { return .array(elements.map(\.withoutNulls)) }
+        guard let members = objectValue else { return self }
+        return .object(JSONObject(members.filter { !$0.value.isNull }.map { ($0.key, $0.value.withoutNulls) }))
+    }
 }

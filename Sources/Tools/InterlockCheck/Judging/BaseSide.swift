@@ -7,6 +7,8 @@ import KubeCore
 struct BaseSide {
     let set: ManifestSet
 
+    init(set: ManifestSet) { self.set = set }
+
     /// Its policies and prices decide nothing.
     init(_ texts: [SourceText], defaultNamespace: String) {
         var set = ManifestSet(defaultNamespace: defaultNamespace)

@@ -21,7 +21,7 @@ extension CheckJudge {
         guard !checked.findings.contains(where: { $0.level == .invalid }) else { return nil }
         return try PlannedManifest(
             task: task, requester: settings.requester, namespaceLabels: labels, agent: agent, targets: targets,
-            others: others(in: subject.key.namespace))
+            others: others(in: subject.key.namespace), kinds: policies.workloadKinds)
     }
 
     /// The agent as its configuration defines it. An unknown agent counts as autonomous, which most rules are for.
@@ -161,7 +161,7 @@ extension CheckJudge {
     }
 
     /// Reports an unknown value, which denies unless the user allows it.
-    private func unknown(_ rule: String, _ message: String, at place: SourcePlace, _ checked: inout CheckedChange) {
+    func unknown(_ rule: String, _ message: String, at place: SourcePlace, _ checked: inout CheckedChange) {
         checked.findings.append(
             Finding(
                 level: settings.allowsUnknown ? .warning : .denied, rule: rule, message: message, place: place,

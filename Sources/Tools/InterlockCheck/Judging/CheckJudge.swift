@@ -24,6 +24,8 @@ struct CheckJudge {
     private(set) var ignoresPrices = false
     /// How many objects the base has in the same form.
     var unchanged: Int = 0
+    /// The titles of the workloads and autoscalers in the files that are judged.
+    var checkedWorkloads: Set<String> = []
 
     init(_ set: ManifestSet, live: LiveSide?, base: BaseSide? = nil, settings: CheckSettings) {
         self.set = set
@@ -32,7 +34,12 @@ struct CheckJudge {
         self.settings = settings
         // A file replaces the cluster's object of the same name.
         let named = Set(set.policies.map(\.name))
-        policies = PolicySet(set.policies + (live?.snapshot.policies ?? []).filter { !named.contains($0.name) })
+        var namespaces = set.namespaces.merging(live?.snapshot.namespaces ?? [:]) { own, _ in own }
+        namespaces[settings.namespace] = settings.namespaceLabels ?? namespaces[settings.namespace]
+        policies = PolicySet(
+            (set.policies + (live?.snapshot.policies ?? []).filter { !named.contains($0.name) }).map {
+                $0.withTeams(of: namespaces)
+            })
         let ownBooks = Set(set.books.map(\.metadata.name))
         let books = set.books + (live?.snapshot.books ?? []).filter { !ownBooks.contains($0.metadata.name) }
         prices = PriceTable(books: books, at: settings.now)
@@ -71,7 +78,7 @@ struct CheckJudge {
 
     // MARK: Changes
 
-    /// Checks agents, then pools, then NodePools, then tasks, each in the order of the files, and last what the base loses.
+    /// Checks agents, then pools, then NodePools, then workloads, then tasks, each in the order of the files, and last what the base loses.
     mutating func judgeAll() -> [CheckedChange] {
         func rank(_ subject: ManifestSet.Subject) -> Int {
             switch subject.content {
@@ -81,6 +88,7 @@ struct CheckJudge {
             }
         }
         countBasePools()
+        countExistingWorkloads()
         let earlierNodePools = countBaseNodePools()
         let changed = set.subjects.filter { base?.has($0) != true }
         unchanged += set.subjects.count - changed.count
@@ -89,8 +97,9 @@ struct CheckJudge {
         }
         let first = ordered.filter { rank($0.element) < 2 }.map { judge($0.element) }
         let nodePools = judgeNodePools(after: earlierNodePools)
+        let workloads = judgeWorkloads()
         let tasks = ordered.dropFirst(first.count).map { judge($0.element) }
-        return first + nodePools + tasks + (base?.deleted(in: set) ?? []).map { judge(deletionOf: $0) }
+        return first + nodePools + workloads + tasks + (base?.deleted(in: set) ?? []).map { judge(deletionOf: $0) }
     }
 
     private mutating func countBasePools() {
@@ -227,14 +236,22 @@ struct CheckJudge {
         if all[.gpus] != all[.cost] { gpuCommitments = gpuCommitments ?? commitments }
         gpuCommitments?.reserve(all[.gpus], of: request)
         commitments.reserve(all[.cost], of: request)
-        var workloads = WorkloadList(commitments.workloads)
+        var workloads = WorkloadList(commitments.workloads, increases: commitments.increases)
         workloads.admit(
             request, isApproved: assessment.verdict.decision == .requireApproval, jobs: [:],
             in: context(with: commitments))
-        commitments.workloads = workloads.entries
-        commitments.namespaceLabels[request.namespace] = request.namespaceLabels
-        gpuCommitments?.workloads = workloads.entries
-        gpuCommitments?.namespaceLabels[request.namespace] = request.namespaceLabels
+        updateCommitments { commitments in
+            (commitments.workloads, commitments.increases) = (workloads.entries, workloads.increases)
+            commitments.namespaceLabels[request.namespace] = request.namespaceLabels
+        }
+    }
+
+    /// Makes a change that does not depend on the mix of machines.
+    mutating func updateCommitments(_ update: (inout Commitments) -> Void) {
+        update(&commitments)
+        guard var others = gpuCommitments else { return }
+        update(&others)
+        gpuCommitments = others
     }
 
     private mutating func assess(_ request: ChangeRequest, _ outcomes: Outcomes) -> Assessment {
@@ -308,37 +325,6 @@ struct CheckJudge {
         assessment.verdict.rules.removeAll { $0.kind == .price && $0.policy == RuleName.baseline }
         if assessment.verdict.rules.count < before { ignoresPrices = true }
         assessment.verdict.decision = assessment.verdict.rules.map(\.decision).max() ?? .allow
-    }
-}
-
-extension Commitments {
-    fileprivate mutating func count(_ pools: [PlanRequest.KeptPool], in request: ChangeRequest) {
-        for pool in pools {
-            let key = ObjectKey(namespace: request.namespace, name: pool.name)
-            guard self[key] == nil else { continue }
-            self[key] = Commitments.Pool(
-                key: key, labels: pool.labels, namespaceLabels: request.namespaceLabels, admitted: pool.spec)
-        }
-    }
-
-    /// Two changes must not use the same part of a limit.
-    fileprivate mutating func reserve(_ changes: [TargetChange], of request: ChangeRequest) {
-        for change in changes where change.kind == .gpuNodePool && change.operation == .apply {
-            guard let after = change.after else { continue }
-            let key = ObjectKey(namespace: request.namespace, name: change.target)
-            do throws(DecodingFailure) {
-                let spec = try GPUNodePoolSpec(json: after)
-                var pool =
-                    self[key]
-                    ?? Commitments.Pool(
-                        key: key, labels: change.labels, namespaceLabels: request.namespaceLabels, admitted: nil)
-                pool.reserved = spec
-                self[key] = pool
-            } catch {
-                // The gate has already denied a spec that cannot be decoded.
-                continue
-            }
-        }
     }
 }
 

@@ -1,4 +1,5 @@
 import Controllers
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
@@ -24,18 +25,31 @@ extension LiveSide {
         if let problem = snapshot.problem { throw ClientError(.invalid, problem) }
     }
 
-    /// Reads the input of the gate, and every object of `subjects`.
-    package static func read(_ session: ClusterSession, for subjects: [ManifestSet.Subject]) async throws -> LiveSide {
+    /// Reads the input of the gate, and every object that `set` changes.
+    package static func read(_ session: ClusterSession, for set: ManifestSet = ManifestSet(defaultNamespace: ""))
+        async throws -> LiveSide
+    {
+        let subjects = set.subjects
         var live = try await PlanPreviewer.run(
             client: session.client, requester: .caller(""), namespace: try await session.namespaceOfController(),
-            within: session.onlyNamespace(among: subjects.map(\.key.namespace))
+            within: session.onlyNamespace(among: subjects.map(\.key.namespace) + set.candidates.map(\.namespace))
         ) { try LiveSide($0) }
+        let own = Set(set.policies.map(\.name))
+        let policies = PolicySet(set.policies + live.snapshot.policies.filter { !own.contains($0.name) })
+        func read(_ changes: [TaskChange], in namespace: String) async throws -> [JSONValue] {
+            try await WorkloadReader(client: APIClusterClient(session.client), in: namespace, policies.workloadKinds)
+                .objects(for: changes)
+        }
+        let workloads = Dictionary(grouping: WorkloadManifest.all(in: set, under: policies), by: \.namespace)
+        for (namespace, manifests) in workloads {
+            live.others[namespace] = try await read(manifests.map(\.asChange), in: namespace)
+        }
         for subject in subjects {
             let kind: ResourceKind
             switch subject.content {
             case .task(let task):
-                let reader = WorkloadReader(client: APIClusterClient(session.client), in: subject.key.namespace)
-                live.others[subject.key.namespace, default: []] += try await reader.objects(for: task.spec.changes)
+                let objects = try await read(task.spec.changes, in: subject.key.namespace)
+                live.others[subject.key.namespace, default: []] += objects
                 continue
             case .pool: kind = GPUNodePool.kind
             case .agent: kind = AgentConfig.kind

@@ -43,30 +43,39 @@ package struct PolicyTestRun {
         let given = JSONPointer(["cases", "\(index)", "given"])
         let namespace = test.given.namespace?.name
         var existing = ManifestSet(defaultNamespace: namespace ?? "default")
+        var set = base
         for (offset, other) in test.given.others.enumerated() {
-            let pointer = given.appending("others").appending(offset)
-            _ = existing.add(file.object(other, at: pointer, namespace: namespace), for: .subjects)
+            let object = file.object(other, at: given.appending("others").appending(offset), namespace: namespace)
+            if existing.add(object, for: .subjects) != nil { set.addOther(object, for: .policies) }
         }
+        // A workload changes as from one branch to another.
+        var before = ManifestSet(defaultNamespace: "default")
         if let old = test.given.oldObject {
             let object = file.object(old, at: given.appending("oldObject"), namespace: namespace)
-            _ = existing.add(object, for: .subjects)
+            if existing.add(object, for: .subjects) != nil { before.addOther(object, for: .subjects) }
         }
-        var set = base
         for (name, labels) in existing.namespaces { set.namespaces[name] = labels }
         if let namespace = test.given.namespace { set.namespaces[namespace.name] = namespace.labels }
         if let new = test.given.object {
             let object = file.object(new, at: given.appending("object"), namespace: namespace)
-            if let kind = set.add(object, for: .subjects) { return ["\(kind) is not a kind that policies match"] }
+            if set.add(object, for: .subjects) != nil { set.addOther(object, for: .subjects) }
         }
         let findings = existing.findings + set.findings
         if let finding = findings.first(where: { $0.level == .invalid }) {
             return ["\(finding.place.description): \(finding.message)"]
         }
         let live = LiveSide(snapshot: Self.snapshot(of: existing, namespaces: set.namespaces))
-        var judge = CheckJudge(set, live: live, settings: settings(of: test.given))
+        let workload = (set.candidates + before.candidates).first?.object
+        var judge = CheckJudge(
+            set, live: live, base: workload.map { _ in BaseSide(set: before) }, settings: settings(of: test.given))
         let checked: CheckedChange
-        if test.given.object != nil, let change = judge.judgeAll().first {
+        if test.given.object != nil || workload != nil, let change = judge.judgeAll().first {
             checked = change
+        } else if let workload {
+            return [
+                judge.unchanged > 0
+                    ? "object and oldObject are the same" : "\(workload.kind) is not a kind that policies match"
+            ]
         } else if let old = existing.subjects.last, test.given.oldObject != nil {
             checked = judge.judge(deletionOf: old)
         } else {
@@ -120,16 +129,53 @@ package struct PolicyTestRun {
             failures.append("expected \(expected.decision.rawValue), got \(checked.verdict.decision.rawValue)")
         }
         let reported = checked.findings.filter { $0.level != .note }
-        if let rule = expected.rule, !reported.contains(where: { $0.rule == rule }) {
+        if let rule = expected.rule, !reported.contains(where: { $0.isOf(rule) }) {
             failures.append("expected a verdict by \(rule)")
         }
         if let message = expected.message {
-            let matching = reported.filter { expected.rule == nil || $0.rule == expected.rule }
+            let matching = reported.filter { finding in expected.rule.map(finding.isOf) ?? true }
             if !matching.contains(where: { $0.message.contains(message) }) {
                 failures.append("expected a message with \"\(message)\"")
             }
         }
+        // One person can count for several rules, but only once for each.
+        let quorum =
+            Dictionary(checked.approvals.needed.map { ($0.rule, $0.quorum) }, uniquingKeysWith: +).values.max() ?? 0
+        if let wanted = expected.quorum, wanted != quorum {
+            failures.append("expected a quorum of \(wanted), got \(quorum)")
+        }
+        failures += expected.cost?.mismatches(with: checked.plan) ?? []
         guard !failures.isEmpty else { return [] }
         return failures + reported.map { "\($0.rule): \($0.message)" }
+    }
+}
+
+extension Finding {
+    /// All freezes of a policy are its rule `freeze`, whose message ends with the name of the window.
+    fileprivate func isOf(_ name: String) -> Bool {
+        guard rule != name else { return true }
+        let parts = name.split(separator: "/", maxSplits: 1)
+        return parts.count == 2 && rule == "\(parts[0])/freeze" && message.hasSuffix("(\(parts[1]))")
+    }
+}
+
+extension PolicyTestCost {
+    fileprivate func mismatches(with plan: PlanStatus?) -> [String] {
+        let unknown = plan == nil ? "the change has no plan" : plan?.unknownCost
+        var failures: [String] = []
+        if isUnknown == true, unknown == nil { failures.append("expected an unknown cost") }
+        let amounts = [
+            ("hourlyDelta", hourlyDelta, plan?.cost?.hourlyDelta), ("worstCase", worstCase, plan?.cost?.worstCase),
+        ]
+        if let unknown {
+            let needsCost = isUnknown == false || amounts.contains { $0.1 != nil }
+            return needsCost ? ["expected a known cost, but \(unknown)"] : []
+        }
+        for case (let name, let wanted?, let found) in amounts {
+            // A plan with a cost and no worst case has no limit.
+            let text = found?.text ?? (plan?.cost == nil ? Money.zero.text : "no limit")
+            if wanted.text != text { failures.append("expected cost.\(name) of \(wanted.text), got \(text)") }
+        }
+        return failures
     }
 }

@@ -44,7 +44,7 @@ struct PolicyTestGiven: SchemaObject {
     static let fields: [Field<Self>] = [
         .optional("object", \.object, "The object as it would be; without it oldObject is deleted."),
         .optional("oldObject", \.oldObject, "The object as it is admitted now; without it object is new."),
-        .collection("others", \.others, "Other pools and agents, as admitted."),
+        .collection("others", \.others, "Other pools and agents, as admitted, and existing workloads."),
         .optional("namespace", \.namespace, "The namespace of the object, where its labels matter."),
         .optional("requester", \.requester, "The requester; unknown by default."),
         .optional("groups", \.groups, "The groups of the requester."),
@@ -80,10 +80,28 @@ struct PolicyTestExpectation: SchemaObject {
     var decision = Decision.allow
     var rule: String?
     var message: String?
+    var quorum: Int?
+    var cost: PolicyTestCost?
 
     static let fields: [Field<Self>] = [
         .required("decision", \.decision, "The strictest decision: Allow, Warn, RequireApproval or Deny."),
-        .optional("rule", \.rule, "A rule that must be in the verdict, as policy/rule."),
+        .optional(
+            "rule", \.rule, "A rule that must be in the verdict, as policy/rule. A freeze also has its own name."),
         .optional("message", \.message, "A text that its message must contain."),
+        .optional("quorum", \.quorum, "The number of people who must approve.", .minimum(0)),
+        .optional("cost", \.cost, "The cost of the change."),
+    ]
+}
+
+/// The expected cost.
+struct PolicyTestCost: SchemaObject {
+    var hourlyDelta: Money?
+    var worstCase: Money?
+    var isUnknown: Bool?
+
+    static let fields: [Field<Self>] = [
+        .optional("hourlyDelta", \.hourlyDelta, "What the change adds per hour, to the nearest hundredth."),
+        .optional("worstCase", \.worstCase, "The most that it can cost until a person can stop it."),
+        .optional("unknown", \.isUnknown, "Whether the cost is unknown."),
     ]
 }

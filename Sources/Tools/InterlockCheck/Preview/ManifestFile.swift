@@ -1,3 +1,5 @@
+import Controllers
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
@@ -14,6 +16,9 @@ struct ManifestFile: Sendable {
 
     /// The objects of Interlock's API group, without policies.
     private(set) var ownObjects: [ManifestObject] = []
+
+    /// The objects that may be workloads, or that workloads may depend on.
+    private(set) var otherObjects: [ManifestObject] = []
 
     private static let judged = [AgentTask.kind.kind, GPUNodePool.kind.kind, AgentConfig.kind.kind]
 
@@ -46,7 +51,13 @@ struct ManifestFile: Sendable {
             let missing = object.apiVersion.isEmpty ? "apiVersion" : "kind"
             throw object.error(at: missing, "\(missing): is required")
         case .interlock: if object.kind != GuardPolicy.kind.kind { ownObjects.append(object) }
-        case .namespace, .other: break
+        case .other:
+            let kind = NamespaceObjects.target(of: object.value).kind
+            // Kinds that a policy defines are not built in, and so pass here.
+            if WorkloadKinds.builtIn.mayRunPods(kind) || ActedTarget.scaling(by: object.value) != nil {
+                otherObjects.append(object)
+            }
+        case .namespace: break
         }
         guard !object.name.isEmpty else { throw object.error(at: "metadata.name", "metadata.name: is required") }
         if object.apiVersion.hasPrefix(InterlockGroup.name + "/"), Self.judged.contains(object.kind) {

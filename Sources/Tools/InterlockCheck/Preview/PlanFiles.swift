@@ -10,6 +10,8 @@ package struct PlanFiles: Sendable {
     package private(set) var objects: [ManifestObject] = []
     /// Empty if there are objects: the cluster's own policies decide about those.
     package private(set) var policies: [GuardPolicy] = []
+    /// The objects of other kinds. The cluster's policies decide which of them are workloads to plan.
+    package private(set) var others: [ManifestObject] = []
     /// They name everything else in the files.
     package private(set) var notes: [String]
 
@@ -18,6 +20,7 @@ package struct PlanFiles: Sendable {
         notes = InputFiles.SkippedFile.notes(files.skipped).map { "\($0.place.description): note: \($0.message)" }
         let manifests = try files.texts.map { (text: $0, file: try ManifestFile($0)) }
         objects = manifests.flatMap(\.file.objects)
+        others = manifests.flatMap(\.file.otherObjects)
         try Self.requireValidFields(in: manifests.flatMap(\.file.ownObjects))
         let withPolicies = manifests.filter { $0.file.skippedKinds.contains(GuardPolicy.kind.kind) }.map(\.text)
         if objects.isEmpty { policies = try Self.policies(in: withPolicies) }
@@ -28,6 +31,8 @@ package struct PlanFiles: Sendable {
                     "\(text.name): note: skipped its policies; plan them alone, or use check to judge the other objects by them"
                 )
             }
+            // `workloadPreviews` names those that it skips.
+            if policies.isEmpty { kinds.subtract(manifest.otherObjects.map(\.kind)) }
             guard !kinds.isEmpty else { continue }
             let names = kinds.sorted().joined(separator: ", ")
             notes.append("\(text.name): note: skipped, because Interlock does not guard these kinds: \(names)")

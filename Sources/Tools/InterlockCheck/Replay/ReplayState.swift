@@ -60,7 +60,8 @@ struct ReplayState {
         let policies = policies.values.filter { !names.contains($0.name) } + proposed
         // The money that was spent in a month is not in the journal, so monthly budgets begin with nothing.
         let context = GateContext(
-            policies: PolicySet(Array(policies)), prices: prices, commitments: commitments, spend: .nothingSpent,
+            policies: PolicySet(policies.map { $0.withTeams(of: namespaces) }), prices: prices,
+            commitments: commitments, spend: .nothingSpent,
             now: now)
         return Gate.assess(request, in: context)
     }

@@ -61,6 +61,6 @@ extension CheckedChange {
     fileprivate var mayCost: Bool {
         if findings.contains(where: { $0.rule == "check/unread" }) || hasSensitivePools { return true }
         guard let plan else { return answer != .allowed || !findings.isEmpty }
-        return plan.changes.contains { $0.kind == .gpuNodePool || $0.operation == .run }
+        return plan.unknownCost != nil || plan.changes.contains { $0.kind == .gpuNodePool }
     }
 }

@@ -18,6 +18,8 @@ extension SpendLedger {
         ledger.status.accounts.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.daily.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.workloads.removeAll { !namespaces.contains($0.namespace) }
+        ledger.status.increases.removeAll { !namespaces.contains($0.namespace) }
+        ledger.status.teams = ledger.status.teams.filter { namespaces.contains($0.key) }
         let spent = SpendMeter.spent(ledger.status).money
         ledger.status.spent = spent
         ledger.status.days = []

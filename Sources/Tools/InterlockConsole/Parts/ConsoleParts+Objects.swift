@@ -59,8 +59,11 @@ extension ConsoleParts {
     }
 
     /// What a change adds or saves: per hour, and below it per month or in all.
-    static func cost(_ cost: PlanSummary.Cost?, style: String? = nil) -> HTML {
-        guard let cost else { return lines("", "no price", style: style) }
+    static func cost(of summary: PlanSummary?, style: String? = nil) -> HTML {
+        guard let cost = summary?.cost else {
+            return lines(
+                "", HTML(summary.map { $0.unknownCost == nil ? "no GPU cost" : "unknown" } ?? "unknown"), style: style)
+        }
         let total = cost.total.flatMap { $0 > .zero ? "at most \($0.text) in all" : nil }
         guard cost.hourlyDelta != .zero else { return lines("", HTML(total ?? "same cost"), style: style) }
         return lines(

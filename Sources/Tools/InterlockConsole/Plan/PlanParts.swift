@@ -30,7 +30,9 @@ struct PlanParts {
 
     private var cost: Tile {
         guard let cost = summary.cost else {
-            return Tile(label: "Cost", value: "No price", note: "Interlock does not price this change")
+            return Tile(
+                label: "Cost", value: summary.unknownCost == nil ? "None" : "Unknown",
+                note: summary.unknownCost ?? "it adds no GPUs")
         }
         if cost.hourlyDelta == .zero, let total = cost.total, total > .zero {
             return Tile(label: "Cost", value: total.text, unit: cost.currency, note: "at most, in all")

@@ -43,7 +43,7 @@ package struct PlanReport {
     /// - Parameter now: for the running times of evicted pods; nil if they may have ended, which shows their start times.
     func facts(of summary: PlanSummary, at now: Timestamp?) -> [String] {
         let cause = summary.impactCause.isEmpty ? "" : ": \(summary.impactCause)"
-        let cost = summary.cost.map { [$0.text] + $0.notes } ?? ["unknown: the plan has no price"]
+        let cost = summary.cost.map { [$0.text] + $0.notes } ?? [summary.costAbsence]
         var harm: [String] = facts.lines(
             "impact", summary.impact.rawValue + cause, style: Self.style(of: summary.impact))
         harm += facts.lines("drains", summary.drainLines, style: .yellow)

@@ -66,7 +66,8 @@ struct NaiveLedger {
 extension NaiveLedger.Owner {
     func counts(for scope: SpendScope) -> Bool {
         switch scope {
-        case .all: true
+        // No namespace of these tests has a team, so they share one amount.
+        case .all, .team: true
         case .namespace(let name): pool.namespace == name
         case .agent(let namespace, let name): pool.namespace == namespace && agent == name
         case .task(let namespace, let name): pool.namespace == namespace && task == name

@@ -13,11 +13,11 @@ struct SpendScopeTests {
             names.flatMap { agent in names.map { (place: place, agent: agent, task: $0) } }
         }
         var counted = 0
-        for scope in Set(all.map { SpendScope(per, namespace: $0.place, agent: $0.agent, task: $0.task) })
+        for scope in Set(all.map { SpendScope(per, Teams(), namespace: $0.place, agent: $0.agent, task: $0.task) })
         where scope.hasOwner {
             for account in all {
                 let counts = scope.counts(namespace: account.place, agent: account.agent, task: account.task)
-                let own = SpendScope(per, namespace: account.place, agent: account.agent, task: account.task)
+                let own = SpendScope(per, Teams(), namespace: account.place, agent: account.agent, task: account.task)
                 #expect(scope.accounts.contains(own) == counts, "\(scope) and \(account)")
                 counted += counts ? 1 : 0
             }

@@ -13,13 +13,15 @@ struct WorkloadTotalTests {
         var world = World(maxGPUs: 30)
         world.pools = [Fixture.committed("h100", Fixture.pool())]
         world.admit(World.scale("search", from: 1, to: 3))
-        var request = World.request([World.scale(from: 1, to: 3)], task: "two")
+        let request = World.request([World.scale(from: 1, to: 3)], task: "two")
         #expect(Gate.assess(request, in: world.context).verdict.decision == .allow)
-        request.neighbours = [World.scale("search", from: 3, to: 3), World.scale("old", from: 2, to: 2)]
+        world.add(existing: World.scale("search", from: 3, to: 3), World.scale("chat", from: 1, to: 1))
+        world.add(existing: World.scale("old", from: 2, to: 2), in: "elsewhere")
         #expect(
             Gate.assess(request, in: world.context).messages(of: "guard/maxGPUs") == [
                 "32 GPUs in all matching pools and workloads are more than the 30 of maxGPUs of policy guard; before the change there are 28"
             ])
+        world.existing = []
         // The other way round: the workload leaves no room for a fourth node.
         #expect(world.assess(Fixture.change(to: Fixture.pool(replicas: 3))).verdict.decision == .allow)
         world.admit(World.scale(from: 0, to: 1))
@@ -128,20 +130,60 @@ struct WorkloadTotalTests {
         #expect(world.assess(World.job(gpus: 5, on: "trial")).verdict.decision == .deny)
     }
 
-    @Test("the GPUs of an operator's kind are unknown: they pass no limit, but can be lowered")
-    func operators() {
-        func workers(from: Int, to: Int) -> TargetChange {
-            TargetChange(
-                name: "c", kind: World.cluster, target: "ray", before: ["workerGroupSpecs": [World.spec(from)]],
-                after: ["workerGroupSpecs": [World.spec(to)]])
+    @Test("a neighbour of unknown size holds increases, lets decreases pass, and is named in the policy's totals")
+    func unknownNeighbour() {
+        var world = World(maxGPUs: 100)
+        world.add(existing: World.scale("camera", from: 1, to: 1, limits: ["example.com/camera": 1]))
+        for change in [World.scale(from: 1, to: 2), Fixture.change(to: Fixture.pool(replicas: 3))] {
+            let request = World.request([change])
+            let assessment = Gate.assess(request, in: world.context)
+            #expect(assessment.verdict.rules.map(\.kind) == [.unknownWorkload])
+            #expect(TemporaryDenial(assessment, of: request, in: world.context) != nil)
         }
-        let limited = World(maxGPUs: 1_000)
-        #expect(limited.assess(workers(from: 1, to: 2)).ruleNames == ["guard/maxGPUs"])
-        #expect(limited.assess(workers(from: 2, to: 1)).verdict.decision == .allow)
-        let free = World().assess(workers(from: 1, to: 2))
-        #expect(free.plan.changes.first?.effect == "an unknown number of GPUs")
-        #expect(free.plan.impact == .high)
-        #expect(free.verdict.decision == .allow)
+        #expect(world.assess(World.scale(from: 2, to: 1)).verdict.decision == .allow)
+        let context = world.context
+        let totals = context.policies.policies[0].totals(in: context.commitments, prices: context.prices)
+        #expect(totals?.unknownWorkloads.map { $0.hasPrefix("Deployment shop/camera: example.com/camera") } == [true])
+    }
+
+    @Test("objects that cannot be listed are not taken for none", arguments: [World.deployment, World.autoscaler])
+    func unread(kind: TargetKind) {
+        var world = World(maxGPUs: 100)
+        world.existing = [ExistingWorkloads(unread: kind, in: "", because: "forbidden")]
+        #expect(world.assess(World.scale(from: 1, to: 2)).verdict.rules.map(\.kind) == [.unknownWorkload])
+    }
+
+    @Test("what a counted owner has made counts once, and what another owner has made counts, too")
+    func owned() {
+        func decision(owner: TargetKind) -> Decision {
+            var world = World(maxGPUs: 10)
+            var made = World.scale("made", from: 4, to: 4)
+            made.state.owner = owner
+            world.add(existing: made)
+            return world.assess(World.scale(from: 1, to: 2)).verdict.decision
+        }
+        #expect(decision(owner: World.cluster) == .allow)
+        #expect(decision(owner: TargetKind(group: "example.com", name: "Model")) == .deny)
+    }
+
+    @Test("a budget per team adds up its namespaces, and those without a team share one amount")
+    func teams() {
+        var world = World { spec in
+            spec.budget = Budget()
+            (spec.budget!.currency, spec.budget!.maxHourly, spec.budget!.per) = ("USD", Money(10), .team)
+        }
+        world.add(existing: World.scale("search", from: 4, to: 4), in: "lab")
+        func decision(_ teams: [String: String]) -> Decision {
+            let policy = world.context.policies.policies[0].withTeams(of: teams.mapValues { ["team": $0] })
+            return Gate.assess(
+                World.request([World.scale(from: 1, to: 2)]), in: world.context.with(PolicySet([policy]))
+            )
+            .verdict.decision
+        }
+        #expect(decision(["shop": "a", "lab": "a"]) == .deny)
+        #expect(decision(["shop": "a", "lab": "b"]) == .allow)
+        #expect(decision(["lab": "b"]) == .allow)
+        #expect(decision([:]) == .deny)
     }
 
     @Test("a budget for each agent counts what the agent has raised, and a day has to hold it")

@@ -12,6 +12,7 @@ struct WorkloadWorld {
     var books: [PriceBook]
     var pools: [Commitments.Pool] = []
     var list = WorkloadList([])
+    var existing: [ExistingWorkloads] = []
     var now = Fixture.now
     private let policy: CompiledPolicy
 
@@ -43,11 +44,32 @@ struct WorkloadWorld {
         }
     }
 
+    init(askingAbove amount: Int) {
+        self.init { $0.approvals = [Fixture.rule { $0.when = "cost.hourlyDelta > \(amount).0" }] }
+    }
+
+    /// The changes of a task that moves the range of a Deployment's autoscaler.
+    static func autoscale(
+        _ name: String = "chat", from old: ClosedRange<Int>, to new: ClosedRange<Int>, of spec: JSONValue = spec(1)
+    )
+        -> [TargetChange]
+    {
+        func scaler(_ range: ClosedRange<Int>) -> JSONValue {
+            [
+                "minReplicas": range.lowerBound.json, "maxReplicas": range.upperBound.json,
+                "scaleTargetRef": ["apiVersion": "apps/v1", "kind": "Deployment", "name": .string(name)],
+            ]
+        }
+        let change = TargetChange(name: name, kind: autoscaler, target: name, before: scaler(old), after: scaler(new))
+        return [change] + ActedTarget.all(of: change).map { $0.change(by: change, live: ["spec": spec]) }
+    }
+
     static let cluster = TargetKind(group: "ray.io", name: "RayCluster")
 
     var context: GateContext {
         var commitments = Commitments(pools: pools)
-        commitments.workloads = list.entries
+        (commitments.workloads, commitments.increases) = (list.entries, list.increases)
+        commitments.existing = existing
         return GateContext(
             policies: PolicySet([policy]), prices: PriceTable(books: books, at: now), commitments: commitments, now: now
         )
@@ -84,13 +106,27 @@ struct WorkloadWorld {
         }
     }
 
-    func assess(_ changes: TargetChange...) -> Assessment {
+    func assess(_ changes: TargetChange...) -> Assessment { assess(changes) }
+
+    func assess(_ changes: [TargetChange]) -> Assessment {
         Gate.assess(Self.request(changes, task: "next"), in: context)
     }
 
     mutating func admit(_ changes: TargetChange..., as task: String = "one", isApproved: Bool = false) {
+        admit(changes, as: task, isApproved: isApproved)
+    }
+
+    mutating func admit(_ changes: [TargetChange], as task: String = "one", isApproved: Bool = false) {
         let context = context
         list.admit(Self.request(changes, task: task), isApproved: isApproved, jobs: [:], in: context)
+    }
+
+    /// Adds workloads that no task has raised.
+    mutating func add(existing workloads: TargetChange..., in namespace: String = "shop") {
+        let policies = context.policies
+        existing += workloads.compactMap {
+            ExistingWorkloads($0, in: namespace, selectedBy: policies.selectedLabels, policies.workloadKinds)
+        }
     }
 
     /// Reads the first counted workload again.

@@ -4,7 +4,8 @@
 #
 # A container that a definition adds has a colon in its name, so it cannot merge with one that the spec declares.
 
-# KubeRay v1.7.0. The three kinds share the variables after `cluster`, and the sets `head` and `workers`.
+# KubeRay v1.7.0. It does not write a status only to update observedGeneration, so readiness ignores that field.
+# The three kinds share the variables after `cluster`, and the sets `head` and `workers`.
 - kind: RayCluster.ray.io
   version: v1
   variables:
@@ -23,6 +24,7 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
+      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -37,6 +39,7 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
+    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   unknown:
@@ -73,6 +76,7 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
+      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -94,6 +98,7 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
+    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   # The default submitter has no GPUs and no selector.
@@ -143,6 +148,7 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
+      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -159,6 +165,7 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
+    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   unknown:
@@ -327,6 +334,8 @@
     message: its canaries run pods of their own; remove spec.canary
   suspended: object.metadata.annotations[?'serving.kserve.io/stop'].orValue('').lowerAscii() == 'true'
   notReady:
+  - when: has(object.status.observedGeneration) && object.status.observedGeneration < object.metadata.generation
+    message: its controller has not seen the change yet
   - {when: "!('Ready' in variables.holds)", message: it does not serve requests yet}
   scaleFields:
   - /spec/predictor/minReplicas
@@ -406,6 +415,8 @@
     message: it has a Go template, or a quote in the model's name, which can change its pods; write plain values
   suspended: object.metadata.annotations[?'serving.kserve.io/stop'].orValue('').lowerAscii() == 'true'
   notReady:
+  - when: has(object.status.observedGeneration) && object.status.observedGeneration < object.metadata.generation
+    message: its controller has not seen the change yet
   - {when: "!('Ready' in variables.holds)", message: it does not serve requests yet}
   scaleFields:
   - /spec/replicas
@@ -424,15 +435,17 @@
   - {name: replicas, expression: 'object.spec.?replicas.orValue(1)'}
   - name: holds
     expression: object.status.?conditions.orValue([]).filter(c, c.status == 'True').map(c, c.type)
+  replicas: variables.replicas
   podSets:
   - name: leaders
     pod: variables.group.?leaderTemplate.orValue(variables.group.workerTemplate).spec
-    maxCount: variables.replicas
   # The size includes the leader.
   - name: workers
     pod: variables.group.workerTemplate.spec
-    maxCount: variables.replicas * math.greatest(variables.group.?size.orValue(1) - 1, 0)
+    maxCount: math.greatest(variables.group.?size.orValue(1) - 1, 0)
   notReady:
+  - when: has(object.status.observedGeneration) && object.status.observedGeneration < object.metadata.generation
+    message: its controller has not seen the change yet
   - when: size(object.status) == 0 || object.status.?readyReplicas.orValue(0) < variables.replicas
     message: some of its groups are not ready
   - {when: "'UpdateInProgress' in variables.holds", message: some of its groups are not updated yet}
@@ -650,6 +663,8 @@
   - when: variables.kserve && 'serving.kserve.io/gke-accelerator' in variables.annotations
     message: an annotation selects its nodes; use spec.nodeSelector
   notReady:
+  - when: has(object.status.observedGeneration) && object.status.observedGeneration < object.metadata.generation
+    message: its controller has not seen the change yet
   - {when: "object.status.?state.orValue('') == 'Failed'", message: it has failed}
   - {when: "object.status.?state.orValue('') != 'Ready'", message: it does not serve requests yet}
   scaleFields: [/spec/replicas, /spec/scale/hpa/minReplicas, /spec/scale/hpa/maxReplicas]

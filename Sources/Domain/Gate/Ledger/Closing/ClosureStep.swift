@@ -27,7 +27,8 @@ extension BudgetClosings {
         // Whoever takes away the autoscaler of a closed pool must not open it that way.
         guard budget.chargesRunning, status.isClosable else { return current == nil ? nil : .keepLow }
         func scope(agent: String?, task: String?) -> SpendScope {
-            SpendScope(budget.per, namespace: namespace, agent: agent, task: task.map(PoolOwners.taskName))
+            SpendScope(
+                budget.per, policy.teams, namespace: namespace, agent: agent, task: task.map(PoolOwners.taskName))
         }
         let owner = scope(agent: status.admittedBy?.agent, task: status.admittedBy?.task)
         if let closing = closed[owner] {

@@ -5,16 +5,16 @@ import JSON
 ///
 /// No field of a pod template is here: the pods of an existing workload have its Secrets and its traffic.
 enum HarmlessObjects {
-    static func unlisted(in change: DecodedChange) -> [String] {
+    static func unlisted(in change: DecodedChange, _ kinds: WorkloadKinds) -> [String] {
         let kind = change.change.kind
         let isDelivery = ProtectedKinds.isDeliveryName(change.change.target, of: kind)
-        return (isDelivery ? [] : fields[kind] ?? []).unlisted(among: change.differences)
+        let sizes = (kind == .configMap ? [] : kinds[kind]?.definition.scaleFields ?? []).map {
+            HarmlessField(String($0.dropFirst("/spec/".count)), if: isSome)
+        }
+        return (isDelivery ? [] : sizes + (fields[kind] ?? [])).unlisted(among: change.differences)
     }
 
-    private static let workload = [
-        HarmlessField("replicas", if: isSome),
-        HarmlessField("minReadySeconds progressDeadlineSeconds revisionHistoryLimit"),
-    ]
+    private static let workload = [HarmlessField("minReadySeconds progressDeadlineSeconds revisionHistoryLimit")]
 
     private static let fields: [TargetKind: [HarmlessField]] = [
         .configMap: [HarmlessField("**")],
@@ -24,7 +24,7 @@ enum HarmlessObjects {
         TargetKind(group: "batch", name: "CronJob"): [
             HarmlessField("failedJobsHistoryLimit successfulJobsHistoryLimit")
         ],
-        TargetKind(group: "autoscaling", name: "HorizontalPodAutoscaler"): [
+        .horizontalPodAutoscaler: [
             HarmlessField("minReplicas maxReplicas", if: isSome),
             HarmlessField("behavior/** metrics/** targetCPUUtilizationPercentage"),
         ],

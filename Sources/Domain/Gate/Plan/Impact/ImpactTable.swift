@@ -46,7 +46,10 @@ enum ImpactTable {
             return [opened ? (.high, .encryption(isOn: false)) : (.low, before == nil ? .creation : .other)]
         case .object(_, let after):
             if after == nil { return [(.destructive, .deletion)] }
-            return [change.workload?.isSteep == true ? (.high, .steepWorkload) : (.medium, .harmless)]
+            return [
+                change.workload?.isSteep(after: change.earlierPods) == true
+                    ? (.high, .steepWorkload) : (.medium, .harmless)
+            ]
         }
     }
 
@@ -63,7 +66,7 @@ enum ImpactTable {
                 context.commitments[ObjectKey(namespace: request.namespace, name: $0)]
             }
             return HarmlessJobs.unlisted(in: change, taints: pool?.admitted?.taints ?? [])
-        case .object(_, _?): return HarmlessObjects.unlisted(in: change)
+        case .object(_, _?): return HarmlessObjects.unlisted(in: change, context.policies.workloadKinds)
         case .agent, .object, .pool, .cloudResource, .unreadable: return []
         }
     }

@@ -87,14 +87,17 @@ struct AdmissionPipeline: Sendable {
         }
         let (status, entry) = try record(result)
         guard let plan, let assessment = result?.assessment else { return .admit(.success((status, result)), entry) }
-        if workloads == nil { try await ledgers.createWorkloadLedger(ifNeededBy: request.change, at: now) }
+        let isApproved = assessment.verdict.decision == .requireApproval
+        if workloads == nil {
+            try await ledgers.createWorkloadLedger(ifNeededBy: request.change, isApproved: isApproved, at: now)
+        }
         if let task = plan.task, let hold = try await autonomy.begin(task, under: assessment.autonomy, at: now) {
             return .stop(.failure(.held(hold.message, until: hold.until, result)))
         }
         try await ledgers.reserve(assessment.plan.digest, for: request.holder, in: budgets, at: now)
         if let workloads {
             try await ledgers.count(
-                request.change, isApproved: assessment.verdict.decision == .requireApproval, jobs: plan.jobs,
+                request.change, isApproved: isApproved, jobs: plan.jobs,
                 in: workloads, at: now)
         }
         return .admit(.success((status, result)), entry)

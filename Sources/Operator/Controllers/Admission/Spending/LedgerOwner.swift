@@ -13,6 +13,7 @@ struct LedgerOwner: Sendable, Hashable {
     var timeZone: String?
     /// Nil for the whole cluster.
     var budget: Budget?
+    private var teams: Teams = Teams()
 
     /// Nil if the policy has no budget, or cannot be read.
     init?(_ policy: CompiledPolicy) {
@@ -20,12 +21,21 @@ struct LedgerOwner: Sendable, Hashable {
         self.policy = policy.name
         currency = budget.currency
         self.budget = budget
+        teams = policy.teams
         // UTC is the default: a policy that names it keeps its ledger.
         timeZone = budget.timeZone == "UTC" ? nil : budget.timeZone
     }
 
     init(clusterIn currency: String) {
         self.currency = currency
+    }
+
+    /// Notes the team of each namespace with an account. A namespace that is deleted or loses its label keeps its team for the month.
+    func recordTeams(in status: inout SpendLedgerStatus) {
+        guard budget?.per == .team else { return status.teams = [:] }
+        for account in status.accounts {
+            status.teams[account.namespace] = teams.names[account.namespace] ?? status.teams[account.namespace]
+        }
     }
 
     /// Nil if the time zone does not exist; the policy's status reports that.

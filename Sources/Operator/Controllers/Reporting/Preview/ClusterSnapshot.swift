@@ -39,7 +39,7 @@ extension ClusterSnapshot {
             pools: Self.contents(cluster.pools.store.objects.map { ($0.key, $0.value) }),
             agents: Self.contents(cluster.agents.store.objects.map { ($0.key, $0.value) }),
             commitments: cluster.commitments(), spend: cluster.spendBookNow)
-        for namespace in cluster.namespaces.store.objects { namespaces[namespace.key.name] = namespace.namespaceLabels }
+        namespaces = cluster.namespaceLabels
         problem = cluster.unreadableMessage
     }
 

@@ -69,18 +69,29 @@ package struct PlanPreviewer: Sendable {
         let approvals = ApprovalVerifier(
             context: context, trust: { trust }, reviewer: AccessReviewer(clock: ContinuousClock()),
             agentGroups: expected?.agentGroups ?? [])
-        let caveat = """
-            you may read only the pools and tasks of namespace \(subject ?? ""), so limits that it shares with other \
-            namespaces can have less room than this shows
-            """
-        let previewer = PlanPreviewer(
-            approvals: approvals, requester: requester, caveat: sources.isLimited ? caveat : nil)
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await cluster.run() }
             defer { group.cancelAll() }
             for cache in cluster.caches where await !cache.waitUntilSynced() { throw CancellationError() }
-            return try await body(previewer)
+            let unread = try await WorkloadWatcher(context: context, sources: sources, clock: ContinuousClock())
+                .readOnce(within: subject)
+            let caveat = Self.caveat(onlyNamespace: sources.isLimited ? subject : nil, unread: unread)
+            return try await body(PlanPreviewer(approvals: approvals, requester: requester, caveat: caveat))
         }
+    }
+
+    private static func caveat(onlyNamespace: String?, unread: [TargetKind]) -> String? {
+        let shared = onlyNamespace.map {
+            """
+            you may read only the pools and tasks of namespace \($0), so limits that it shares with other \
+            namespaces can have less room than this shows
+            """
+        }
+        let kinds = unread.map(\.rawValue).sorted().joined(separator: ", ")
+        let workloads =
+            "you may not list all objects of \(kinds), so limits that count them can have less room than this shows"
+        let parts = [shared, unread.isEmpty ? nil : workloads].compactMap(\.self)
+        return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 
     /// For decisions on files.

@@ -29,9 +29,10 @@ public enum PlannedManifest: Sendable {
     ///   - namespaceLabels: nil if unknown; policies that select namespaces then match.
     ///   - targets: by the name of the change; changes without an entry are ignored.
     ///   - others: the objects of other kinds that are known in the namespace.
-    public init(
+    package init(
         task: AgentTask, requester: String?, namespaceLabels: [String: String]?, agent: RequestingAgent,
-        targets: [String: TargetStates], others: NamespaceObjects = NamespaceObjects()
+        targets: [String: TargetStates], others: NamespaceObjects = NamespaceObjects(),
+        kinds: WorkloadKinds = .builtIn
     ) throws(DecodingFailure) {
         let planning: TaskPlanning
         switch ChangeOrder.order(task.spec.allChanges) {
@@ -58,12 +59,10 @@ public enum PlannedManifest: Sendable {
             }
             planning = TaskPlanning(
                 task: task, requester: requester, namespaceLabels: namespaceLabels, agent: .known(agent),
-                targets: planned.map { $0.described(by: others) })
+                targets: planned.map { $0.described(by: others, kinds) })
         }
         switch planning {
-        case .request(var request, _):
-            request.neighbours = others.neighbours
-            self = .request(request)
+        case .request(let request, _): self = .request(request)
         case .denied(let verdict): self = .refused(verdict)
         case .waiting(let message): self = .refused(TaskPlanning.refusal(message))
         }
@@ -133,11 +132,11 @@ public enum PlannedManifest: Sendable {
 }
 
 extension PlannedTarget {
-    fileprivate func described(by others: NamespaceObjects) -> PlannedTarget {
+    fileprivate func described(by others: NamespaceObjects, _ kinds: WorkloadKinds) -> PlannedTarget {
         switch self {
         case .planned(let change, let admitted, let denials):
-            .planned(others.described(change), admitted, denials: denials)
-        case .indirect(let change): .indirect(others.described(change))
+            .planned(others.described(change, kinds), admitted, denials: denials)
+        case .indirect(let change): .indirect(others.described(change, kinds))
         case .waiting, .denied: self
         }
     }

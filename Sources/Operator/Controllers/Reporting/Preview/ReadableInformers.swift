@@ -37,6 +37,10 @@ struct ReadableInformers: InformerFactory {
         }
     }
 
+    func source(of kind: ResourceKind, in namespace: String) -> any ObjectSource {
+        APIObjectSource(client, kind, namespace: namespace)
+    }
+
     var isLimited: Bool { !namespaces.isEmpty }
 
     func informer<Object: Sendable>(

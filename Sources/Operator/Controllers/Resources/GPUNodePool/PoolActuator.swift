@@ -27,7 +27,8 @@ struct PoolActuator: Actuator {
     /// A pool without a provider has nothing to wait for, unless it must leave an earlier one.
     func immediateEffect(on pool: GPUNodePool, _ status: inout GPUNodePoolStatus) -> ReadyState? {
         guard let admitted = status.admitted, !admitted.hasMachines, status.provider == nil,
-            !pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer),
+            pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer)
+                == providers.context.cluster.requiresEvidence(for: pool),
             case .provider(let provider) = ProviderChoice(for: admitted)
         else { return nil }
         var pool = pool

@@ -27,6 +27,8 @@ struct PolicyReconciler: Reconciler {
     private func report(_ policy: GuardPolicy) async throws -> Outcome {
         let (generation, now) = (policy.metadata.generation, context.now())
         if policy.status.observedGeneration != generation {
+            // Otherwise every new policy would report its workloads as unknown for a moment.
+            guard context.cluster.workloads.hasReadAll else { return .after(.milliseconds(100)) }
             guard try await isInForce(policy) else { return .requeue }
         }
         // The cache compiles each version once. Only an outdated cache lacks this one.
@@ -38,7 +40,8 @@ struct PolicyReconciler: Reconciler {
         status.matchedNamespaces = matched
         status.matchedAgents = context.cluster.matchedAgents(compiled)
         let prices = context.cluster.prices(at: now)
-        let totals = compiled.totals(in: context.cluster.commitments(), prices: prices)
+        let totals = compiled.totals(
+            in: context.cluster.commitments(), prices: prices, among: context.cluster.policySetNow)
         status.matchedPools = totals?.pools
         status.gpusCommitted = totals?.gpus
         status.hourlyCommitted = totals?.hourlyAdmitted
@@ -59,9 +62,30 @@ struct PolicyReconciler: Reconciler {
             message: overruns.isEmpty
                 ? nil : overruns.joined(separator: "; ") + "; the admitted nodes stay, and no more are admitted",
             generation: generation, at: now)
+        status.conditions.mark(
+            ConditionType.workloadsUnknown,
+            reason: totals?.unknownWorkloads.isEmpty == false
+                ? ConditionReason.sizeUnknown : ConditionReason.kindUndefined,
+            message: totals.flatMap(Self.unknownWorkloads), generation: generation, at: now)
         guard try await context.write(status, of: policy) != .outdated else { return .requeue }
         recordEvents(of: policy, status)
         return .done
+    }
+
+    /// Nil if the limits count every workload.
+    private static func unknownWorkloads(in totals: CommittedTotals) -> String? {
+        var parts = Array(totals.unknownWorkloads.prefix(5))
+        if totals.unknownWorkloads.count > parts.count {
+            parts.append("\(totals.unknownWorkloads.count - parts.count) more")
+        }
+        if !parts.isEmpty { parts.append("increases are held until then") }
+        if !totals.undefinedKinds.isEmpty {
+            let kinds = totals.undefinedKinds.map(\.rawValue).joined(separator: ", ")
+            parts.append(
+                "objects of \(kinds) are not counted, and their changes pass no limit; define them in spec.workloadKinds"
+            )
+        }
+        return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 
     /// Whether no change is admitted under an earlier version. Then `observedGeneration` proves that the policy is in
@@ -85,7 +109,7 @@ struct PolicyReconciler: Reconciler {
                 isWarning: status.conditions[ConditionType.stalled] != nil
                     || ready.reason == ConditionReason.entriesIgnored)
         }
-        for type in [ConditionType.budgetAlert, ConditionType.outOfBounds] {
+        for type in [ConditionType.budgetAlert, ConditionType.outOfBounds, ConditionType.workloadsUnknown] {
             guard let condition = status.conditions[type], condition.reason != before[type]?.reason else { continue }
             context.record(policy, reason: type, action: "Count", note: condition.message, isWarning: true)
         }

@@ -37,6 +37,7 @@ struct LedgerUpdate: Sendable {
         self.usage = usage
         status = SpendMeter.advanced(
             status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.per ?? .policy)
+        owner.recordTeams(in: &status)
         if let from = ledger.status.through ?? ledger.spec.start, let until = status.through {
             for pool in usage {
                 for nodes in pool.nodes {

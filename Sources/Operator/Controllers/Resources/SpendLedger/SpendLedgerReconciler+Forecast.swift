@@ -51,8 +51,9 @@ extension SpendLedgerReconciler {
             let past = try? ledgers.usage(for: owner, since: ledger, to: now)
         else { return nil }
         let usage = past + ledgers.expectedUsage(for: owner, until: end, from: now)
-        let status = SpendMeter.advanced(
+        var status = SpendMeter.advanced(
             ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.per ?? .policy)
+        owner.recordTeams(in: &status)
         return (status, usage)
     }
 

@@ -28,6 +28,12 @@ public struct APIClientInformers: InformerFactory {
         self.logger = logger
     }
 
+    public func source(of kind: ResourceKind, in namespace: String) -> any ObjectSource {
+        var source = APIObjectSource(client, kind, namespace: namespace)
+        if let watchTimeout { source.watchTimeout = watchTimeout }
+        return source
+    }
+
     public func serves(_ kind: ResourceKind) async throws -> Bool {
         do {
             _ = try await client.list(kind, options: ListOptions(limit: 1))

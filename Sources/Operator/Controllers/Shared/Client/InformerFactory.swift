@@ -18,6 +18,11 @@ public protocol InformerFactory: Sendable {
     /// Creates a cache of the events with this reason about objects without a namespace; nil if there are no events.
     func events(withReason reason: String) -> Informer<JSONValue>?
 
+    /// Lists and watches a kind without a cache.
+    ///
+    /// - Parameter namespace: empty for all.
+    func source(of kind: ResourceKind, in namespace: String) throws -> any ObjectSource
+
     /// Whether the server has this kind.
     func serves(_ kind: ResourceKind) async throws -> Bool
 
@@ -34,6 +39,11 @@ extension InformerFactory {
     }
 
     public func events(withReason reason: String) -> Informer<JSONValue>? { nil }
+
+    /// By default, there is none, so limits cannot count existing workloads.
+    public func source(of kind: ResourceKind, in namespace: String) throws -> any ObjectSource {
+        throw Status(code: 405, reason: "MethodNotAllowed", message: "these caches cannot list \(kind.plural)")
+    }
 
     /// By default, every kind is served.
     public func serves(_ kind: ResourceKind) async throws -> Bool { true }

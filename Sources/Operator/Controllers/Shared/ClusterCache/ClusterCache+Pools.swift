@@ -40,3 +40,16 @@ extension ClusterCache {
             namespaceLabels: labels(ofNamespace: pool.metadata.namespace))
     }
 }
+
+extension ClusterCache {
+    /// Whether a policy wants every change of the pool on record. Then even a pool without machines needs a finalizer, because
+    /// its deletion is such a change.
+    func requiresEvidence(for pool: GPUNodePool) -> Bool {
+        policySetNow.policies.contains { policy in
+            policy.enforcement == .enforce && policy.spec?.evidence == .required
+                && policy.covers(
+                    .gpuNodePool, labels: pool.metadata.labels, namespace: pool.metadata.namespace,
+                    namespaceLabels: labels(ofNamespace: pool.metadata.namespace))
+        }
+    }
+}

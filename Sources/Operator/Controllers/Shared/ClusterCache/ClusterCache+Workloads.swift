@@ -15,8 +15,11 @@ extension ClusterCache {
     /// - Parameter uid: of a task whose own reservations are left out.
     func commitments(without uid: String? = nil) -> Commitments {
         var commitments = committed.commitments(without: uid)
-        commitments.workloads = countedWorkloads
-        for namespace in Set(commitments.workloads.map(\.namespace)) {
+        if case .ledger(let ledger) = ledgerCache[SpendLedger.workloadsName] {
+            (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
+        }
+        commitments.existing = workloads.existing
+        for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.map(\.namespace)) {
             commitments.namespaceLabels[namespace] = labels(ofNamespace: namespace)
         }
         return commitments

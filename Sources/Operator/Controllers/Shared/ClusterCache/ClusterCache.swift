@@ -48,6 +48,7 @@ final class ClusterCache: Sendable {
     let committed: CommittedPools
     let requests: TaskRequests
     let ledgerCache: LedgerAssumeCache
+    let workloads: WorkloadCache = WorkloadCache()
     private let namespaceCoverage = PolicyCoverage()
     private let agentCoverage = PolicyCoverage()
 
@@ -191,6 +192,7 @@ final class ClusterCache: Sendable {
             namespaceCoverage.forget()
             agentCoverage.forget()
             committed.recount(namespace: change.key.name)
+            updateTeams(after: change.key)
         }
     }
 
@@ -204,15 +206,37 @@ final class ClusterCache: Sendable {
                 case .failure(let failure): PolicySet.undecodable(name: object.key.name, failure: failure)
                 }
             }
-        let all: [CompiledPolicy]? = compiled.withLock { compiled in
-            let old = compiled[change.key]
+        compiled.withLock { compiled in
+            let (old, policy) = (compiled[change.key], policy?.withTeams(of: namespaceLabels))
             if let old, policy == nil { deletedPolicies.add(old) }
             compiled[change.key] = policy
-            if let old, let policy, old.isSame(as: policy) { return nil }
-            return Array(compiled.values)
+            if let old, let policy, old.isSame(as: policy) { return }
+            publish(compiled.values)
         }
-        guard let all else { return }
-        let set = PolicySet(all)
+    }
+
+    /// The labels of each namespace.
+    var namespaceLabels: [String: [String: String]] {
+        namespaces.store.objects.reduce(into: [:]) { $0[$1.key.name] = $1.namespaceLabels }
+    }
+
+    private func updateTeams(after namespace: ObjectKey) {
+        let labels = namespaces.store[namespace]?.namespaceLabels
+        compiled.withLock { compiled in
+            let outdated = compiled.filter { _, policy in
+                policy.teamLabel.map { labels?[$0] != policy.teams.names[namespace.name] } ?? false
+            }
+            guard !outdated.isEmpty else { return }
+            for (key, policy) in outdated { compiled[key] = policy.withTeams(of: namespaceLabels) }
+            publish(compiled.values)
+        }
+    }
+
+    /// Under the lock of `compiled`, because the watches of policies and of namespaces both call it.
+    private func publish(_ policies: some Sequence<CompiledPolicy>) {
+        let set = PolicySet(Array(policies))
+        // First, so that no decision under these policies takes a kind that was not read for one without objects.
+        workloads.expect(Set(set.countedKinds.keys))
         policySet.withLock { $0 = set }
         committed.use(set)
     }

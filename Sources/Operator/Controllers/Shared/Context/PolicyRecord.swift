@@ -19,7 +19,11 @@ enum PolicyRecord {
     static func manifest(with names: [String], in namespace: String) -> JSONValue {
         [
             "apiVersion": "v1", "kind": "ConfigMap",
-            "metadata": ["name": .string(name), "namespace": .string(namespace)],
+            // The admission policies let the controller write only its own, labelled ConfigMaps in its namespace.
+            "metadata": [
+                "name": .string(name), "namespace": .string(namespace),
+                "labels": ["app.kubernetes.io/name": "interlock", "app.kubernetes.io/part-of": "interlock"],
+            ],
             "data": ["enforced": .string(names.joined(separator: "\n"))],
         ]
     }

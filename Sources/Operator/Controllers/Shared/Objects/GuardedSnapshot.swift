@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -27,6 +28,7 @@ struct GuardedSnapshot: Sendable, Hashable {
     var unavailable: [String]
     /// For other kinds than Interlock's own.
     var managedFields: JSONValue?
+    var state: WorkloadState = WorkloadState()
 
     init<Resource: GuardedResource>(_ resource: Resource) {
         metadata = resource.metadata

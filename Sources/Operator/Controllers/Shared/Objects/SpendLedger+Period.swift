@@ -16,7 +16,7 @@ extension SpendLedgerStatus {
     /// What each scope spent in a window.
     func spent(in window: BudgetWindow, per: BudgetScope) -> [SpendScope: ExactAmount] {
         accounts.reduce(into: [:]) { sums, account in
-            let scope = SpendScope(per, namespace: account.namespace, agent: account.agent, task: account.task)
+            let scope = self.scope(of: account, per: per)
             switch window.kind {
             case .month: sums[scope, default: .zero] += ExactAmount(account.month)
             case .day: sums[scope, default: .zero] += Self.amount(account.day, since: window.start)

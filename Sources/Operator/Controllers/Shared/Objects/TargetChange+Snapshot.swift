@@ -16,5 +16,6 @@ extension TargetChange {
             machines: live?.machines ?? [])
         apiVersion = change.target.apiVersion
         pool = change.pool
+        state = live?.state ?? state
     }
 }

@@ -50,7 +50,9 @@ struct BudgetList: Sendable {
     private static let entry = Shape<Entry>([
         .always("policy", "Name of the policy.") { $0.policy },
         .always("currency", "Currency of all amounts.") { $0.budget.currency },
-        .always("per", "Who has these amounts: all together, or each namespace, agent or task.") { $0.budget.per },
+        .always("per", "Who has these amounts: all together, or each team, namespace, agent or task.") {
+            $0.budget.per
+        },
         .optional("maxHourly", "Limit of the cost per hour.") { $0.budget.maxHourly },
         .optional("maxDaily", "Limit of a day.") { $0.budget.maxDaily },
         .optional("maxPerTask", "Limit of what one task adds per hour.") { $0.budget.maxPerTask },

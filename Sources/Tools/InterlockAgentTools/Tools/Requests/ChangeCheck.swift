@@ -1,5 +1,6 @@
 import Controllers
 import Differences
+import Gate
 import InterlockAPI
 import InterlockCheck
 import InterlockClient
@@ -19,7 +20,7 @@ struct ChangeCheck {
 
     init(_ session: ClusterSession, as known: Caller? = nil) async throws {
         let caller = if let known { known } else { try await session.caller() }
-        self.init(session, as: caller, live: try await LiveSide.read(session, for: []))
+        self.init(session, as: caller, live: try await LiveSide.read(session))
     }
 
     init(_ session: ClusterSession, as caller: Caller, live: LiveSide) {
@@ -62,7 +63,9 @@ struct ChangeCheck {
                 check.unread.append(target)
             }
         }
-        let reader = WorkloadReader(client: APIClusterClient(session.client), in: session.namespace)
+        let reader = WorkloadReader(
+            client: APIClusterClient(session.client), in: session.namespace,
+            PolicySet(live.snapshot.policies).workloadKinds)
         check.live.others[session.namespace] = try await reader.objects(for: changes)
         return check
     }

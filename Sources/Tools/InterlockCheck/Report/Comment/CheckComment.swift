@@ -48,7 +48,10 @@ package struct CheckComment {
     private mutating func addTable(of entries: [(change: CheckedChange, summary: PlanSummary?)]) {
         let table = parts.add("| Verdict | Change | Impact | Cost |\n|---|---|---|---|", as: .frame)
         for (index, (change, summary)) in entries.enumerated() {
-            let cells = [summary?.sentence ?? change.title, summary?.impact.rawValue ?? "", summary?.cost?.text ?? ""]
+            let cells = [
+                summary?.sentence ?? change.title, summary?.impact.rawValue ?? "",
+                summary?.cost?.text ?? (summary?.unknownCost == nil ? "" : "unknown"),
+            ]
             parts.add(
                 "| \(change.answer.sign) \(change.answer.words) | \(cells.map(MarkdownText.cell).joined(separator: " | ")) |",
                 as: index < Self.firstEntries ? .firstRow : .row, below: table, isNextLine: true)

@@ -88,7 +88,7 @@ struct ApprovalsPage {
         return HTML(
             "li", ["class": summary.impact == .destructive ? "destructive" : nil],
             HTML("div", ["class": "impact"], ConsoleParts.impact(summary.impact)),
-            what(summary.headline, at: address.text, about: about), ConsoleParts.cost(summary.cost, style: "cost"),
+            what(summary.headline, at: address.text, about: about), ConsoleParts.cost(of: summary, style: "cost"),
             HTML("div", ["class": "term"], HTML(summary.term.text)),
             ConsoleParts.lines(ConsoleParts.approvals(summary.approvals), time, style: "answers"))
     }

@@ -56,7 +56,7 @@ struct DecidedPlan: Sendable {
             ConsoleParts.lines(
                 "\(verb) by \(deciding.map(\.by).joined(separator: ", "))",
                 ConsoleParts.excerpt(deciding.last?.justification ?? "")),
-            ConsoleParts.cost(summary?.cost), ConsoleParts.state(object.state),
+            ConsoleParts.cost(of: summary), ConsoleParts.state(object.state),
             at.map { ConsoleParts.time($0, now: now) } ?? "",
         ]
     }

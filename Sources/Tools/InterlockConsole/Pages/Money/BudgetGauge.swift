@@ -47,7 +47,7 @@ struct BudgetGauge: Sendable {
             monthly?.spent = spent
             monthly?.committed = ledger?.status.forecast.map { max(.zero, $0 - spent) }
         }
-        if budget.per == .namespace || budget.per == .agent { monthly?.addForecast() }
+        if [.team, .namespace, .agent].contains(budget.per) { monthly?.addForecast() }
         guard isPresent else { return [monthly].compactMap(\.self) }
         var daily = use(.day, budget.maxDaily)
         if daily != nil, let zone = SystemTimeZones().zone(named: budget.timeZone ?? "UTC") {
@@ -65,7 +65,7 @@ struct BudgetGauge: Sendable {
         for account in status.accounts {
             // Nodes that no agent or task brought count for none of them.
             if (per == .agent && account.agent == nil) || (per == .task && account.task == nil) { continue }
-            let scope = SpendScope(per, namespace: account.namespace, agent: account.agent, task: account.task)
+            let scope = status.scope(of: account, per: per)
             sums[scope] = sums[scope, default: .zero] + amount(account)
         }
         let top = sums.max { ($0.value, $1.key) < ($1.value, $0.key) }
@@ -78,7 +78,7 @@ struct BudgetGauge: Sendable {
         var sums: [SpendScope: (spent: Money, committed: Money)] = [:]
         func add(_ namespace: String, _ agent: String?, spent: Money, committed: Money, per: BudgetScope) {
             if namespace.isEmpty || (per == .agent && agent == nil) { return }
-            let scope = SpendScope(per, namespace: namespace, agent: agent, task: nil)
+            let scope = SpendScope(per, Teams(ledger.status.teams), namespace: namespace, agent: agent, task: nil)
             let sum = sums[scope] ?? (spent: Money.zero, committed: Money.zero)
             sums[scope] = (spent: sum.spent + spent, committed: sum.committed + committed)
         }

@@ -87,7 +87,7 @@ struct TasksPage {
                     ConsoleParts.excerpt((isExplained ? task.message : task.objective) ?? "")),
                 ConsoleParts.state(task.state),
                 ConsoleParts.lines(HTML(task.agent ?? ""), HTML(task.metadata.namespace)),
-                summary == nil ? "" : ConsoleParts.cost(summary?.cost),
+                summary == nil ? "" : ConsoleParts.cost(of: summary),
                 task.since.map { ConsoleParts.time($0, now: now) } ?? "",
             ]
         }

@@ -150,7 +150,7 @@ struct CheckCommand: AsyncParsableCommand {
         if connection.kubeconfig != nil || connection.context != nil {
             try await connection.withSession { session in
                 let set = input.manifests(defaultNamespace: session.namespace)
-                let live = try await LiveSide.read(session, for: set.subjects)
+                let live = try await LiveSide.read(session, for: set)
                 if let caveat = live.caveat { Terminal.writeError("interlock: warning: \(caveat)") }
                 report = input.report(set, live: live, settings: settings(namespace: session.namespace, isLive: true))
             }

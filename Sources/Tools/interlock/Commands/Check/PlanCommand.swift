@@ -17,6 +17,9 @@ struct PlanCommand: AsyncParsableCommand {
 
               interlock plan -f examples/story/09-task-triple-h100.yaml --as-user agent-bot --as-group ai-agents
 
+            Workloads of the kinds that a policy names, such as the output of helm template, are planned as a task that applies \
+            them would be.
+
             You need the ClusterRoles interlock-viewer and interlock-editor in the namespace, and interlock-reader for the cluster. \
             Agents may not write pools, but can use interlock check --kubeconfig.
 
@@ -70,17 +73,22 @@ struct PlanCommand: AsyncParsableCommand {
         let messages = Terminal.standardError(environment: ConnectionOptions.environment)
         for note in input.notes { messages.line(printable(note)) }
         if !input.policies.isEmpty { return try await planPolicies(of: input, messages: messages) }
-        guard !input.objects.isEmpty else {
+        guard !input.objects.isEmpty || !input.others.isEmpty else {
             let names = files.map(InputFiles.name(of:)).joined(separator: ", ")
             throw CommandExit.error(
-                "there is no AgentTask, GPUNodePool, AgentConfig or GuardPolicy in \(printable(names))")
+                "there is no AgentTask, GPUNodePool, AgentConfig, GuardPolicy or workload in \(printable(names))")
         }
         try await connection.withSession { session in
             let requester: PlanPreviewer.Requester =
                 if let user { .other(user, groups: groups) } else { .caller(try await session.caller().user) }
-            let previews = try await input.previews(
-                in: session, for: requester, expecting: agents.expectedAdmission(in:),
-                onCaveat: { Terminal.writeError("interlock: warning: \($0)") })
+            var previews = try await input.workloadPreviews(in: session, for: requester) {
+                messages.line(printable($0))
+            }
+            if !input.objects.isEmpty {
+                previews += try await input.previews(
+                    in: session, for: requester, expecting: agents.expectedAdmission(in:),
+                    onCaveat: { Terminal.writeError("interlock: warning: \($0)") })
+            }
             switch output.output {
             case .json, .yaml: output.write(.array(previews.map(PlanDocument.json)))
             case .text:

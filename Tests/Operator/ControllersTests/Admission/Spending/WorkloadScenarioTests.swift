@@ -14,10 +14,12 @@ struct WorkloadScenarioTests {
     private static let ledger = ObjectKey(name: SpendLedger.workloadsName)
 
     /// With 2 GPUs in each pod, which cost 20 USD per hour.
-    private static func add(_ name: String, replicas: Int, to objects: ObjectScenario) async throws {
+    private static func add(
+        _ name: String, replicas: Int, of device: String = "nvidia.com/gpu", to objects: ObjectScenario
+    ) async throws {
         let labels: JSONValue = ["app": .string(name)]
         let container: JSONValue = [
-            "name": "model", "image": "model:1", "resources": ["limits": ["nvidia.com/gpu": 2]],
+            "name": "model", "image": "model:1", "resources": ["limits": .object([device: 2])],
         ]
         try await objects.write(
             ObjectScenario.deployment, name,
@@ -69,7 +71,6 @@ struct WorkloadScenarioTests {
                 try await Self.delete(first, objects)
             }
             try await objects.withController {
-                // A pool is judged without reading any workload, so only the ledger can have these GPUs.
                 try await Self.limit(gpus: 31, objects)
                 let grow = TaskChange.apply(.gpuNodePool, "h100", ["replicas": 3])
                 let denied = try await objects.cluster.expectPhase(
@@ -102,6 +103,46 @@ struct WorkloadScenarioTests {
                 phases.append(task.status.phase)
             }
             #expect(phases.count { $0 == .applying } == 2)
+        }
+    }
+
+    @Test("a workload of unknown size is named on the policy, and holds a task until a PriceBook describes its device")
+    func unknownNeighbour() async throws {
+        try await ObjectScenario.run { objects in
+            try await Self.limit(gpus: 100, objects)
+            try await Self.add("chat", replicas: 1, to: objects)
+            try await Self.add("camera", replicas: 1, of: "example.com/camera", to: objects)
+            _ = try await objects.cluster.expect(GuardPolicy.self, ObjectKey(name: "guard"), to: "name the workload") {
+                $0.status.conditions[ConditionType.workloadsUnknown]?.message.contains("/camera: ") == true
+            }
+            let task = try await Self.scale("chat", to: 2, as: "more", objects)
+            _ = try await objects.cluster.expect(AgentTask.self, task, to: "be held") {
+                $0.status.phase == .planning && $0.status.message?.hasPrefix("held") == true
+            }
+            let devices: JSONValue = ["currency": "USD", "devices": [["name": "example.com/camera", "gpus": "0"]]]
+            try await objects.cluster.apply(
+                PriceBook(metadata: ObjectMeta(name: "devices"), spec: try PriceBookSpec(json: devices)))
+            try await Self.expectWritten(task, objects)
+        }
+    }
+
+    @Test("small Jobs of one agent add up, also across a restart")
+    func smallJobs() async throws {
+        try await Scenario.withCluster { scenario in
+            let objects = ObjectScenario(scenario: scenario, clock: LeapingClock(factor: 20))
+            let job = JobScenarioTests.job { $0.pool = nil }
+            try await objects.withController {
+                try await scenario.setUp()
+                try await objects.open(.job) { $0.approvals = [.make(quorum: 1, when: "cost.hourlyDelta > 50.0")] }
+                try await Self.expectWritten(try await scenario.submit([job], as: "first"), objects)
+            }
+            try await objects.withController {
+                var other = job
+                other.target.name = "other"
+                let second = try await objects.cluster.expectPhase(
+                    .awaitingApproval, of: try await scenario.submit([other], as: "second"))
+                #expect(second.status.plan?.changes.first?.sum?.hasPrefix("+80.00 USD") == true)
+            }
         }
     }
 

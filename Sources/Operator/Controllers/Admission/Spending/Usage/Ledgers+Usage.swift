@@ -52,7 +52,8 @@ extension Ledgers {
         let book = context.cluster.spendBookNow
         guard
             request.changes.contains(where: {
-                ($0.kind == .gpuNodePool && $0.operation == .apply) || !$0.devices.isEmpty
+                ($0.kind == .gpuNodePool && $0.operation == .apply)
+                    || context.cluster.policySetNow.workloadKinds.mayRunPods($0.kind)
             })
         else {
             return book
@@ -74,6 +75,7 @@ extension Ledgers {
                 for index in ledger.status.accounts.indices { ledger.status.accounts[index].pool = "" }
                 ledger.status = SpendMeter.advanced(
                     ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.per)
+                owner.recordTeams(in: &ledger.status)
                 // The costs of model calls are dated ahead, so that every ledger counts them. Admissions do not wait for that.
                 let reported = modelUsage(for: owner, from: now.withoutFraction + .seconds(1), to: now + .seconds(600))
                 ledger.status = SpendMeter.anticipating(reported, in: ledger.status, zone: zone)
@@ -93,7 +95,7 @@ extension Ledgers {
 
     private func covers(_ policy: CompiledPolicy, _ request: ChangeRequest) -> Bool {
         request.changes.contains { change in
-            (change.kind == .gpuNodePool || change.mayHavePods)
+            (change.kind == .gpuNodePool || context.cluster.policySetNow.workloadKinds.mayRunPods(change.kind))
                 && policy.covers(
                     change.kind, labels: change.labels, namespace: request.namespace,
                     namespaceLabels: request.namespaceLabels)

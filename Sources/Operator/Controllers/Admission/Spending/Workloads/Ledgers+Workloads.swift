@@ -4,26 +4,26 @@ import KubeCore
 import KubeRuntime
 import Logging
 
-/// Keeps the list of workloads that count to limits and budgets.
+/// Keeps the list of the workloads that tasks have raised, and of recent increases.
 ///
 /// Tasks can be deleted, and a workload has no status of Interlock's. So the list is in a ledger, which only the controller writes.
 /// An entry is written before the admission, with the version that the decision was made from.
 extension Ledgers {
     /// Under the admission lock, before the verdict: the ledger that `count` will write; nil if it is missing or not needed.
     func workloadLedger(for request: ChangeRequest) throws -> SpendLedger? {
-        guard request.changes.contains(where: { !$0.devices.isEmpty }) else { return nil }
+        guard WorkloadList.mayRecord(request, under: context.cluster.policySetNow) else { return nil }
         // Another task may have been admitted after the plan was made.
         if let other = task(raising: request) { throw ControllerError.outdatedRead(other.workload) }
         guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return nil }
         return ledger
     }
 
-    /// Creates the ledger for the first workload, and throws: another process may have filled it, so the decision is made again.
-    func createWorkloadLedger(ifNeededBy request: ChangeRequest, at now: Timestamp) async throws {
-        guard request.changes.contains(where: { !$0.devices.isEmpty }) else { return }
+    /// Creates the ledger for its first entry, and throws: another process may have filled it, so the decision is made again.
+    func createWorkloadLedger(ifNeededBy request: ChangeRequest, isApproved: Bool, at now: Timestamp) async throws {
+        guard WorkloadList.mayRecord(request, under: context.cluster.policySetNow) else { return }
         var list = WorkloadList([])
-        list.admit(request, isApproved: false, jobs: [:], in: lock.assumed.gateContext(for: request.uid, at: now))
-        guard !list.entries.isEmpty else { return }
+        list.admit(request, isApproved: isApproved, jobs: [:], in: lock.assumed.gateContext(for: request.uid, at: now))
+        guard list != WorkloadList([]) else { return }
         try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
         throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
     }
@@ -34,7 +34,7 @@ extension Ledgers {
     func count(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in ledger: SpendLedger, at now: Timestamp
     ) async throws {
-        var list = WorkloadList(ledger.status.workloads)
+        var list = WorkloadList(ledger.status.workloads, increases: ledger.status.increases)
         list.admit(request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
         try await write(list, to: ledger)
     }
@@ -66,7 +66,7 @@ extension Ledgers {
         var readings: [(entry: CountedWorkload, reading: WorkloadList.Reading)] = []
         for (entry, isHeld) in entries {
             do {
-                let live = try await WorkloadReader(context.client, in: entry.namespace).live(entry)
+                let live = try await WorkloadReader(context, in: entry.namespace).live(entry)
                 readings.append((entry, .init(live: live?.change, startedAt: live?.startedAt, isHeld: isHeld)))
             } catch let status as Status {
                 context.logger.warning(
@@ -78,7 +78,7 @@ extension Ledgers {
             guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
             let now = context.now()
             let gate = lock.assumed.gateContext(for: "", at: now)
-            var list = WorkloadList(ledger.status.workloads)
+            var list = WorkloadList(ledger.status.workloads, increases: ledger.status.increases)
             list.forget(endedBefore: context.cluster.countedUntil ?? now)
             for (entry, reading) in readings { list.follow(entry, reading, in: gate) }
             try await write(list, to: ledger)
@@ -106,7 +106,7 @@ extension Ledgers {
 
     private func write(_ list: WorkloadList, to ledger: SpendLedger) async throws {
         var status = ledger.status
-        status.workloads = list.entries
+        (status.workloads, status.increases) = (list.entries, list.increases)
         guard status != ledger.status else { return }
         guard try await context.cluster.ledgerCache.write(status, of: ledger, through: context.client(of: self)) != nil
         else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }

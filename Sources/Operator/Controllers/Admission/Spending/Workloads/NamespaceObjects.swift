@@ -3,7 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Objects of one namespace on which the GPUs of a workload depend: other workloads, autoscalers and claims.
+/// Objects on which the pods of a workload depend: autoscalers, claims, and what its definition refers to.
 public struct NamespaceObjects: Sendable {
     /// Each with its `apiVersion` and `kind`. Of two with one name, the first counts.
     public var objects: [JSONValue]
@@ -17,28 +17,39 @@ public struct NamespaceObjects: Sendable {
         }
     }
 
-    /// The change with the claims of its pods, and with the maximum of its autoscalers.
-    func described(_ change: TargetChange) -> TargetChange {
+    /// The change with its references, the claims of its pods, and the range of its autoscalers.
+    package func described(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
         var change = change
-        for claim in change.devices.flatMap(\.claims) {
+        for reference in kinds.references(of: change) {
+            change.state.references[reference.referenceKey] = object(reference)
+        }
+        for claim in kinds.claims(of: change) {
             guard let kind = claim.kinds.first else { continue }
             let target = ChangeTarget(apiVersion: kind.apiVersion, kind: kind.kind, name: claim.name)
             change.claims[claim.title] = object(target).map(claim.requests(in:))
         }
-        // An indirect change has the maximum in its replicas.
-        if change.through == nil {
-            change.mostReplicas = ActedTarget.mostReplicas(of: change.kind, named: change.target, by: objects)
-        }
+        return scaled(change, kinds)
+    }
+
+    /// The change with the range of its autoscalers. An indirect change has its own.
+    package func scaled(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
+        guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
+        let ranges = autoscalers(of: change).compactMap { ActedTarget.scaling(by: $0)?.replicas }
+        var change = change
+        change.mostReplicas = ranges.map(\.upperBound).max()
+        change.state.minReplicasBefore = ranges.map(\.lowerBound).max()
+        change.state.minReplicasAfter = change.state.minReplicasBefore
         return change
     }
 
-    /// The Deployments and StatefulSets whose pods have devices.
-    var neighbours: [TargetChange] {
-        objects.map(TargetChange.init(unchanged:))
-            .filter { WorkloadShape.servingKinds.contains($0.kind) && !$0.devices.isEmpty }.map(described)
+    package func autoscalers(of change: TargetChange) -> [JSONValue] {
+        objects.filter { object in
+            ActedTarget.scaling(by: object).map { $0.target.kind == change.kind && $0.target.name == change.target }
+                == true
+        }
     }
 
-    fileprivate static func target(of object: JSONValue) -> ChangeTarget {
+    package static func target(of object: JSONValue) -> ChangeTarget {
         ChangeTarget(
             apiVersion: object["apiVersion"]?.stringValue ?? "v1", kind: object["kind"]?.stringValue ?? "",
             name: object[path: "metadata", "name"]?.stringValue ?? "")
@@ -46,7 +57,7 @@ public struct NamespaceObjects: Sendable {
 }
 
 extension TargetChange {
-    init(unchanged object: JSONValue) {
+    package init(unchanged object: JSONValue) {
         let target = NamespaceObjects.target(of: object)
         var labels: [String: String] = [:]
         for (key, value) in object[path: "metadata", "labels"]?.objectValue ?? [:] { labels[key] = value.stringValue }
@@ -54,10 +65,10 @@ extension TargetChange {
             name: target.name, kind: target.kind, target: target.name, labels: labels, before: object["spec"],
             after: object["spec"])
         apiVersion = target.apiVersion
+        state = WorkloadState(of: object)
     }
 
-    /// Of its pods before and after the change; empty if they have none.
-    var devices: [PodDevices] {
-        [before, after].compactMap { WorkloadShape(of: $0, kind: kind)?.devices }.filter { !$0.isEmpty }
+    func mayHaveAutoscaler(_ kinds: WorkloadKinds) -> Bool {
+        kinds.mayRunPods(kind) && kinds[kind]?.hasReplicas == true
     }
 }

@@ -3,60 +3,89 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Providers
+import Synchronization
 
-/// Reads at the API server what the GPUs of workloads depend on. For pods without devices it reads only the autoscalers.
-public struct WorkloadReader: Sendable {
+/// Reads at the API server what the pods of workloads depend on.
+package struct WorkloadReader: Sendable {
+    /// Objects that were read, for the many workloads that name the same claim or runtime.
+    final class Memory: Sendable {
+        fileprivate let objects: Mutex<[String: JSONValue?]> = Mutex([:])
+
+        func forget() { objects.withLock { $0 = [:] } }
+    }
+
     private let client: ReadingClient
     private let namespace: String
+    private var memory: Memory?
+    let kinds: WorkloadKinds
 
-    init(_ client: ReadingClient, in namespace: String) {
-        self.client = client
-        self.namespace = namespace
+    init(_ context: ControllerContext, in namespace: String, remembering memory: Memory? = nil) {
+        (client, self.namespace, self.memory) = (context.client, namespace, memory)
+        kinds = context.cluster.policySetNow.workloadKinds
     }
 
-    public init(client: any ClusterClient, in namespace: String) { self.init(ReadingClient(client), in: namespace) }
+    package init(client: any ClusterClient, in namespace: String, _ kinds: WorkloadKinds) {
+        (self.client, self.namespace, self.kinds) = (ReadingClient(client), namespace, kinds)
+    }
 
-    /// The change with the claims of its pods, and with the maximum of its autoscalers.
+    /// The change with its references, the claims of its pods, and the range of its autoscalers.
+    ///
+    /// - Parameter scaler: an autoscaler of another kind than HorizontalPodAutoscaler.
     func described(_ change: TargetChange, scaler: JSONValue? = nil) async throws -> TargetChange {
-        let isScalable = WorkloadShape.hasReplicas(change.kind) && change.through == nil
-        guard !change.devices.isEmpty else {
-            // Without devices, the autoscalers only decide whether an approval depends on the replicas.
-            guard isScalable, change.before != nil else { return change }
-            return NamespaceObjects(try await unlessForbidden { try await list(.horizontalPodAutoscaler) } ?? [])
-                .described(change)
+        let change = try await withDependencies(change)
+        guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
+        let (before, after) = kinds.shapes(of: change)
+        // For pods that cost nothing, the autoscalers only decide whether an approval depends on the replicas.
+        let scalers =
+            before?.mayCost == true || after?.mayCost == true
+            ? try await autoscalers() : change.before == nil ? [] : try await unlessForbidden(autoscalers) ?? []
+        return NamespaceObjects(scalers + [scaler].compactMap(\.self)).scaled(change, kinds)
+    }
+
+    /// The change with its references, and with the claims of its pods. What is missing here is unknown to the gate, which says so.
+    func withDependencies(_ change: TargetChange) async throws -> TargetChange {
+        var change = change
+        for reference in kinds.references(of: change) {
+            change.state.references[reference.referenceKey] = try await remembered(reference.referenceKey) {
+                // An agent writes the reference, and must not make the controller read a Secret.
+                guard ProtectedKinds.reason(reference.kind) == nil else { return .null }
+                do { return try await object(reference) } catch let status as Status where status.hasCode(.forbidden) {
+                    return .null
+                }
+            }
         }
-        let scalers = isScalable ? try await list(.horizontalPodAutoscaler) + [scaler].compactMap(\.self) : []
-        return NamespaceObjects(scalers + (try await claims(of: [change]))).described(change)
+        for claim in kinds.claims(of: change) {
+            change.claims[claim.title] = try await remembered(claim.title) { try await object(of: claim) }
+                .map(claim.requests(in:))
+        }
+        return change
     }
 
-    /// The Deployments and StatefulSets whose pods have devices.
-    func neighbours() async throws -> [TargetChange] {
-        var objects: [JSONValue] = []
-        for kind in WorkloadShape.servingKinds { objects += try await list(Self.resource(of: kind)) }
-        return NamespaceObjects(try await withDependencies(objects)).neighbours
-    }
-
-    /// A workload as it is now; nil if it is gone, or has ended.
+    /// A workload as it is now; nil if it is gone.
     func live(_ entry: CountedWorkload) async throws -> (change: TargetChange, startedAt: Timestamp?)? {
         let target = ChangeTarget(apiVersion: entry.apiVersion, kind: entry.kind.name, name: entry.name)
-        guard let object = try await object(target), !Self.hasEnded(object, entry.kind) else { return nil }
+        guard let object = try await object(target) else { return nil }
         var scaler: JSONValue?
         if let named = entry.scaler {
             scaler = try await self.object(
                 ChangeTarget(apiVersion: named.apiVersion, kind: named.kind, name: named.name))
         }
+        var change = TargetChange(unchanged: object)
+        // Its task waits for a suspended Job, which therefore counts.
+        if entry.kind == .job { change.operation = .run }
         let start = object[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
-        return (try await described(TargetChange(unchanged: object), scaler: scaler), start)
+        return (try await described(change, scaler: scaler), start)
     }
 
-    /// The targets of a task's changes that may have pods, those that they act on, and what all of them depend on. What the user
-    /// may not read is left out.
-    public func objects(for changes: [TaskChange]) async throws -> [JSONValue] {
+    /// For checks in the client: the targets of changes, those that they act on, and what all of them depend on. What the user may
+    /// not read is left out.
+    package func objects(for changes: [TaskChange]) async throws -> [JSONValue] {
         var objects: [JSONValue] = []
         var planned: [TargetChange] = []
         for change in changes where !change.target.kind.isOwn && change.target.kind != .configMap {
             let direct = change.operation == .run ? nil : try await unlessForbidden { try await object(change.target) }
-            var target = TargetChange(change, live: nil, after: change.spec.map(JSONValue.object))
+            var target = TargetChange(
+                change, live: nil, after: change.spec.map { (direct?["spec"] ?? [:]).applying(.object($0)) })
             target.before = direct?["spec"]
             planned.append(target)
             objects += [direct].compactMap(\.self)
@@ -64,55 +93,56 @@ public struct WorkloadReader: Sendable {
                 objects += [try await unlessForbidden { try await object(acted.target) }].compactMap(\.self)
             }
         }
-        guard !(planned + objects.map(TargetChange.init(unchanged:))).allSatisfy(\.devices.isEmpty) else {
-            return objects
+        planned += objects.map(TargetChange.init(unchanged:))
+        if planned.contains(where: { $0.mayHaveAutoscaler(kinds) }) {
+            objects += try await unlessForbidden(autoscalers) ?? []
         }
-        for kind in WorkloadShape.servingKinds {
-            objects += try await unlessForbidden { try await list(Self.resource(of: kind)) } ?? []
-        }
-        let all = try await unlessForbidden { [objects] in try await withDependencies(objects) } ?? objects
-        return all + (try await claims(of: planned))
-    }
-
-    private static func resource(of kind: TargetKind) -> ResourceKind {
-        ResourceKind(group: kind.group, version: "v1", kind: kind.name, plural: kind.name.lowercased() + "s")
-    }
-
-    private func withDependencies(_ workloads: [JSONValue]) async throws -> [JSONValue] {
-        workloads + (try await list(.horizontalPodAutoscaler))
-            + (try await claims(of: workloads.map(TargetChange.init(unchanged:))))
-    }
-
-    /// A claim that is missing here is unknown to the gate, which says so.
-    private func claims(of changes: [TargetChange]) async throws -> [JSONValue] {
-        var objects: [JSONValue] = []
-        for claim in Set(changes.flatMap(\.devices).flatMap(\.claims)) {
-            for kind in claim.kinds {
-                let reference = ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: claim.name))
-                guard let object = try await unlessForbidden({ try await client.find(reference) }) else { continue }
-                objects.append(object)
-                break
-            }
+        for change in planned {
+            let change = try await withDependencies(change)
+            objects += change.state.references.values.filter { !$0.isNull }
+            for claim in kinds.claims(of: change) { objects += [try await object(of: claim)].compactMap(\.self) }
         }
         return objects
+    }
+
+    /// Nil if the object does not exist, or may not be read.
+    func readable(_ reference: ResourceReference) async throws -> JSONValue? {
+        try await unlessForbidden { try await client.find(reference) }
+    }
+
+    private func remembered(_ title: String, _ read: () async throws -> JSONValue?) async throws -> JSONValue? {
+        let key = "\(namespace)/\(title)"
+        if let known = memory?.objects.withLock({ $0[key] }) { return known }
+        let object = try await read()
+        memory?.objects.withLock { objects in
+            if objects.count >= 1_000 { objects.removeAll() }
+            objects[key] = .some(object)
+        }
+        return object
+    }
+
+    private func object(of claim: DeviceClaim) async throws -> JSONValue? {
+        for kind in claim.kinds {
+            let reference = ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: claim.name))
+            if let object = try await readable(reference) { return object }
+        }
+        return nil
     }
 
     private func object(_ target: ChangeTarget) async throws -> JSONValue? {
         guard ObjectName.isPossible(target.name),
             let kind = try await client.resourceKind(target.kind.name, apiVersion: target.apiVersion ?? "v1")
         else { return nil }
-        return try await client.find(
-            ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: target.name)))
+        let key = ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: target.name)
+        return try await client.find(ResourceReference(kind: kind, key: key))
     }
 
     /// The items of a list do not name their kind.
-    private func list(_ kind: ResourceKind) async throws -> [JSONValue] {
+    private func autoscalers() async throws -> [JSONValue] {
+        let kind = ResourceKind.horizontalPodAutoscaler
         do {
-            return try await client.list(kind, in: namespace, labelled: nil).map { item in
-                var object = item
-                object["apiVersion"] = .string(kind.apiVersion)
-                object["kind"] = .string(kind.kind)
-                return object
+            return try await client.list(kind, in: namespace, labelled: nil).map {
+                $0.merging(patch: ["apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind)])
             }
         } catch let status as Status where status.hasCode(.notFound) {
             return []
@@ -121,9 +151,5 @@ public struct WorkloadReader: Sendable {
 
     private func unlessForbidden<Value>(_ read: () async throws -> Value?) async throws -> Value? {
         do { return try await read() } catch let status as Status where status.hasCode(.forbidden) { return nil }
-    }
-
-    private static func hasEnded(_ object: JSONValue, _ kind: TargetKind) -> Bool {
-        kind == .job ? object.jobEnd != nil : kind.name == "Pod" && object.hasPodEnded
     }
 }

@@ -64,7 +64,7 @@ struct EscalationCard: Sendable, Hashable {
     private mutating func add(_ summary: PlanSummary, needs: String?, at time: Timestamp) {
         isDangerous = summary.impact == .destructive || summary.undo.kind == .impossible
         add("Impact", summary.impact.rawValue + (summary.impactCause.isEmpty ? "" : ", because \(summary.impactCause)"))
-        add("Cost", summary.cost?.text ?? "not priced")
+        add("Cost", summary.cost?.text ?? summary.costAbsence)
         add("Lasts", summary.term.text)
         add(summary.undo.kind == .impossible ? "Cannot be undone" : "Undo", summary.undo.text)
         add("Approvals", summary.approvals.text)

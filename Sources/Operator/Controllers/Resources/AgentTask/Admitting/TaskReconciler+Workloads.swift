@@ -3,30 +3,18 @@ import InterlockAPI
 import KubeCore
 
 extension TaskReconciler {
-    /// Adds what the totals need to a request that raises a workload: the other workloads of its namespace, as they are now.
+    /// Lets a request that changes a workload wait for another task that raises it, and otherwise brings the ledger's
+    /// workloads of its namespace up to date.
     func withWorkloads(_ planning: TaskPlanning) async throws -> TaskPlanning {
-        guard case .request(var request, let targets) = planning,
-            request.changes.contains(where: { !$0.devices.isEmpty })
+        let kinds = context.cluster.policySetNow.workloadKinds
+        guard case .request(let request, _) = planning, request.changes.contains(where: { kinds.mayRunPods($0.kind) })
         else { return planning }
         if let other = ledgers.task(raising: request) {
             return .waiting("AgentTask \(other.name) is changing \(other.workload); this task waits for its end")
         }
         // A preview writes nothing.
-        let isPreview = !marksTargets
-        if !isPreview { try await ledgers.followWorkloads(in: request.namespace) }
-        let gate = admission.lock.assumed.gateContext(for: request.uid, at: context.now())
-        guard WorkloadList.isRaised(by: request, in: gate) else { return planning }
-        do {
-            request.neighbours = try await WorkloadReader(context.client, in: request.namespace).neighbours()
-        } catch let status as Status where status.hasCode(.forbidden) {
-            request.unavailable.append(
-                """
-                the GPUs of the other workloads in namespace \(request.namespace) are not known; \
-                \(isPreview ? "you need" : "the controller needs") the verb list on deployments, statefulsets and \
-                horizontalpodautoscalers
-                """)
-        }
-        return .request(request, targets)
+        if marksTargets { try await ledgers.followWorkloads(in: request.namespace) }
+        return planning
     }
 
     /// The names that the Jobs of a task have, or will get.

@@ -117,7 +117,6 @@ extension TaskReconciler {
         guard case .request(let planned, let admitted) = planning else { return planning }
         var request = try await context.withEvictions(withEarlierLeases(planned), after: task.status.plan)
         guard let estimate else { return try await withWorkloads(.request(request, admitted)) }
-        request.neighbours = estimate.neighbours
         request.unavailable += estimate.unavailable.filter { !request.unavailable.contains($0) }
         return .request(request, admitted)
     }

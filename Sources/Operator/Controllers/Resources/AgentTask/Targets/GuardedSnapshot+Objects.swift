@@ -8,18 +8,21 @@ extension GuardedSnapshot {
     ///
     /// - Parameter fields: those that the task sets. The digests are about them alone, because other users and controllers
     ///   may change the rest.
-    init(object json: JSONValue, _ kind: TargetKind, fields: JSONObject) throws(DecodingFailure) {
+    init(object json: JSONValue, _ kind: TargetKind, fields: JSONObject, _ kinds: WorkloadKinds = .builtIn)
+        throws(DecodingFailure)
+    {
         let metadata = try ObjectMeta(json: json["metadata"] ?? [:])
         let content = json[kind.contentField] ?? [:]
         let digest = ContentDigest.sha256(
             .object(EarlierValues.values(of: fields, in: content.objectValue ?? [:])))
-        let problem = ObjectReadiness.problem(with: json, kind.name)
+        let problem = ObjectReadiness.problem(with: json, kind, kinds)
         self.init(metadata: metadata, spec: content, digest: digest)
         ready = Condition(
             type: ConditionType.ready, status: problem == nil ? .yes : .no,
             reason: problem == nil ? ConditionReason.ready : ConditionReason.waiting,
             message: problem ?? "", observedGeneration: metadata.generation)
         managedFields = json[path: "metadata", "managedFields"]
+        state = WorkloadState(of: json)
     }
 
     private init(metadata: ObjectMeta, spec: JSONValue, digest: String) {

@@ -46,7 +46,7 @@ extension TargetAccess {
         return .denied(beginning + denial)
     }
 
-    var workloads: WorkloadReader { WorkloadReader(context.client, in: task.namespace) }
+    var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }
 
     /// The changes of the objects on which the target of a change acts.
     func indirectChanges(of change: TargetChange) async throws -> [TargetChange] {

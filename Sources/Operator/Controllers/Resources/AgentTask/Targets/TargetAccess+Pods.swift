@@ -5,7 +5,7 @@ import KubeCore
 extension TargetAccess {
     /// A workload that is not ready, with what keeps its pods from running. Its own status only counts pods.
     func withCause(_ live: GuardedSnapshot, of target: ChangeTarget) async throws -> GuardedSnapshot {
-        guard ObjectReadiness.isWorkload(target.kind.name), var ready = live.ready, ready.status != .yes,
+        guard target.kind.group == "apps", var ready = live.ready, ready.status != .yes,
             let selector = live.spec["selector"]
         else { return live }
         let labels = try LabelSelector(json: selector)

@@ -163,7 +163,8 @@ struct TargetAccess: Sendable {
     func snapshot(_ target: ChangeTarget, _ json: JSONValue, fields: JSONObject?) throws -> GuardedSnapshot {
         do {
             guard target.kind.isOwn else {
-                return try GuardedSnapshot(object: json, target.kind, fields: fields ?? [:])
+                return try GuardedSnapshot(
+                    object: json, target.kind, fields: fields ?? [:], context.cluster.policySetNow.workloadKinds)
             }
             return try GuardedSnapshot(target.kind, json: json)
         } catch {

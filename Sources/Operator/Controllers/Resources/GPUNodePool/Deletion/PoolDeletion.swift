@@ -31,7 +31,9 @@ struct PoolDeletion: Sendable {
         if pool.isDeletionAdmitted {
             return context.role.contains(.carryingOut) ? try await drain(now) : .waitForChange
         }
-        guard let admitted = pool.status.admitted, admitted.hasMachines || pool.status.provider != nil else {
+        guard let admitted = pool.status.admitted,
+            admitted.hasMachines || pool.status.provider != nil || context.cluster.requiresEvidence(for: pool)
+        else {
             guard context.role.contains(.carryingOut) else { return .waitForChange }
             // No provider has anything of the pool.
             try await removeFinalizer()

@@ -30,8 +30,12 @@ struct PoolProvisioner: Sendable {
         let target = provider.target(of: admitted)
         if let leaving = try await leaveRecordedTarget(for: target, &status) { return leaving }
         guard let target else {
-            if pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer), !pool.metadata.isBeingDeleted {
-                try await setFinalizer(false)
+            let isNeeded = providers.context.cluster.requiresEvidence(for: pool)
+            if pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer) != isNeeded,
+                !pool.metadata.isBeingDeleted
+            {
+                try await setFinalizer(isNeeded)
+                return Self.startingState
             }
             return stateWithoutTarget(&status)
         }

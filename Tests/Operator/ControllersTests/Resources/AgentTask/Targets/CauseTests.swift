@@ -95,6 +95,8 @@ struct CauseTests {
             "spec": ["replicas": 2],
             "status": ["conditions": [["type": "ReplicaFailure", "status": "True", "message": "exceeded quota: q"]]],
         ]
-        #expect(ObjectReadiness.problem(with: limited, "Deployment") == "its pods cannot be created: exceeded quota: q")
+        #expect(
+            ObjectReadiness.problem(with: limited, TargetKind(group: "apps", name: "Deployment"))
+                == "its pods cannot be created: exceeded quota: q")
     }
 }

@@ -7,7 +7,7 @@ import JSON
 extension CheckJudge {
     /// A file replaces the cluster's object of the same name.
     func others(in namespace: String) -> NamespaceObjects {
-        NamespaceObjects((set.others[namespace] ?? []) + (live?.others[namespace] ?? []))
+        NamespaceObjects((set.others[namespace] ?? []) + (set.others[""] ?? []) + (live?.others[namespace] ?? []))
     }
 
     /// A target of another kind, before and after the change; nil if neither the files nor the cluster have it.
@@ -15,7 +15,7 @@ extension CheckJudge {
         let kind = change.target.kind
         let known = kind == .configMap ? live?.targets[change.target] : others(in: namespace).object(change.target)
         guard let before = known else { return nil }
-        let after = change.content.map { Self.merged([kind.contentField: .object($0)], into: before) }
+        let after = change.content.map { before.applying([kind.contentField: .object($0)]) }
         return TargetStates(before: before, after: change.operation == .delete ? nil : after)
     }
 
@@ -28,7 +28,7 @@ extension CheckJudge {
         let isWhole = change.spec?["selector"] != nil && change.spec?["template"] != nil
         let targets = (isWhole ? [] : [change.target]) + ActedTarget.all(of: direct).map(\.target)
         let missing = targets.first { target in
-            WorkloadShape.hasReplicas(target.kind) && others(in: namespace).object(target) == nil
+            policies.workloadKinds[target.kind]?.hasReplicas == true && others(in: namespace).object(target) == nil
                 && policies.policies.contains { $0.limitsWorkloads(of: target.kind, in: namespace) }
         }
         let remedy =
@@ -36,23 +36,5 @@ extension CheckJudge {
         return missing.map {
             "\(printable($0.kind.name)) \(namespace)/\(printable($0.name)) was not found, so its GPUs are unknown; \(remedy)"
         }
-    }
-
-    /// As a server-side apply merges a pod template: lists of named items by their names.
-    private static func merged(_ change: JSONValue, into old: JSONValue) -> JSONValue {
-        if let members = change.objectValue, var object = old.objectValue {
-            for (key, value) in members { object[key] = merged(value, into: object[key] ?? .null) }
-            return .object(object)
-        }
-        guard let items = change.arrayValue, var list = old.arrayValue, (items + list).allSatisfy({ $0["name"] != nil })
-        else { return change }
-        for item in items {
-            if let index = list.firstIndex(where: { $0["name"] == item["name"] }) {
-                list[index] = merged(item, into: list[index])
-            } else {
-                list.append(item)
-            }
-        }
-        return .array(list)
     }
 }

@@ -1,13 +1,7 @@
 import Gate
 import InterlockAPI
 
-/// Pods of a workload that are alike.
-struct PodSet: Sendable, Hashable {
-    var count: Int
-    var devices: PodDevices
-    /// What its claims ask for, as far as they were read.
-    var claims: ClaimRequests = [:]
-
+extension PodSet {
     func accelerators(on pool: GPUNodePoolSpec, _ prices: PriceTable) -> Accelerators {
         devices.accelerators(claims: claims, prices: prices, gpuClass: pool.onlyGPUClass)
     }

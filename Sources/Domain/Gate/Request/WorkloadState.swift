@@ -1,0 +1,36 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What the pods of a workload depend on besides its spec and labels.
+package struct WorkloadState: Sendable, Hashable {
+    package var annotations: [String: String] = [:]
+    package var status: JSONValue?
+    /// The kind of the object that controls it, and so restores what a change takes away.
+    package var owner: TargetKind?
+    /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
+    package var references: [String: JSONValue] = [:]
+    /// The minimum replicas of its autoscalers, before and after the change; nil where it has none.
+    package var minReplicasBefore: Int?
+    package var minReplicasAfter: Int?
+
+    package init() {}
+
+    /// - Parameter object: the whole object.
+    package init(of object: JSONValue) {
+        for (key, value) in object[path: "metadata", "annotations"]?.objectValue ?? [:] {
+            annotations[key] = value.stringValue
+        }
+        status = object["status"]
+        owner = Self.owner(in: object[path: "metadata", "ownerReferences"])
+    }
+
+    /// The kind of the controller among the owner references of an object.
+    package static func owner(in references: JSONValue?) -> TargetKind? {
+        references?.arrayValue?.first { $0["controller"] == true }.map { owner in
+            ChangeTarget(
+                apiVersion: owner["apiVersion"]?.stringValue ?? "v1", kind: owner["kind"]?.stringValue ?? "", name: ""
+            ).kind
+        }
+    }
+}

@@ -1,0 +1,94 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What the definitions say about single objects.
+extension WorkloadKinds {
+    /// Kueue resumes a suspended workload with this label when it has quota.
+    private static let queueLabel: String = "kueue.x-k8s.io/queue-name"
+
+    /// The pods of a change's target before the change, and after it. Nil where there is no object, or its kind runs no pods.
+    package func shapes(of change: TargetChange) -> (before: WorkloadShape?, after: WorkloadShape?) {
+        guard mayRunPods(change.kind) else { return (nil, nil) }
+        let before = change.before.map { shape(of: change, spec: $0, mayHaveFinished: true) }
+        guard change.operation != .delete, let spec = change.after else { return (before, nil) }
+        // Some operators run a finished workload again when its spec changes.
+        return (before, spec == change.before ? before : shape(of: change, spec: spec, mayHaveFinished: false))
+    }
+
+    /// The objects that the pods of a change's target depend on.
+    package func references(of change: TargetChange) -> [ChangeTarget] {
+        guard mayRunPods(change.kind), let kind = self[change.kind], kind.references != nil else { return [] }
+        return [change.before, change.after].compactMap(\.self).flatMap { spec -> [ChangeTarget] in
+            var evaluation = WorkloadEvaluation(kind, of: change.object(with: spec))
+            // `shapes` reports the same failure.
+            do { return try evaluation.references() } catch { return [] }
+        }.withoutRepetition
+    }
+
+    /// The claims that the pods of a change's target name, before or after it.
+    package func claims(of change: TargetChange) -> Set<DeviceClaim> {
+        let (before, after) = shapes(of: change)
+        return Set([before, after].flatMap { $0?.podSets ?? [] }.flatMap(\.devices.claims))
+    }
+
+    package enum Readiness: Sendable, Hashable {
+        case ready
+        case notReady(String)
+    }
+
+    /// Nil if the definition does not say when an object is ready.
+    package func readiness(of object: JSONValue, _ kind: TargetKind) -> Readiness? {
+        guard !kind.isOwn, kind != .configMap, let definition = self[kind], !definition.notReady.isEmpty else {
+            return nil
+        }
+        var evaluation = WorkloadEvaluation(definition, of: object)
+        do {
+            return try evaluation.isSuspended()
+                ? .ready : try evaluation.whyNotReady().map(Readiness.notReady) ?? .ready
+        } catch {
+            return .notReady(error.message)
+        }
+    }
+
+    private func shape(of change: TargetChange, spec: JSONValue, mayHaveFinished: Bool) -> WorkloadShape {
+        if let problem = problem(with: change.kind) { return WorkloadShape(unknown: problem) }
+        guard let kind = self[change.kind] else { return WorkloadShape() }
+        let found = change.state.references.filter { !$0.value.isNull }.sorted { $0.key < $1.key }
+        var evaluation = WorkloadEvaluation(
+            kind, of: change.object(with: spec), references: JSONObject(found.map { ($0.key, $0.value) }))
+        do throws(WorkloadEvaluation.Failure) {
+            if mayHaveFinished, try evaluation.isFinished() { return WorkloadShape() }
+            // A task that runs a suspended Job waits until somebody resumes it.
+            let isQueued = change.labels[Self.queueLabel] != nil || change.operation == .run
+            if !isQueued, try evaluation.isSuspended() { return WorkloadShape() }
+            for reference in try evaluation.references() where change.state.references[reference.referenceKey] == .null
+            {
+                return WorkloadShape(
+                    unknown: "\(reference.kind.name) \(reference.name.shown) cannot be read; let Interlock get it")
+            }
+            if let reason = try evaluation.whyUnknown() { return WorkloadShape(unknown: reason) }
+            var shape = WorkloadShape()
+            shape.podSets = try evaluation.podSets().map { $0.with(claims: change.claims) }
+            shape.replicas = try evaluation.replicas().map(ReplicaRange.init(exactly:))
+            shape.deadline = try evaluation.deadline()
+            return shape
+        } catch {
+            return WorkloadShape(unknown: error.message)
+        }
+    }
+}
+
+extension ChangeTarget {
+    /// Its key in `references`.
+    package var referenceKey: String { "\(kind.name)/\(name)" }
+}
+
+extension TargetChange {
+    fileprivate func object(with spec: JSONValue) -> JSONValue {
+        let metadata: JSONValue = [
+            "name": .string(target), "labels": labels.json, "annotations": state.annotations.json,
+        ]
+        return ["metadata": metadata, "spec": spec, "status": state.status ?? [:]]
+    }
+}

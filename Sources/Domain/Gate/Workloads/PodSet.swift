@@ -1,0 +1,61 @@
+import JSON
+
+/// Pods of a workload that are alike.
+package struct PodSet: Sendable, Hashable {
+    /// The most pods at a time.
+    package var count: Int
+    var minCount: Int
+    var currentCount: Int
+    /// Why there may be any number of pods; nil if `count` is the most.
+    var unlimited: String?
+    package var devices: PodDevices
+    /// What its claims ask for, as far as they were read.
+    package var claims: ClaimRequests = [:]
+    let placement: PodPlacement
+    /// Zero for pods that cannot cost anything, so that those compare as equal.
+    private(set) var requests: PodRequests = PodRequests()
+
+    /// - Parameter pod: a PodSpec.
+    package init(count: Int, pod: JSONValue) {
+        (self.count, minCount, currentCount) = (count, count, count)
+        devices = PodDevices(pod: pod)
+        placement = PodPlacement(pod: pod)
+        if mayCost { requests = PodRequests(pod: pod) }
+    }
+
+    /// False if the pods have no devices and select no kind of machine.
+    var mayCost: Bool { !devices.isEmpty || !placement.instanceTypes.isEmpty || !placement.models.isEmpty }
+
+    /// The same with those of the requests that its own claims have.
+    func with(claims all: ClaimRequests) -> PodSet {
+        var set = self
+        for claim in devices.claims { set.claims[claim.title] = all[claim.title] }
+        return set
+    }
+}
+
+/// The CPU and memory that the scheduler reserves for one pod.
+struct PodRequests: Sendable, Hashable {
+    private(set) var milliCPUs: Int = 0
+    private(set) var memoryMiB: Int = 0
+
+    init() {}
+
+    init(pod: JSONValue) {
+        let own = Self.amounts(in: pod["resources"])
+        let all = PodDevices.total(of: pod, amounts: Self.amounts).merging(own, uniquingKeysWith: max)
+        (milliCPUs, memoryMiB) = (all["cpu"] ?? 0, all["memory"] ?? 0)
+    }
+
+    func exceeds(_ other: PodRequests) -> Bool { milliCPUs > other.milliCPUs || memoryMiB > other.memoryMiB }
+
+    /// Kubernetes requests the limit where a request is missing.
+    private static func amounts(in resources: JSONValue?) -> [String: Int] {
+        var amounts: [String: Int] = [:]
+        for (name, unit) in [("cpu", 0.001), ("memory", 1_048_576.0)] {
+            guard let value = resources?[path: "requests", name] ?? resources?[path: "limits", name] else { continue }
+            amounts[name] = PodDevices.amount(value, unit: unit, most: 1 << 30)
+        }
+        return amounts
+    }
+}

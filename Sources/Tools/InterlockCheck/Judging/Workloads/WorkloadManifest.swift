@@ -1,0 +1,58 @@
+import Controllers
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// A workload in the files of a check, of a kind that a policy names.
+struct WorkloadManifest {
+    let namespace: String
+    let target: ChangeTarget
+    /// Where a finding points: at the workload, or at its autoscaler if the files have only that.
+    let object: ManifestObject
+
+    var title: String { "\(target.kind.rawValue) \(namespace)/\(target.name)" }
+
+    /// The change of a task that writes the manifest.
+    var asChange: TaskChange {
+        var change = TaskChange()
+        (change.name, change.target) = ("spec", target)
+        change.spec = object.kind == target.kind.name ? object.value["spec"]?.objectValue : nil
+        return change
+    }
+
+    static func title(of object: JSONValue, in namespace: String) -> String {
+        let target = NamespaceObjects.target(of: object)
+        return "\(target.kind.rawValue) \(namespace)/\(target.name)"
+    }
+
+    /// Each workload once. Those that a task of the files changes are that task's starting point, and are left out.
+    static func all(in set: ManifestSet, under policies: PolicySet) -> [WorkloadManifest] {
+        var seen = Set(targetsOfTasks(in: set))
+        let named = Set(policies.policies.flatMap { $0.spec?.match.kinds ?? [] })
+        let own = set.candidates.map {
+            WorkloadManifest(namespace: $1, target: NamespaceObjects.target(of: $0.value), object: $0)
+        }
+        let scaled = own.filter { !seen.contains($0.title) }.compactMap { scaler in
+            ActedTarget.scaling(by: scaler.object.value).map {
+                WorkloadManifest(namespace: scaler.namespace, target: $0.target, object: scaler.object)
+            }
+        }
+        return (own + scaled).filter {
+            named.contains($0.target.kind) && policies.workloadKinds.mayRunPods($0.target.kind)
+                && seen.insert($0.title).inserted
+        }
+    }
+
+    private static func targetsOfTasks(in set: ManifestSet) -> [String] {
+        set.subjects.flatMap { subject -> [String] in
+            guard case .task(let task) = subject.content else { return [] }
+            let known = NamespaceObjects(set.others[subject.key.namespace] ?? [])
+            return task.spec.changes.filter { $0.operation != .run }.flatMap { change in
+                let object = (known.object(change.target) ?? [:]).applying(["spec": .object(change.spec ?? [:])])
+                return ([change.target] + [ActedTarget.scaling(by: object)?.target].compactMap(\.self))
+                    .map { "\($0.kind.rawValue) \(subject.key.namespace)/\($0.name)" }
+            }
+        }
+    }
+}

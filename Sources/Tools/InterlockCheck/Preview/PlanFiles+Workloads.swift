@@ -1,0 +1,62 @@
+import Controllers
+import Gate
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import KubeRuntime
+import Previews
+
+extension PlanFiles {
+    /// What the controller would decide about a task that applies each workload of the files.
+    ///
+    /// It needs no dry run, and so no right to write the workloads.
+    ///
+    /// - Parameter onNote: is called with what was skipped, and with what the verdicts may miss.
+    package func workloadPreviews(
+        in session: ClusterSession, for requester: PlanPreviewer.Requester, onNote: (String) -> Void
+    ) async throws -> [PlanPreview] {
+        guard !others.isEmpty else { return [] }
+        var set = ManifestSet(defaultNamespace: session.namespace)
+        for object in others { set.addOther(object, for: .subjects) }
+        let live = try await LiveSide.read(session, for: set)
+        var settings = CheckSettings(now: .systemNow())
+        (settings.namespace, settings.explains) = (session.namespace, true)
+        switch requester {
+        case .caller(let user): settings.requester = user
+        case .other(let user, let groups): (settings.requester, settings.groups) = (user, groups)
+        }
+        var judge = CheckJudge(set, live: live, settings: settings)
+        let changes = judge.judgeAll()
+        if let caveat = live.caveat, !changes.isEmpty { onNote("interlock: warning: \(caveat)") }
+        if judge.unchanged > 0 { onNote("note: workloads that are the same in the cluster: \(judge.unchanged)") }
+        let skipped = set.candidates.filter {
+            !judge.checkedWorkloads.contains(WorkloadManifest.title(of: $0.object.value, in: $0.namespace))
+        }
+        for (source, objects) in Dictionary(grouping: skipped.map(\.object), by: \.source.name).sorted(by: {
+            $0.key < $1.key
+        }) {
+            let kinds = Set(objects.map(\.kind)).sorted().joined(separator: ", ")
+            onNote("\(source): note: skipped, because no policy names these kinds for their namespace: \(kinds)")
+        }
+        return changes.map(PlanPreview.init)
+    }
+}
+
+extension PlanPreview {
+    fileprivate init(_ checked: CheckedChange) {
+        let messages = checked.findings.filter { $0.level == .denied || $0.level == .invalid }.map(\.message)
+        let approvers = checked.verdict.rules.filter { $0.decision == .requireApproval }.map(\.message)
+        let answer: Answer =
+            switch checked.answer {
+            case .allowed: .admitted
+            case .approvalNeeded: .approvalNeeded(approvers.joined(separator: "; "))
+            case .denied, .invalid: .denied(messages.joined(separator: "; "))
+            }
+        let target = checked.request?.changes.first
+        self.init(
+            kind: ResourceKind(group: target?.kind.group ?? "", version: "", kind: checked.kind, plural: ""),
+            key: ObjectKey(namespace: checked.namespace, name: checked.name), answer: answer)
+        (plan, verdict, approvals) = (checked.plan, checked.verdict, checked.approvals)
+        (advisories, changes, plannedAt) = (checked.advisories, checked.request?.changes ?? [], .systemNow())
+    }
+}
