@@ -31,7 +31,8 @@ enum Section: String, CaseIterable, ExpressibleByArgument {
         case .shards: "\(sizes.tasks) tasks at once run with one leader and with several, on Kubernetes"
         case .flood: "one agent creates \(sizes.flood) tasks while others ask, on Kubernetes"
         case .pending: "interlock pending lists \(sizes.flood) tasks, on Kubernetes"
-        case .size: "\(sizes.nodes) nodes, \(sizes.pools) pools and \(sizes.policies) policies, on Kubernetes"
+        case .size:
+            "\(sizes.nodes) nodes, \(sizes.nodes * SampleFleet.podsPerNode) pods, \(sizes.pools) pools and \(sizes.policies) policies, on Kubernetes"
         case .scale:
             "\(sizes.tasks) tasks run beside \(sizes.scales.map(String.init).joined(separator: ", ")) ended ones"
         }

@@ -29,15 +29,19 @@ final class RealCluster: Sendable {
 
     /// Starts a server and installs Interlock. The server ends after `body`, and also if this process is killed.
     ///
-    /// - Parameter isAudited: whether the server writes the controller's requests to `audit.log` in `folder`.
+    /// - Parameters:
+    ///   - isAudited: whether the server writes the controller's requests to `audit.log` in `folder`.
+    ///   - hasStillWorkloads: whether Kubernetes neither creates nor deletes pods.
     static func with(
-        _ sizes: Sizes, isAudited: Bool = false, _ body: (RealCluster) async throws -> [Figure]
+        _ sizes: Sizes, isAudited: Bool = false, hasStillWorkloads: Bool = false,
+        _ body: (RealCluster) async throws -> [Figure]
     ) async throws -> [Figure] {
         guard FileManager.default.isExecutableFile(atPath: sizes.program) else {
             throw BenchmarkError(description: "there is no program \(sizes.program); name one with --program")
         }
         Progress.say("  starting Kubernetes")
-        let server = try await ChildProcess(path: sizes.server, arguments: isAudited ? ["--audit"] : [])
+        let server = try await ChildProcess(
+            path: sizes.server, arguments: isAudited ? ["--audit"] : hasStillWorkloads ? ["--still-workloads"] : [])
         let answer = try server.readLine()
         guard let folder = answer["folder"]?.stringValue else {
             throw NoRealCluster(reason: answer["skipped"]?.stringValue ?? "no server has started")

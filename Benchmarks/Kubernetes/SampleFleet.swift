@@ -16,7 +16,7 @@ struct SampleFleet: Sendable {
     let pools: Int
     let policies: Int
 
-    private var teams: Int { max(2, policies - max(3, policies / 10)) }
+    var teams: Int { max(2, policies - max(3, policies / 10)) }
 
     static func namespace(_ team: Int) -> String { "team-\(team)" }
 

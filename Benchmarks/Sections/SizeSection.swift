@@ -13,7 +13,7 @@ struct SizeSection {
     private let sizes: Sizes
 
     static func measure(_ sizes: Sizes) async throws -> [Figure] {
-        try await RealCluster.with(sizes) { cluster in
+        try await RealCluster.with(sizes, hasStillWorkloads: true) { cluster in
             let fleet = SampleFleet(nodes: sizes.nodes, pools: sizes.pools, policies: sizes.policies)
             try await fleet.createPools(in: cluster)
             let pools = Informer.documents(GPUNodePool.kind, in: cluster)
@@ -55,6 +55,7 @@ struct SizeSection {
         }
         try await fleet.createMachines(in: cluster)
         try await fleet.createPolicies(in: cluster)
+        try await fleet.createWorkloads(in: cluster)
         try await ControllerProcess.with(in: cluster) { _ in
             try await wait(until: "each pool is ready") { $0.isReady }
         }
@@ -69,6 +70,7 @@ struct SizeSection {
     private func start() async throws -> [Figure] {
         Progress.say("  a start")
         let (ready, server) = (controller.age, cluster.serverProcessor)
+        // Increases are held until the workloads have been read.
         let first = try await verdict()
         let idle = try await controller.waitUntilIdle(limit: 2 * sizes.patience)
         return [

@@ -132,7 +132,8 @@ struct SentenceTests {
     @Test("a Job ends, cannot be undone, and names what is not harmless")
     func jobs() throws {
         let summary = try Planned([Planned.job("{template: {spec: {hostNetwork: true}}}")]).summary
-        #expect(summary.headline == "Run Job eval with no GPU for at most 2h; it sets hostNetwork")
+        // Its pod selects a machine with GPUs, and so has a cost.
+        #expect(summary.headline == "Run Job eval with no GPU for at most 2h, at most 160.00 USD; it sets hostNetwork")
         #expect(summary.term == .jobs && summary.undo.kind == .impossible)
     }
 

@@ -27,6 +27,18 @@ struct PolicyPlanTests {
         return try PlanFiles(reading: [path])
     }
 
+    @Test("a misspelled field of a task is an error, because the API server would drop it")
+    func misspelledField() {
+        let task = """
+            apiVersion: interlock.dev/v1alpha1
+            kind: AgentTask
+            metadata: {name: more}
+            spec: {agent: a, objective: o, justification: j, bounds: {maxHourlyIncrese: "1"}}
+            """
+        let error = #expect(throws: ClientError.self) { try Self.files(task) }
+        #expect(error?.message.contains("spec.bounds.maxHourlyIncrese: unknown field") == true)
+    }
+
     /// A pool of H100 at 10 USD each that task `grew` took from 4 nodes to 6. Task `waits` asks for 12.
     private func withCluster(_ body: (ClusterSession, TestCluster) async throws -> Void) async throws {
         let server = DevCluster()

@@ -82,6 +82,12 @@ struct PolicyTestTests {
         #expect(try failures("{decision: Deny}", gpuClass: "nvidia-l4").first == "expected Deny, got Allow")
     }
 
+    @Test("a case fails for another quorum or another cost")
+    func quorumAndCost() throws {
+        #expect(try failures("{decision: Deny, quorum: 3}").first?.hasPrefix("expected a quorum of 3, got ") == true)
+        #expect(try failures("{decision: Deny, cost: {hourlyDelta: '0.07'}}").isEmpty == false)
+    }
+
     @Test("a mistyped expectation never passes for none")
     func mistyped() throws {
         let error = #expect(throws: ClientError.self) { try failures("{decision: Deny, rul: x}") }

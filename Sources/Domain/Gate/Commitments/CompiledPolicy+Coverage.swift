@@ -45,7 +45,7 @@ extension CompiledPolicy {
     {
         let policies = PolicySet(others.policies.filter { $0.name != name } + [self])
         let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
-        let workloads = WorkloadSurvey(in: context).others(of: self, in: context).map(\.entry)
+        let workloads = WorkloadSurvey(for: self, in: context).others(of: self, in: context).map(\.entry)
         var totals = CommittedTotals(context.commitments.ledger(of: self), workloads, self)
         guard !totalChecks.isEmpty else { return totals }
         let limitsCost = totalChecks.contains { $0.measure == .cost }

@@ -23,8 +23,8 @@ public struct ActedTarget: Sendable, Hashable {
 
     /// The workload that an autoscaler scales, and the replicas that it may give it; nil for other objects.
     package static func scaling(by scaler: JSONValue) -> (target: ChangeTarget, replicas: ClosedRange<Int>)? {
-        references(in: scaler["spec"] ?? .null).lazy.compactMap { found in found.limit.map { (found.target, $0) } }
-            .first
+        guard let spec = scaler["spec"], let reference = spec["scaleTargetRef"] else { return nil }
+        return target(of: reference, orKind: "Deployment").map { ($0, replicas(in: spec)) }
     }
 
     /// The change that the gate judges.

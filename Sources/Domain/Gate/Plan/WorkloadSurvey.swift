@@ -35,7 +35,7 @@ struct WorkloadSurvey: Sendable {
         let counted = groups.map { places in
             listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
         }
-        add(listed, andExistingBesides: known, in: context)
+        add(listed, and: context.commitments.existing, besides: known, in: context)
         for (places, counted) in zip(groups, counted) {
             let change = WorkloadChange(
                 places.map { request.changes[$0] }, counted: counted, of: request, pools, in: context)
@@ -44,11 +44,15 @@ struct WorkloadSurvey: Sendable {
         }
     }
 
-    /// All workloads, without a request.
-    init(in context: GateContext) {
+    /// Without a request: the workloads in the namespaces of one policy.
+    init(for policy: CompiledPolicy, in context: GateContext) {
         let listed = context.commitments.workloads.filter { $0.endedAt == nil }
         pools = PoolRoom(context.commitments)
-        add(listed, andExistingBesides: listed, in: context)
+        let existing = context.commitments.existing.filter {
+            $0.namespace.isEmpty
+                || policy.covers(namespace: $0.namespace, labels: context.commitments.namespaceLabels[$0.namespace])
+        }
+        add(listed, and: existing, besides: listed, in: context)
     }
 
     var isEmpty: Bool { changes.isEmpty && others.isEmpty }
@@ -78,14 +82,15 @@ struct WorkloadSurvey: Sendable {
     ///   - listed: the entries of the ledger.
     ///   - known: the workloads that count in another way.
     private mutating func add(
-        _ listed: [CountedWorkload], andExistingBesides known: [CountedWorkload], in context: GateContext
+        _ listed: [CountedWorkload], and existing: [ExistingWorkloads], besides known: [CountedWorkload],
+        in context: GateContext
     ) {
         for entry in listed { pools.take(entry.gpusOnPool ?? 0, of: entry.pool) }
         others = listed.map { Other($0) }
-        guard !context.commitments.existing.isEmpty else { return }
+        guard !existing.isEmpty else { return }
         let byNamespace = Dictionary(grouping: known, by: \.namespace)
         let kinds = context.policies.countedKinds
-        for group in context.commitments.existing {
+        for group in existing {
             let labels = ownLabels[group.namespace] ?? context.commitments.namespaceLabels[group.namespace]
             let isNamed = kinds[group.kind]?.contains {
                 group.namespace.isEmpty || $0.covers(namespace: group.namespace, labels: labels)

@@ -29,6 +29,7 @@ public struct GuardPolicyStatus: SchemaObject {
             "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied.",
             .atomicItems, .maximumItems(PolicyDenial.maximumKept)),
         .collection(
-            "conditions", \.conditions, "Conditions: Ready, Stalled, BudgetAlert, OutOfBounds.", .itemsByKey(["type"])),
+            "conditions", \.conditions, "Conditions: Ready, Stalled, BudgetAlert, OutOfBounds, WorkloadsUnknown.",
+            .itemsByKey(["type"])),
     ]
 }

@@ -163,8 +163,8 @@ extension Controllers {
         cluster.agents.onChange { change in if change.changesLabels { requeueAll() } }
         cluster.ledgers.onChange { change in if change.key.name == SpendLedger.workloadsName { requeueAll() } }
         // Pods come and go all the time, so these wait, too. A change that another workload holds then continues.
-        cluster.workloads.onChange { [tasks, pools] in
-            requeueAll()
+        cluster.workloads.onChange { [tasks, pools, policies] in
+            for key in cluster.policies.store.keys { policies.enqueue(key, after: .seconds(3)) }
             for key in cluster.tasks(in: [.planning]) { tasks.enqueue(key, after: .seconds(1)) }
             for key in cluster.awaitingAdmission(cluster.pools) { pools.enqueue(key, after: .seconds(1)) }
         }

@@ -51,6 +51,10 @@ struct WorkloadKindTests {
                 after: after)
             let metadata = (extra?["metadata"] ?? file[path: "object", "metadata"]) ?? [:]
             change.state = WorkloadState(of: ["metadata": metadata, "status": extra?["status"] ?? [:]])
+            change.labels = Dictionary(
+                uniqueKeysWithValues: (metadata["labels"]?.objectValue ?? [:]).map {
+                    ($0.key, $0.value.stringValue ?? "")
+                })
             for object in (extra?["references"] ?? file["references"])?.arrayValue ?? [] {
                 let name = object[path: "metadata", "name"]?.stringValue ?? ""
                 change.state.references["\(object["kind"]?.stringValue ?? "")/\(name)"] = object

@@ -27,8 +27,6 @@ struct PolicyReconciler: Reconciler {
     private func report(_ policy: GuardPolicy) async throws -> Outcome {
         let (generation, now) = (policy.metadata.generation, context.now())
         if policy.status.observedGeneration != generation {
-            // Otherwise every new policy would report its workloads as unknown for a moment.
-            guard context.cluster.workloads.hasReadAll else { return .after(.milliseconds(100)) }
             guard try await isInForce(policy) else { return .requeue }
         }
         // The cache compiles each version once. Only an outdated cache lacks this one.
@@ -62,11 +60,14 @@ struct PolicyReconciler: Reconciler {
             message: overruns.isEmpty
                 ? nil : overruns.joined(separator: "; ") + "; the admitted nodes stay, and no more are admitted",
             generation: generation, at: now)
-        status.conditions.mark(
-            ConditionType.workloadsUnknown,
-            reason: totals?.unknownWorkloads.isEmpty == false
-                ? ConditionReason.sizeUnknown : ConditionReason.kindUndefined,
-            message: totals.flatMap(Self.unknownWorkloads), generation: generation, at: now)
+        // Otherwise every new policy, and every restart, would report unknown workloads for a moment.
+        if context.cluster.workloads.hasReadAll {
+            let isSizeUnknown = totals?.unknownWorkloads.isEmpty == false
+            status.conditions.mark(
+                ConditionType.workloadsUnknown,
+                reason: isSizeUnknown ? ConditionReason.sizeUnknown : ConditionReason.kindUndefined,
+                message: totals.flatMap(Self.unknownWorkloads), generation: generation, at: now)
+        }
         guard try await context.write(status, of: policy) != .outdated else { return .requeue }
         recordEvents(of: policy, status)
         return .done

@@ -13,7 +13,10 @@ extension CheckJudge {
             let described = (set.others[namespace] ?? []).filter {
                 !judged.contains(WorkloadManifest.title(of: $0, in: namespace))
             }
-            let all = NamespaceObjects((base?.set.others[namespace] ?? []) + others(in: namespace).objects)
+            let all = NamespaceObjects(
+                [base?.set.others[namespace], set.others[namespace], set.others[""], live?.others[namespace]].flatMap {
+                    $0 ?? []
+                })
             for object in (base?.set.others[namespace] ?? []) + described {
                 let change = TargetChange(unchanged: object)
                 guard policies.workloadKinds.mayRunPods(change.kind) else { continue }
@@ -30,20 +33,18 @@ extension CheckJudge {
             manifests += WorkloadManifest.all(in: base.set, under: policies).filter { !kept.contains($0.title) }
         }
         var requests: [(manifest: WorkloadManifest, changes: [TargetChange])] = []
+        var sides: [String: NamespaceSides] = [:]
         for manifest in manifests {
-            let changes = changes(of: manifest)
             let labels = labels(ofNamespace: manifest.namespace)
             let isNamed = policies.policies.contains {
                 $0.spec?.match.kinds.contains(manifest.target.kind) == true
                     && $0.covers(namespace: manifest.namespace, labels: labels)
             }
             guard isNamed else { continue }
-            checkedWorkloads.insert(manifest.title)
-            for scaler in others(in: manifest.namespace).autoscalers(
-                of: TargetChange(manifest, before: nil, after: nil))
-            {
-                checkedWorkloads.insert(WorkloadManifest.title(of: scaler, in: manifest.namespace))
-            }
+            let side = sides[manifest.namespace] ?? NamespaceSides(manifest.namespace, of: self)
+            sides[manifest.namespace] = side
+            checkedWorkloads.formUnion(side.titles(of: manifest))
+            let changes = side.changes(of: manifest, policies.workloadKinds)
             if changes.isEmpty || changes.contains(where: \.changesWorkload) {
                 requests.append((manifest, changes))
             } else {
@@ -53,33 +54,6 @@ extension CheckJudge {
         let kinds = policies.workloadKinds
         let lowering = requests.filter { !kinds.mayGrow(by: $0.changes) }
         return (lowering + requests.filter { kinds.mayGrow(by: $0.changes) }).map { judge($0.manifest, $0.changes) }
-    }
-
-    /// The direct change first, and then those by autoscalers. Empty if the workload of an autoscaler is unknown.
-    private func changes(of manifest: WorkloadManifest) -> [TargetChange] {
-        let (namespace, kinds) = (manifest.namespace, policies.workloadKinds)
-        let cluster = live?.others[namespace] ?? []
-        // With a base, the files are the whole truth about what they have or had.
-        let earlier = NamespaceObjects(base.map { $0.set.others[namespace] ?? [] } ?? cluster)
-        let files = NamespaceObjects(set.others[namespace] ?? [])
-        let elsewhere = NamespaceObjects(cluster).object(manifest.target)
-        let before = earlier.object(manifest.target) ?? (files.object(manifest.target) == nil ? elsewhere : nil)
-        let isDeleted = base != nil && earlier.object(manifest.target) != nil && files.object(manifest.target) == nil
-        // An apply keeps the fields that the API server has filled in.
-        let written = files.object(manifest.target).map { base == nil ? (before ?? [:]).applying($0) : $0 }
-        guard before != nil || written != nil else { return [] }
-        var direct = others(in: namespace)
-            .described(TargetChange(manifest, before: before, after: isDeleted ? nil : written ?? before), kinds)
-        let scalers = (earlier.autoscalers(of: direct) + files.autoscalers(of: direct)).map(
-            NamespaceObjects.target(of:))
-        guard !scalers.isEmpty, !isDeleted else { return [isDeleted ? earlier.scaled(direct, kinds) : direct] }
-        let old = earlier.scaled(direct, kinds)
-        let new = (base == nil ? others(in: namespace) : files).scaled(direct, kinds)
-        direct = old.mostReplicas == new.mostReplicas ? old : NamespaceObjects().scaled(direct, kinds)
-        direct.state.minReplicasBefore = old.state.minReplicasBefore
-        direct.state.minReplicasAfter = new.state.minReplicasAfter
-        guard old.mostReplicas != new.mostReplicas, let scaler = scalers.last else { return [direct] }
-        return [direct, direct.scaling(from: old.mostReplicas, to: new.mostReplicas, through: scaler)]
     }
 
     private mutating func judge(_ manifest: WorkloadManifest, _ changes: [TargetChange]) -> CheckedChange {
@@ -120,29 +94,5 @@ extension CheckJudge {
             commitments.namespaceLabels[namespace] = labels
             commitments.replace(workload, in: namespace, by: group)
         }
-    }
-}
-
-extension TargetChange {
-    /// A new Job is judged as one that a task runs, with the bounds on Jobs.
-    fileprivate init(_ manifest: WorkloadManifest, before: JSONValue?, after: JSONValue?) {
-        self.init(unchanged: after ?? before ?? [:])
-        (name, kind, target) = ("spec", manifest.target.kind, manifest.target.name)
-        (self.before, self.after) = (before.map { $0["spec"] ?? [:] }, after.map { $0["spec"] ?? [:] })
-        targetUID = before.map { _ in "given" }
-        operation = after == nil ? .delete : kind == .job && before == nil ? .run : .apply
-    }
-
-    fileprivate var changesWorkload: Bool { before != after || state.minReplicasBefore != state.minReplicasAfter }
-
-    /// The change of this workload that an autoscaler's new maximum stands for.
-    fileprivate func scaling(from old: Int?, to new: Int?, through scaler: ChangeTarget) -> TargetChange {
-        var scaling = self
-        (scaling.name, scaling.through) = ("spec/\(kind.name)/\(target)", "\(scaler.kind.name) \(scaler.name)")
-        (scaling.before, scaling.after) = (after, after)
-        scaling.before?["replicas"] = old?.json ?? before?["replicas"] ?? 0
-        scaling.after?["replicas"] = new?.json ?? after?["replicas"] ?? 1
-        scaling.state.minReplicasAfter = state.minReplicasAfter ?? 0
-        return scaling
     }
 }

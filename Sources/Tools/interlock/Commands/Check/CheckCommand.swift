@@ -21,7 +21,7 @@ struct CheckCommand: AsyncParsableCommand {
               interlock check -f deploy/ --kubeconfig ~/.kube/config -o sarif > interlock.sarif
 
             GuardPolicies, PriceBooks and Namespaces count in every file. A NodePool of Karpenter counts with the worst way to \
-            fill its limits. Other objects that Interlock does not guard are skipped. \
+            fill its limits. A workload of a kind that a policy names is judged as a task that applies it. Other objects are skipped. \
             If a rule needs an unknown value, the change is denied; with --allow-unknown, this is a warning. Examples are a value \
             that Terraform knows only after apply, and a target that is in no file.
 

@@ -29,7 +29,11 @@ struct DeletedPolicyTests {
         try await scenario.cluster.apply(Self.limit("old"))
         _ = try await scenario.cluster.expectObject(
             .configMap, ObjectKey(namespace: "interlock-system", name: PolicyRecord.name), to: "name the policy"
-        ) { PolicyRecord.names(in: $0) == ["guard", "old"] }
+        ) {
+            // Without the label, the admission policies of a real installation refuse the record.
+            PolicyRecord.names(in: $0) == ["guard", "old"]
+                && $0?[path: "metadata", "labels", "app.kubernetes.io/part-of"] == "interlock"
+        }
     }
 
     @Test("a rename admits nothing that both policies deny")

@@ -72,6 +72,25 @@ struct PolicyTableTests {
         }
     }
 
+    @Test("a pool without a provider is deleted only with evidence, too, and at once when none is required any more")
+    func poolWithoutMachines() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let scenario = leases.scenario
+            try await leases.withController {
+                try await scenario.setUp()
+                try await scenario.policy { $0.evidence = .required }
+                try await scenario.cluster.expect(GPUNodePool.self, scenario.pool, to: "be protected") {
+                    !$0.metadata.finalizers.isEmpty
+                }
+                try await scenario.delete(GPUNodePool.self, scenario.pool)
+                #expect(try await scenario.decision(onPool: scenario.pool) == .stopped)
+                try await scenario.policy { _ in }
+                try await CapacityScenario(base: scenario).expectGone(
+                    ResourceReference(kind: GPUNodePool.kind, key: scenario.pool))
+            }
+        }
+    }
+
     /// Each subject has a pool with its name, which has 2 nodes afterwards.
     private func prepare(_ subject: AdmissionSubject, in scenario: Scenario) async throws {
         if subject == .deletion {

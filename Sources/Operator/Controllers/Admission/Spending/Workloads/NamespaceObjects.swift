@@ -5,17 +5,22 @@ import KubeCore
 
 /// Objects on which the pods of a workload depend: autoscalers, claims, and what its definition refers to.
 public struct NamespaceObjects: Sendable {
-    /// Each with its `apiVersion` and `kind`. Of two with one name, the first counts.
-    public var objects: [JSONValue]
+    private var objects: [TargetKind: [String: JSONValue]] = [:]
+    /// By the kind and the name of the workload that they scale.
+    private var scalers: [TargetKind: [String: [JSONValue]]] = [:]
 
-    public init(_ objects: [JSONValue] = []) { self.objects = objects }
-
-    public func object(_ target: ChangeTarget) -> JSONValue? {
-        objects.first { object in
-            let other = Self.target(of: object)
-            return other.kind == target.kind && other.name == target.name
+    /// - Parameter all: each with its `apiVersion` and `kind`. Of two with one name, the first counts.
+    public init(_ all: [JSONValue] = []) {
+        for object in all {
+            let target = Self.target(of: object)
+            guard objects[target.kind]?[target.name] == nil else { continue }
+            objects[target.kind, default: [:]][target.name] = object
+            guard let scaled = ActedTarget.scaling(by: object)?.target else { continue }
+            scalers[scaled.kind, default: [:]][scaled.name, default: []].append(object)
         }
     }
+
+    public func object(_ target: ChangeTarget) -> JSONValue? { objects[target.kind]?[target.name] }
 
     /// The change with its references, the claims of its pods, and the range of its autoscalers.
     package func described(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
@@ -42,12 +47,7 @@ public struct NamespaceObjects: Sendable {
         return change
     }
 
-    package func autoscalers(of change: TargetChange) -> [JSONValue] {
-        objects.filter { object in
-            ActedTarget.scaling(by: object).map { $0.target.kind == change.kind && $0.target.name == change.target }
-                == true
-        }
-    }
+    package func autoscalers(of change: TargetChange) -> [JSONValue] { scalers[change.kind]?[change.target] ?? [] }
 
     package static func target(of object: JSONValue) -> ChangeTarget {
         ChangeTarget(

@@ -1,0 +1,98 @@
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeClient
+import KubeCore
+
+/// The workloads of a large cluster: for each node, a Deployment with eight pods, and two pods that have no owner.
+///
+/// Every pod has a GPU outside of pools, and a policy names both kinds, so that the limits have to count all of them.
+extension SampleFleet {
+    static let podsPerNode: Int = 10
+
+    private static let deployment: ResourceKind = ResourceKind(
+        group: "apps", version: "v1", kind: "Deployment", plural: "deployments")
+    private static let account: ResourceKind = ResourceKind(
+        group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts")
+
+    func createWorkloads(in cluster: RealCluster) async throws {
+        try await Self.allowWatchingPods(in: cluster)
+        var policy = RealCluster.policy("workloads")
+        policy.spec.match.kinds = [TargetKind(group: "apps", name: "Deployment"), TargetKind(group: "", name: "Pod")]
+        _ = try await cluster.admin.create(GuardPolicy.kind, object: policy.json)
+        try await Load.run("service accounts created", 0..<teams) { team in
+            let metadata: JSONValue = ["name": "workloads", "namespace": .string(Self.namespace(team))]
+            _ = try await cluster.admin.create(
+                Self.account, object: ["apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata])
+        }
+        try await Load.run("nodes with their workloads", 0..<nodes) { node in
+            _ = try await cluster.admin.create(Self.deployment, object: deployment(node))
+            for number in 0..<Self.podsPerNode {
+                _ = try await cluster.admin.create(.pod, object: pod(number, onNode: node))
+            }
+        }
+    }
+
+    private static func allowWatchingPods(in cluster: RealCluster) async throws {
+        let group = "rbac.authorization.k8s.io"
+        func create(_ kind: String, _ content: JSONValue) async throws {
+            let resource = ResourceKind(
+                group: group, version: "v1", kind: kind, plural: kind.lowercased() + "s", isNamespaced: false)
+            let head: JSONValue = [
+                "apiVersion": .string(resource.apiVersion), "kind": .string(kind), "metadata": ["name": "watch-pods"],
+            ]
+            _ = try await cluster.admin.create(resource, object: head.merging(patch: content))
+        }
+        try await create(
+            "ClusterRole", ["rules": [["apiGroups": [""], "resources": ["pods"], "verbs": ["list", "watch"]]]])
+        try await create(
+            "ClusterRoleBinding",
+            [
+                "roleRef": ["apiGroup": .string(group), "kind": "ClusterRole", "name": "watch-pods"],
+                "subjects": [["kind": "ServiceAccount", "name": "interlock", "namespace": "interlock-system"]],
+            ])
+    }
+
+    /// Seven sizes, so that the workloads of a team are not all alike.
+    private func podSpec(_ node: Int) -> JSONValue {
+        let container: JSONValue = [
+            "name": "model", "image": "registry.example.com/team/model:1",
+            "env": .array((0..<10).map { ["name": .string("SETTING_\($0)"), "value": .string("value-of-\(node)")] }),
+            "resources": ["limits": ["nvidia.com/gpu": 1, "cpu": (4 + node % 7).json, "memory": "64Gi"]],
+        ]
+        return [
+            "serviceAccountName": "workloads", "containers": [container],
+            "nodeSelector": ["node.kubernetes.io/instance-type": .string(Self.instanceType)],
+        ]
+    }
+
+    private func deployment(_ node: Int) -> JSONValue {
+        let labels: JSONValue = ["app": .string("model-\(node)")]
+        return [
+            "apiVersion": "apps/v1", "kind": "Deployment",
+            "metadata": ["name": .string("model-\(node)"), "namespace": .string(Self.namespace(node % teams))],
+            "spec": [
+                "replicas": 8, "selector": ["matchLabels": labels],
+                "template": ["metadata": ["labels": labels], "spec": podSpec(node)],
+            ],
+        ]
+    }
+
+    private func pod(_ number: Int, onNode node: Int) -> JSONValue {
+        var metadata: JSONValue = [
+            "name": .string("pod-\(node)-\(number)"), "namespace": .string(Self.namespace(node % teams)),
+            "labels": ["app": .string("model-\(node)")],
+        ]
+        if number < 8 {
+            // No garbage collector runs, so the owner need not exist.
+            metadata["ownerReferences"] = [
+                [
+                    "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": .string("model-\(node)"),
+                    "uid": .string("uid-\(node)"), "controller": true,
+                ]
+            ]
+        }
+        let spec = podSpec(node).merging(patch: ["nodeName": .string("node-\(node)")])
+        return ["apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec]
+    }
+}

@@ -1,0 +1,75 @@
+import Controllers
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// The objects of other kinds in one namespace, before and after the change that a check is about.
+struct NamespaceSides {
+    private let base: NamespaceObjects?
+    private let cluster: NamespaceObjects
+    private let files: NamespaceObjects
+    /// The files, and what only the cluster has.
+    private let known: NamespaceObjects
+
+    init(_ namespace: String, of judge: CheckJudge) {
+        base = judge.base.map { NamespaceObjects($0.set.others[namespace] ?? []) }
+        cluster = NamespaceObjects(judge.live?.others[namespace] ?? [])
+        files = NamespaceObjects(judge.set.others[namespace] ?? [])
+        known = judge.others(in: namespace)
+    }
+
+    /// The titles of the workload and its autoscalers.
+    func titles(of manifest: WorkloadManifest) -> [String] {
+        let scalers = files.autoscalers(of: TargetChange(manifest, before: nil, after: nil))
+        return [manifest.title] + scalers.map { WorkloadManifest.title(of: $0, in: manifest.namespace) }
+    }
+
+    /// The direct change first, and then the one by its autoscaler.
+    ///
+    /// - Returns: nothing if the files have only an autoscaler, and its workload is unknown.
+    func changes(of manifest: WorkloadManifest, _ kinds: WorkloadKinds) -> [TargetChange] {
+        let (earlier, file) = (base ?? cluster, files.object(manifest.target))
+        let before = earlier.object(manifest.target) ?? (file == nil ? cluster.object(manifest.target) : nil)
+        guard before != nil || file != nil else { return [] }
+        if file == nil, base?.object(manifest.target) != nil {
+            return [earlier.scaled(known.described(TargetChange(manifest, before: before, after: nil), kinds), kinds)]
+        }
+        // An apply keeps the fields that the API server has filled in.
+        let after = base == nil ? (before ?? [:]).applying(file ?? [:]) : file ?? before
+        var direct = known.described(TargetChange(manifest, before: before, after: after), kinds)
+        let scalers = earlier.autoscalers(of: direct) + files.autoscalers(of: direct)
+        guard let scaler = scalers.last.map(NamespaceObjects.target(of:)) else { return [direct] }
+        let (old, new) = (earlier.scaled(direct, kinds), (base == nil ? known : files).scaled(direct, kinds))
+        let keepsMaximum = old.mostReplicas == new.mostReplicas
+        direct.mostReplicas = keepsMaximum ? old.mostReplicas : nil
+        direct.state.minReplicasBefore = old.state.minReplicasBefore
+        direct.state.minReplicasAfter = new.state.minReplicasAfter
+        return [direct]
+            + (keepsMaximum ? [] : [direct.scaling(from: old.mostReplicas, to: new.mostReplicas, through: scaler)])
+    }
+}
+
+extension TargetChange {
+    /// A new Job is judged as one that a task runs, with the bounds on Jobs.
+    fileprivate init(_ manifest: WorkloadManifest, before: JSONValue?, after: JSONValue?) {
+        self.init(unchanged: after ?? before ?? [:])
+        (name, kind, target) = ("spec", manifest.target.kind, manifest.target.name)
+        (self.before, self.after) = (before.map { $0["spec"] ?? [:] }, after.map { $0["spec"] ?? [:] })
+        targetUID = before.map { _ in "given" }
+        operation = after == nil ? .delete : kind == .job && before == nil ? .run : .apply
+    }
+
+    var changesWorkload: Bool { before != after || state.minReplicasBefore != state.minReplicasAfter }
+
+    /// The change of this workload that an autoscaler's new maximum stands for.
+    fileprivate func scaling(from old: Int?, to new: Int?, through scaler: ChangeTarget) -> TargetChange {
+        var scaling = self
+        (scaling.name, scaling.through) = ("spec/\(kind.name)/\(target)", "\(scaler.kind.name) \(scaler.name)")
+        (scaling.before, scaling.after) = (after, after)
+        scaling.before?["replicas"] = old?.json ?? before?["replicas"] ?? 0
+        scaling.after?["replicas"] = new?.json ?? after?["replicas"] ?? 1
+        scaling.state.minReplicasAfter = state.minReplicasAfter ?? 0
+        return scaling
+    }
+}
