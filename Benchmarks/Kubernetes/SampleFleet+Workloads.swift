@@ -84,6 +84,7 @@ extension SampleFleet {
             "labels": ["app": .string("model-\(node)")],
         ]
         if number < 8 {
+            metadata["labels"]?["pod-template-hash"] = .string("hash-\(node)")
             // No garbage collector runs, so the owner need not exist.
             metadata["ownerReferences"] = [
                 [

@@ -3004,6 +3004,11 @@ spec:
                         maxLength: 317
                       maxItems: 16
                       x-kubernetes-list-type: set
+                    createdLabel:
+                      description: 'Label that tells the objects which it creates through those kinds from others, such as pod-template-hash. creates needs it. Maximum: 317 characters.'
+                      type: string
+                      minLength: 1
+                      maxLength: 317
                     references:
                       description: "CEL expression for a list of maps with apiVersion, kind and name. The other expressions read these objects as references['Kind/name']. Maximum: 8192 characters."
                       type: string
@@ -4135,7 +4140,7 @@ spec:
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
               budgetUsed:
-                description: Percentage of budget.maxHourly that is in use, rounded down.
+                description: Percentage of budget.maxHourly that is in use, rounded down. With another per than Policy, the highest.
                 type: integer
                 format: int64
               denials:
@@ -4192,7 +4197,7 @@ spec:
                 x-kubernetes-list-type: atomic
                 maxItems: 20
               conditions:
-                description: 'Conditions: Ready, Stalled, BudgetAlert, OutOfBounds.'
+                description: 'Conditions: Ready, Stalled, BudgetAlert, OutOfBounds, WorkloadsUnknown.'
                 type: array
                 items:
                   type: object

@@ -302,6 +302,7 @@ enum FullObjects {
           - kind: Trainer.example.com
             version: v1
             creates: [Job.batch]
+            createdLabel: example.com/trainer
             references: "[]"
             variables: [{name: size, expression: object.spec.size}]
             replicas: "1"

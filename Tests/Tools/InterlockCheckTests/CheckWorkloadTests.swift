@@ -11,7 +11,7 @@ struct CheckWorkloadTests {
         kind: GuardPolicy
         metadata: {name: serving}
         spec:
-          match: {kinds: [StatefulSet.apps]}
+          match: {kinds: [StatefulSet.apps, Notebook.kubeflow.org]}
           bounds: {maxGPUs: 12}
 
         """
@@ -115,11 +115,35 @@ struct CheckWorkloadTests {
     }
 
     @Test(
-        "against a base, a change of only the autoscaler has a cost", arguments: [(2...6, 4), (4...4, 4), (2...3, 0)])
+        "against a base, a change of only the autoscaler has a cost", arguments: [(2...6, 4), (4...4, 4), (2...3, -2)])
     func autoscaler(range: ClosedRange<Int>, delta: Int64) {
         let workload = Self.manifest(replicas: 2)
         let changed = report(workload + Self.scaler(range), base: workload + Self.scaler(2...4))
         #expect(changed.changes.map(\.plan?.cost?.hourlyDelta) == [Money(delta)])
+    }
+
+    @Test("no manifest escapes the check by a generated name, or by the name of another one")
+    func names() {
+        let generated = Self.manifest(replicas: 4).replacing("{name: rank,", with: "{generateName: rank-,")
+        #expect(denials(report(generated + generated)) == ["serving/maxGPUs"])
+        let twice = report(Self.manifest(replicas: 1) + Self.manifest(replicas: 40))
+        #expect(twice.findings.contains { $0.rule == "manifest/duplicate" && $0.level == .invalid })
+    }
+
+    @Test("against a base, removing the annotation that stops a workload is an increase")
+    func annotation() {
+        func notebook(_ annotations: String) -> String {
+            """
+            apiVersion: kubeflow.org/v1
+            kind: Notebook
+            metadata: {name: lab, namespace: dev, annotations: {\(annotations)}}
+            spec: {template: {spec: {containers: [{name: lab, resources: {limits: {nvidia.com/gpu: 16}}}]}}}
+
+            """
+        }
+        #expect(
+            denials(report(notebook(""), base: notebook("kubeflow-resource-stopped: today"))) == ["serving/maxGPUs"])
+        #expect(report(notebook("note: a"), base: notebook("")).unchanged == 1)
     }
 
     @Test("under a limit on GPUs, a workload that is in no file is unknown")

@@ -48,7 +48,9 @@ struct WorkloadTotal {
             // What was unknown before was no less.
             if !workload.raises { old = max(old, new) }
             // Its owner counts with what it was before.
-            if change.state.owner.map(input.context.policies.countedOwners(for: policy).contains) == true {
+            if input.context.policies.countedOwners(for: policy).contains(
+                change.state.owner, hasLabel: change.labels.keys.contains)
+            {
                 (old, new) = (0, max(0, new - old))
             }
             increase += new - old

@@ -47,6 +47,9 @@ extension CompiledPolicy {
         let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
         let workloads = WorkloadSurvey(for: self, in: context).others(of: self, in: context).map(\.entry)
         var totals = CommittedTotals(context.commitments.ledger(of: self), workloads, self)
+        if let per = content.budget?.per, per != .policy, totals.hourlyAdmitted != nil {
+            totals.hourlyOfLargestScope = largestCost(per: per, context.commitments.ledger(of: self), workloads)
+        }
         guard !totalChecks.isEmpty else { return totals }
         let limitsCost = totalChecks.contains { $0.measure == .cost }
         totals.unknownWorkloads =
@@ -57,6 +60,17 @@ extension CompiledPolicy {
             policies.workloadKinds.mayRunPods($0) && policies.workloadKinds[$0] == nil
         }
         return totals
+    }
+
+    private func largestCost(per: BudgetScope, _ ledger: PolicyLedger, _ workloads: [CountedWorkload]) -> Money {
+        var costs: [SpendScope: Int128] = [:]
+        for scope in ledger.scopes(of: .cost, per: per) { costs[scope] = ledger.forecast(.cost, of: scope)?.now.peak }
+        for workload in workloads {
+            let scope = SpendScope(
+                per, teams, namespace: workload.namespace, agent: workload.agent, task: workload.task)
+            costs[scope, default: 0] += Int128(workload.hourly.millionths)
+        }
+        return Money(clamping: costs.filter(\.key.hasOwner).values.max() ?? 0)
     }
 }
 
@@ -70,6 +84,8 @@ public struct CommittedTotals: Sendable, Hashable {
     /// Sums that exceed a bound or the budget of the policy already, a message each. The policy may have changed, or match
     /// more pools than before. Empty for a policy that is not enforced.
     public let overruns: [String]
+    /// For a budget that each team, namespace, agent or task has for itself: the highest of their hourly costs.
+    package var hourlyOfLargestScope: Money?
     /// Workloads whose size or price a limit needs and lacks, a message each. They hold all increases.
     package var unknownWorkloads: [String] = []
     /// The kinds that the policy limits, and whose objects cannot be counted.

@@ -69,22 +69,21 @@ extension PolicySet {
         return counted
     }
 
-    /// The owners whose objects of a kind count for no policy, because the owners do.
-    package func ownersCounting(for kind: TargetKind) -> Set<TargetKind> {
-        let each = policies.filter { !$0.totalChecks.isEmpty && $0.matches(kind) }.map(countedOwners)
-        return each.dropFirst().reduce(each.first ?? []) { $0.intersection($1) }
+    /// For each policy that limits a kind, the owners through which its objects count.
+    package func countedOwners(of kind: TargetKind) -> Set<CountedOwners> {
+        Set(policies.filter { !$0.totalChecks.isEmpty && $0.matches(kind) }.map(countedOwners))
     }
 
-    /// The labels by which policies select objects.
+    /// The labels by which policies select objects, or recognize their owners.
     package var selectedLabels: Set<String> {
         let selectors = policies.compactMap(\.content.match.objectSelector)
         return Set(selectors.flatMap { Array($0.matchLabels.keys) + $0.matchExpressions.map(\.key) })
+            .union(CountedOwners(policies.flatMap(\.content.match.kinds), workloadKinds).labelKeys)
     }
 
-    /// The kinds whose objects count for a policy together with what they own.
-    func countedOwners(for policy: CompiledPolicy) -> Set<TargetKind> {
+    func countedOwners(for policy: CompiledPolicy) -> CountedOwners {
         let named = policy.content.match.kinds
-        return workloadKinds.owners(among: named.isEmpty ? policies.flatMap(\.content.match.kinds) : named)
+        return CountedOwners(named.isEmpty ? policies.flatMap(\.content.match.kinds) : named, workloadKinds)
     }
 }
 

@@ -53,9 +53,12 @@ extension DecodedChange {
         case .behaviour:
             return "changes the prompt, features or flags of an agent that is \(agent?.riskClass.rawValue ?? "")"
         case .steepWorkload:
-            return change.operation == .run
-                ? "runs 4 or more pods on GPU machines outside of pools, with those that its requester has recently added"
-                : "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
+            if earlierPods > 0, workload?.isSteep(after: 0) == false {
+                return
+                    "adds 4 or more pods with GPUs outside of pools, with those that its requester has recently added"
+            }
+            guard change.operation != .run else { return "runs 4 or more pods on GPU machines outside of pools" }
+            return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
         case .harmless:
             guard change.operation != .run else { return "runs a Job whose fields are known to be harmless" }
             return "changes " + (FieldTopic.list(paths: differences.map(\.path), of: change.kind) ?? kindWithArticle)

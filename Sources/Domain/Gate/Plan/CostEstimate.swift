@@ -39,7 +39,8 @@ struct CostEstimate: Sendable {
         deltas = prices.timeline.map { table in
             (table.instant, changes.reduce(0) { $0 + Self.delta(of: $1, at: table) })
         }
-        for workload in changes.compactMap(\.workload) { add(workload, isSum: isSum) }
+        let hasIncrease = changes.contains { $0.workload?.raises == true || Self.delta(of: $0, at: prices) > 0 }
+        for workload in changes.compactMap(\.workload) { add(workload, isSum: isSum, besideIncrease: hasIncrease) }
         for change in changes {
             guard case .pool(let before, let after) = change.content else { continue }
             hasCosts = true
@@ -56,7 +57,7 @@ struct CostEstimate: Sendable {
         }
     }
 
-    private mutating func add(_ workload: WorkloadChange, isSum: Bool) {
+    private mutating func add(_ workload: WorkloadChange, isSum: Bool, besideIncrease: Bool) {
         if let problem = workload.problem {
             if workload.after.isUncountable {
                 uncountable.append(problem)
@@ -67,9 +68,12 @@ struct CostEstimate: Sendable {
         guard workload.isPriced else { return }
         hasCosts = true
         assumption = assumption ?? workload.after.assumption.map { "\(workload.title): \($0)" }
-        let start = (isSum ? workload.start?.hourly : nil) ?? workload.before.hourly
-        let before = Int128(min(start, workload.before.hourly).millionths)
-        let after = Int128(workload.after.hourly.millionths)
+        // A lower maximum may save nothing of what runs, so only what the minimum saves can pay for an increase.
+        let usesLeast = workload.isAboutLeast || (besideIncrease && workload.least.growth > workload.most.growth)
+        let sizes = usesLeast ? workload.least : workload.most
+        let start = (isSum && usesLeast == workload.isAboutLeast ? workload.start?.hourly : nil) ?? sizes.before.hourly
+        let before = Int128(min(start, sizes.before.hourly).millionths)
+        let after = Int128(sizes.after.hourly.millionths)
         millionthsBefore += before
         millionthsAfter += after
         if let duration = workload.duration, workload.raises {

@@ -35,7 +35,7 @@ final class DecodedChange: @unchecked Sendable {
     private var sums: [StepSum] = []
     /// Every field of `/spec` that changes.
     let differences: [FieldDifference]
-    let hasChanges: Bool
+    private(set) var hasChanges: Bool
     /// For messages: `GPUNodePool h100-inference`.
     let title: String
     /// What bounds ask about, which is the same for all policies.
@@ -61,6 +61,8 @@ final class DecodedChange: @unchecked Sendable {
     convenience init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
         self.init(request.changes[place])
         workload = workloads.changes[place]
+        // An autoscaler's minimum raises a workload without changing any of its fields.
+        if workload?.raises == true { hasChanges = true }
         if change.operation == .run, let workload {
             job = JobEstimate(
                 change, size: workload.after, duration: workload.duration, in: request.namespace, workloads.pools,

@@ -55,7 +55,7 @@ final class WorkloadChange: Sendable {
                 after: WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices))
         }
         let (least, most) = (sizes(.least), sizes(.most))
-        let isAboutLeast = most.after.problem == nil && least.growth > most.growth
+        let isAboutLeast = most.after.problem == nil && least.after.exceeds(least.before) && least.growth > most.growth
         let isLonger = new?.outlasts(old) == true && most.after.hourly > .zero
         let raises =
             mayGrow
@@ -145,7 +145,7 @@ final class WorkloadChange: Sendable {
         guard before.hasAccelerators || after.hasAccelerators else { return nil }
         guard after.unknownGPUs == nil else { return "an unknown number of GPUs" }
         let old = before.unknownGPUs == nil && before.gpus != after.gpus ? "\(before.gpus) → " : ""
-        var gpus = "\(old)\(after.gpus) \(old.isEmpty && after.gpus == 1 ? "GPU" : "GPUs")"
+        var gpus = "\(old)\(after.gpus) \(after.gpus == 1 ? "GPU" : "GPUs")"
         if isAboutLeast { gpus = "at least \(gpus) of at most \(most.after.gpus)" }
         guard let pool = after.pool, after.gpusOnPool > 0 else { return gpus }
         let part = after.gpusOutside == 0 ? "" : ", \(after.gpusOnPool) of them"

@@ -128,7 +128,7 @@ struct WorkloadSurvey: Sendable {
                 return (policy.matches(kind) || (kind == .horizontalPodAutoscaler && scaled))
                     && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels))
             }
-            return other.owner.map(owners.contains) != true
+            return !owners.contains(other.owner, hasLabel: other.entry.labels.keys.contains)
                 && policy.covers(kind, labels: other.entry.labels, namespace: namespace, namespaceLabels: labels)
         }
     }

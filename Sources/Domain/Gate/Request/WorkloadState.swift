@@ -5,6 +5,8 @@ import KubeCore
 /// What the pods of a workload depend on besides its spec and labels.
 package struct WorkloadState: Sendable, Hashable {
     package var annotations: [String: String] = [:]
+    /// Nil if the change leaves them as they are, as every task does.
+    package var annotationsBefore: [String: String]?
     package var status: JSONValue?
     /// The kind of the object that controls it, and so restores what a change takes away.
     package var owner: TargetKind?

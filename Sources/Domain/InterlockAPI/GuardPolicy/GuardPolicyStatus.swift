@@ -23,7 +23,9 @@ public struct GuardPolicyStatus: SchemaObject {
             "gpusCommitted", \.gpusCommitted,
             "GPUs in these pools and in counted workloads, with the GPUs that admitted tasks reserve."),
         .optional("hourlyCommitted", \.hourlyCommitted, "Hourly cost of everything that the policy matches."),
-        .optional("budgetUsed", \.budgetUsed, "Percentage of budget.maxHourly that is in use, rounded down."),
+        .optional(
+            "budgetUsed", \.budgetUsed,
+            "Percentage of budget.maxHourly that is in use, rounded down. With another per than Policy, the highest."),
         .collection(
             "denials", \.denials,
             "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied.",

@@ -3,6 +3,7 @@ package struct WorkloadKind: SchemaObject {
     package var kind: TargetKind = .job
     package var version: String?
     package var creates: [TargetKind] = []
+    package var createdLabel: String?
     package var references: String?
     package var variables: [RuleVariable] = []
     package var replicas: String?
@@ -25,6 +26,10 @@ package struct WorkloadKind: SchemaObject {
             "creates", \.creates,
             "Kinds that own its pods on its behalf, such as ReplicaSet.apps. What they own is not counted a second time.",
             .maximumItems(16), .setItems),
+        .optional(
+            "createdLabel", \.createdLabel,
+            "Label that tells the objects which it creates through those kinds from others, such as pod-template-hash. creates needs it.",
+            .minimumLength(1), .maximumLength(317)),
         .optional(
             "references", \.references,
             "CEL expression for a list of maps with apiVersion, kind and name. The other expressions read these objects as references['Kind/name'].",

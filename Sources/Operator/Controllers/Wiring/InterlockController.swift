@@ -74,7 +74,10 @@ public final class InterlockController: Service {
         var context = ControllerContext(
             client: access, cluster: cluster, now: now, events: events, metrics: InterlockMetrics(factory: factory),
             logger: logger)
-        workloads = WorkloadWatcher(context: context, sources: sources, clock: clock)
+        // Like the other caches, it follows the cluster also while this process does not lead.
+        let reading = ControllerContext(
+            client: own, cluster: cluster, now: now, events: events, metrics: context.metrics, logger: logger)
+        workloads = WorkloadWatcher(context: reading, sources: sources, clock: clock)
         let acts = JournalQueue()
         if configuration.journal != nil { context.journal = acts }
         journal = configuration.journal.map { [context] settings in

@@ -47,6 +47,7 @@ package struct ManifestSet {
     package private(set) var findings: [Finding] = []
     /// Whether the user gave files only for their policies.
     private(set) var wasGivenPolicies = false
+    private var generatedNames: [String: Int] = [:]
     private var seen: [String: SourcePlace] = [:]
     /// The places in `subjects`, by title.
     private var subjectIndex: [String: Int] = [:]
@@ -113,6 +114,14 @@ package struct ManifestSet {
         if purpose == .subjects { object.value["status"] = nil }
         let given = object.value[path: "metadata", "namespace"]?.stringValue ?? ""
         let namespace = given.isEmpty ? defaultNamespace : given
+        if let prefix = object.value[path: "metadata", "generateName"]?.stringValue,
+            object.value[path: "metadata", "name"] == nil
+        {
+            // Numbered, so that each counts, and finds its counterpart in the base.
+            let key = "\(object.kind) \(namespace)/\(prefix)"
+            generatedNames[key, default: 0] += 1
+            object.value["metadata"]?["name"] = .string("\(prefix)\(generatedNames[key, default: 0])")
+        }
         // Files do not say which kinds have no namespace, but the names of those that workloads refer to do.
         others[object.kind.hasPrefix("Cluster") ? "" : namespace, default: []].append(object.value)
         if purpose == .subjects, !object.name.isEmpty { candidates.append((object, namespace)) }

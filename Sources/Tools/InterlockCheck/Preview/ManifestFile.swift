@@ -59,7 +59,11 @@ struct ManifestFile: Sendable {
             }
         case .namespace: break
         }
-        guard !object.name.isEmpty else { throw object.error(at: "metadata.name", "metadata.name: is required") }
+        guard
+            !object.name.isEmpty
+                || (object.value[path: "metadata", "generateName"] != nil
+                    && !object.apiVersion.hasPrefix(InterlockGroup.name))
+        else { throw object.error(at: "metadata.name", "metadata.name: is required") }
         if object.apiVersion.hasPrefix(InterlockGroup.name + "/"), Self.judged.contains(object.kind) {
             objects.append(object)
         } else {

@@ -23,6 +23,7 @@ struct WorkloadEstimateTests {
     func noSavingOnPaper() {
         let changes = World.autoscale(from: 2...40, to: 2...3) + [World.scale("search", from: 30, to: 60)]
         #expect(World().assess(changes).plan.cost?.hourlyDelta == Money(60))
+        #expect(World().assess(World.autoscale(from: 2...40, to: 2...3)).plan.cost?.hourlyDelta == Money(-74))
     }
 
     private static func onMachine(_ type: String, _ limits: JSONValue, cpus: Int? = 48) -> Assessment {
@@ -108,6 +109,13 @@ struct WorkloadEstimateTests {
         for less: JSONValue? in [["values": ["replicaCount": 1]], ["suspend": true], nil] {
             #expect(assess(less, limit).verdict.decision != .deny)
         }
+    }
+
+    @Test("another spelling of a quantity is no change of a manifest")
+    func quantities() {
+        let stored: JSONValue = ["limits": ["nvidia.com/gpu": "8", "cpu": "500m"]]
+        #expect(stored.applying(["limits": ["nvidia.com/gpu": 8, "cpu": 0.5]]) == stored)
+        #expect(stored.applying(["limits": ["cpu": 1]])[path: "limits", "cpu"] == 1)
     }
 
     @Test("a suspended workload in a queue of Kueue still counts")

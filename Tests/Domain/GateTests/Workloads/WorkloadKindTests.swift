@@ -85,6 +85,7 @@ struct WorkloadKindTests {
         for after in [nil] + [suspended].compactMap(\.self) {
             let stopped = sample.world.assess(sample.change(from: sample.spec, to: after))
             #expect(stopped.plan.changes.first?.gpusAfter == 0)
+            #expect(stopped.plan.cost?.hourlyDelta == .zero - hourly)
             #expect(stopped.verdict.decision != .deny)
         }
     }

@@ -155,14 +155,17 @@ struct WorkloadTotalTests {
 
     @Test("what a counted owner has made counts once, and what another owner has made counts, too")
     func owned() {
-        func decision(owner: TargetKind) -> Decision {
+        func decision(owner: TargetKind, labels: [String: String] = [:]) -> Decision {
             var world = World(maxGPUs: 10)
             var made = World.scale("made", from: 4, to: 4)
-            made.state.owner = owner
+            (made.state.owner, made.labels) = (owner, labels)
             world.add(existing: made)
             return world.assess(World.scale(from: 1, to: 2)).verdict.decision
         }
         #expect(decision(owner: World.cluster) == .allow)
+        let replicaSet = TargetKind(group: "apps", name: "ReplicaSet")
+        #expect(decision(owner: replicaSet, labels: ["pod-template-hash": "a"]) == .allow)
+        #expect(decision(owner: replicaSet) == .deny)
         #expect(decision(owner: TargetKind(group: "example.com", name: "Model")) == .deny)
     }
 
@@ -184,6 +187,10 @@ struct WorkloadTotalTests {
         #expect(decision(["shop": "a", "lab": "b"]) == .allow)
         #expect(decision(["lab": "b"]) == .allow)
         #expect(decision([:]) == .deny)
+        world.add(existing: World.scale(from: 1, to: 1))
+        let context = world.context
+        let policy = context.policies.policies[0].withTeams(of: ["shop": ["team": "a"], "lab": ["team": "b"]])
+        #expect(policy.totals(in: context.commitments, prices: context.prices)?.hourlyOfLargestScope == Money(8))
     }
 
     @Test("a budget for each agent counts what the agent has raised, and a day has to hold it")

@@ -2,6 +2,7 @@
 
 - kind: Deployment.apps
   version: v1
+  createdLabel: pod-template-hash
   creates: [ReplicaSet.apps]
   replicas: object.spec.?replicas.orValue(1)
   podSets:
@@ -108,7 +109,6 @@
 
 - kind: CronJob.batch
   version: v1
-  creates: [Job.batch]
   variables:
   - {name: job, expression: "object.spec.?jobTemplate.?spec.orValue({})"}
   podSets:
@@ -122,6 +122,7 @@
 
 - kind: Rollout.argoproj.io
   version: v1alpha1
+  createdLabel: rollouts-pod-template-hash
   creates: [ReplicaSet.apps]
   references: "has(object.spec.workloadRef) ? [object.spec.workloadRef] : []"
   replicas: object.spec.?replicas.orValue(1)

@@ -58,6 +58,7 @@
 
 - kind: RayJob.ray.io
   version: v1
+  createdLabel: ray.io/cluster
   creates: [RayCluster.ray.io, Job.batch]
   variables:
   # A cluster that clusterSelector names is a workload of its own, and is counted there.
@@ -131,6 +132,7 @@
 
 - kind: RayService.ray.io
   version: v1
+  createdLabel: ray.io/cluster
   creates: [RayCluster.ray.io]
   variables:
   - {name: cluster, expression: object.spec.rayClusterConfig}
@@ -185,6 +187,7 @@
 # KServe v0.20.0.
 - kind: InferenceService.serving.kserve.io
   version: v1beta1
+  createdLabel: serving.kserve.io/inferenceservice
   creates:
   - Deployment.apps
   - ReplicaSet.apps
@@ -348,6 +351,7 @@
 # KServe v0.20.0. The presets that it installs ask for no GPUs and select no nodes.
 - kind: LLMInferenceService.serving.kserve.io
   version: v1alpha2
+  createdLabel: app.kubernetes.io/part-of
   creates: [Deployment.apps, ReplicaSet.apps, LeaderWorkerSet.leaderworkerset.x-k8s.io, StatefulSet.apps, Pod]
   # A config of the namespace that has the name of a preset replaces the preset.
   references: >-
@@ -429,6 +433,7 @@
 # LeaderWorkerSet v0.10.0. A leader pod owns the StatefulSet of its workers.
 - kind: LeaderWorkerSet.leaderworkerset.x-k8s.io
   version: v1
+  createdLabel: leaderworkerset.sigs.k8s.io/name
   creates: [StatefulSet.apps, Pod]
   variables:
   - {name: group, expression: object.spec.leaderWorkerTemplate}
@@ -454,6 +459,7 @@
 # JobSet v0.12.0. Jobs that wait for each other are counted as if they ran together.
 - kind: JobSet.jobset.x-k8s.io
   version: v1alpha2
+  createdLabel: jobset.sigs.k8s.io/jobset-name
   creates: [Job.batch]
   variables:
   - name: holds
@@ -478,6 +484,7 @@
 # Kubeflow Trainer v2.3.0, and the fields for overrides that v2.0 and v2.1 have instead of runtimePatches.
 - kind: TrainJob.trainer.kubeflow.org
   version: v1alpha1
+  createdLabel: jobset.sigs.k8s.io/jobset-name
   creates: [JobSet.jobset.x-k8s.io, Job.batch]
   references: >-
     [object.spec.runtimeRef.?kind.orValue('ClusterTrainingRuntime')]
@@ -579,6 +586,7 @@
 # Kubeflow v1.10.0.
 - kind: Notebook.kubeflow.org
   version: v1
+  createdLabel: notebook-name
   creates: [StatefulSet.apps]
   podSets:
   - {name: notebook, pod: object.spec.template.spec}
@@ -590,6 +598,7 @@
 # NVIDIA NIM Operator v3.1.2.
 - kind: NIMService.apps.nvidia.com
   version: v1alpha1
+  createdLabel: app.kubernetes.io/part-of
   creates:
   - Deployment.apps
   - ReplicaSet.apps

@@ -16,7 +16,7 @@ enum ImpactTable {
 
     /// The lines that apply.
     static func ratings(of change: DecodedChange) -> [Rating] {
-        guard change.hasChanges || change.workload?.raises == true else { return [] }
+        guard change.hasChanges else { return [] }
         let isDeletion = change.change.operation == .delete
         if !change.unlisted.isEmpty { return [(.high, .unlisted)] }
         switch change.content {

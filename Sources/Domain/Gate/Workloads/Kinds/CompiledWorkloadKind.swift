@@ -63,6 +63,10 @@ package final class CompiledWorkloadKind: Sendable {
         if definition.version == nil, !definition.podSets.isEmpty {
             compiler.report("version", "is required with podSets, so that existing objects can be counted")
         }
+        if definition.createdLabel == nil, !definition.creates.isEmpty {
+            compiler.report(
+                "createdLabel", "is required with creates, so that other objects of those kinds still count")
+        }
         if definition.kind.isOwn { compiler.report("kind", "\(definition.kind.name) is one of Interlock's own kinds") }
         environment = compiler.environment
         problems = compiler.problems

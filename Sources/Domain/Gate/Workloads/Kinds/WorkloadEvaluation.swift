@@ -127,23 +127,3 @@ struct WorkloadEvaluation {
         Failure(message: "\(field) of its definition gives no \(type)")
     }
 }
-
-extension JSONValue {
-    /// This value with a partial one, as a server-side apply merges a pod template: lists of named items by their names.
-    package func applying(_ change: JSONValue) -> JSONValue {
-        if let members = change.objectValue, var object = objectValue {
-            for (key, value) in members { object[key] = (object[key] ?? .null).applying(value) }
-            return .object(object)
-        }
-        guard let items = change.arrayValue, var list = arrayValue, (items + list).allSatisfy({ $0["name"] != nil })
-        else { return change }
-        for item in items {
-            if let index = list.firstIndex(where: { $0["name"] == item["name"] }) {
-                list[index] = list[index].applying(item)
-            } else {
-                list.append(item)
-            }
-        }
-        return .array(list)
-    }
-}

@@ -10,10 +10,16 @@ extension WorkloadKinds {
     /// The pods of a change's target before the change, and after it. Nil where there is no object, or its kind runs no pods.
     package func shapes(of change: TargetChange) -> (before: WorkloadShape?, after: WorkloadShape?) {
         guard mayRunPods(change.kind) else { return (nil, nil) }
-        let before = change.before.map { shape(of: change, spec: $0, mayHaveFinished: true) }
+        var old = change
+        old.state.annotations = change.state.annotationsBefore ?? change.state.annotations
+        let before = change.before.map { shape(of: old, spec: $0, mayHaveFinished: true) }
         guard change.operation != .delete, let spec = change.after else { return (before, nil) }
         // Some operators run a finished workload again when its spec changes.
-        return (before, spec == change.before ? before : shape(of: change, spec: spec, mayHaveFinished: false))
+        return (
+            before,
+            spec == change.before && old.state.annotations == change.state.annotations
+                ? before : shape(of: change, spec: spec, mayHaveFinished: false)
+        )
     }
 
     /// The objects that the pods of a change's target depend on.

@@ -52,11 +52,6 @@ package struct WorkloadKinds: Sendable {
         return definition.problems.first.map { "its definition in policy \(policies.first ?? "") has an error: \($0)" }
     }
 
-    /// The kinds whose objects count together with everything that they own.
-    package func owners(among kinds: [TargetKind]) -> Set<TargetKind> {
-        Set(kinds.filter { self[$0]?.listedVersion != nil }.flatMap { [$0] + (self[$0]?.definition.creates ?? []) })
-    }
-
     // MARK: Built-in definitions
 
     private static let compiled: Mutex<[TargetKind: CompiledWorkloadKind]> = Mutex([:])

@@ -44,7 +44,7 @@ struct PolicyReconciler: Reconciler {
         status.gpusCommitted = totals?.gpus
         status.hourlyCommitted = totals?.hourlyAdmitted
         status.denials = denials.merged(into: policy.status.denials, of: policy.metadata.name)
-        let alert = BudgetAlert(policy.spec.budget, committed: totals?.hourlyAdmitted)
+        let alert = BudgetAlert(policy.spec.budget, committed: totals?.hourlyOfLargestScope ?? totals?.hourlyAdmitted)
         status.budgetUsed = alert.used
         PolicyConditions.condition(
             of: compiled, matchedNamespaces: matched, currency: prices.currency,

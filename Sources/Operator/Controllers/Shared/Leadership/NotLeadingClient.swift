@@ -14,6 +14,8 @@ struct NotLeadingClient: ClusterClient {
 
     func metadata(of kind: ResourceKind) async throws -> [JSONValue] { throw notLeading }
 
+    func resourceKind(_ kind: String, apiVersion: String) async throws -> ResourceKind? { throw notLeading }
+
     func create(_ kind: ResourceKind, in namespace: String, _ object: JSONValue) async throws -> JSONValue {
         throw notLeading
     }

@@ -31,6 +31,7 @@ extension CheckJudge {
         if let base, set.isComplete {
             let kept = Set(manifests.map(\.title))
             manifests += WorkloadManifest.all(in: base.set, under: policies).filter { !kept.contains($0.title) }
+                .map { WorkloadManifest(namespace: $0.namespace, target: $0.target, object: $0.object) }
         }
         var requests: [(manifest: WorkloadManifest, changes: [TargetChange])] = []
         var sides: [String: NamespaceSides] = [:]
@@ -45,7 +46,9 @@ extension CheckJudge {
             sides[manifest.namespace] = side
             checkedWorkloads.formUnion(side.titles(of: manifest))
             let changes = side.changes(of: manifest, policies.workloadKinds)
-            if changes.isEmpty || changes.contains(where: \.changesWorkload) {
+            if changes.isEmpty || !manifest.duplicates.isEmpty
+                || changes.contains(where: { $0.changesWorkload(policies.workloadKinds) })
+            {
                 requests.append((manifest, changes))
             } else {
                 unchanged += 1
@@ -80,6 +83,14 @@ extension CheckJudge {
                     ?? changes.dropFirst().first?.after?["replicas"]?.integerValue.map { Int(clamping: $0) }
                 count(result, in: manifest.namespace)
             }
+        }
+        for other in manifest.duplicates {
+            checked.findings.append(
+                Finding(
+                    level: .invalid, rule: "manifest/duplicate",
+                    message: "\(checked.title) is defined twice, first at \(manifest.object.place.description)",
+                    place: other,
+                    subject: checked.title))
         }
         conclude(&checked) { _ in manifest.object.place(of: "spec") }
         return checked

@@ -41,8 +41,8 @@ struct NamespaceSides {
         let scalers = earlier.autoscalers(of: direct) + files.autoscalers(of: direct)
         guard let scaler = scalers.last.map(NamespaceObjects.target(of:)) else { return [direct] }
         let (old, new) = (earlier.scaled(direct, kinds), (base == nil ? known : files).scaled(direct, kinds))
-        let keepsMaximum = old.mostReplicas == new.mostReplicas
-        direct.mostReplicas = keepsMaximum ? old.mostReplicas : nil
+        let keepsMaximum = old.mostReplicas == new.mostReplicas || before == nil
+        direct.mostReplicas = keepsMaximum ? new.mostReplicas : nil
         direct.state.minReplicasBefore = old.state.minReplicasBefore
         direct.state.minReplicasAfter = new.state.minReplicasAfter
         return [direct]
@@ -56,11 +56,16 @@ extension TargetChange {
         self.init(unchanged: after ?? before ?? [:])
         (name, kind, target) = ("spec", manifest.target.kind, manifest.target.name)
         (self.before, self.after) = (before.map { $0["spec"] ?? [:] }, after.map { $0["spec"] ?? [:] })
+        state.annotationsBefore = before.map { WorkloadState(of: $0).annotations }
         targetUID = before.map { _ in "given" }
         operation = after == nil ? .delete : kind == .job && before == nil ? .run : .apply
     }
 
-    var changesWorkload: Bool { before != after || state.minReplicasBefore != state.minReplicasAfter }
+    func changesWorkload(_ kinds: WorkloadKinds) -> Bool {
+        guard before == after, state.minReplicasBefore == state.minReplicasAfter else { return true }
+        let shapes = kinds.shapes(of: self)
+        return shapes.before != shapes.after
+    }
 
     /// The change of this workload that an autoscaler's new maximum stands for.
     fileprivate func scaling(from old: Int?, to new: Int?, through scaler: ChangeTarget) -> TargetChange {

@@ -10,6 +10,8 @@ struct WorkloadManifest {
     let target: ChangeTarget
     /// Where a finding points: at the workload, or at its autoscaler if the files have only that.
     let object: ManifestObject
+    /// Where the files define it again. Which definition is applied last is not known.
+    var duplicates: [SourcePlace] = []
 
     var title: String { "\(target.kind.rawValue) \(namespace)/\(target.name)" }
 
@@ -38,9 +40,14 @@ struct WorkloadManifest {
                 WorkloadManifest(namespace: scaler.namespace, target: $0.target, object: scaler.object)
             }
         }
+        let places = Dictionary(grouping: own, by: \.title).mapValues { $0.map(\.object.place) }
         return (own + scaled).filter {
             named.contains($0.target.kind) && policies.workloadKinds.mayRunPods($0.target.kind)
                 && seen.insert($0.title).inserted
+        }.map { manifest in
+            var manifest = manifest
+            manifest.duplicates = Array((places[manifest.title] ?? []).dropFirst())
+            return manifest
         }
     }
 

@@ -15,6 +15,37 @@ import Testing
 /// Two controllers that share three shards, on an API server that logs all requests.
 @Suite("Sharded controllers", .serialized, .timeLimit(.minutes(15)))
 struct ShardedControllersTests {
+    @Test("with leader election, a policy counts the workloads that somebody else has created")
+    func countsWorkloads() async throws {
+        try await ShardedStage.open { stage in
+            try await stage.setUp(maxGPUs: 1_000)
+            let policy = GuardPolicy.make("serving") {
+                $0.match.kinds = [TargetKind(group: "apps", name: "Deployment")]
+                $0.bounds = PolicyBounds()
+                $0.bounds?.maxGPUs = 10
+            }
+            try await stage.cluster.apply(policy)
+            let labels: JSONValue = ["app": "chat"]
+            let pod: JSONValue = [
+                "containers": [["name": "m", "image": "m:1", "resources": ["limits": ["nvidia.com/gpu": 2]]]]
+            ]
+            _ = try await stage.cluster.access.create(
+                ObjectScenario.deployment, in: stage.namespaces[0],
+                [
+                    "apiVersion": "apps/v1", "kind": "Deployment", "metadata": ["name": "chat"],
+                    "spec": [
+                        "replicas": 3, "selector": ["matchLabels": labels],
+                        "template": ["metadata": ["labels": labels], "spec": pod],
+                    ],
+                ])
+            let controller = try stage.start("a")
+            try await stage.cluster.expect(GuardPolicy.self, policy.key, to: "count the Deployment") {
+                $0.status.gpusCommitted == 6
+            }
+            await controller.stop()
+        }
+    }
+
     @Test(
         "tasks of all shards end, each shard's leader writes it, and a bound over all shards is never exceeded")
     func sharesOut() async throws {

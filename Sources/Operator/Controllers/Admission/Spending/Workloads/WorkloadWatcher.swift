@@ -203,7 +203,10 @@ struct WorkloadWatcher: Sendable {
         }
         // Most pods end here, before they are decoded.
         let owner = WorkloadState.owner(in: packed["metadata"]?["ownerReferences"]?.value)
-        guard owner.map(kind.countedOwners.contains) != true, packed.string(at: "metadata", "deletionTimestamp") == nil
+        let countsThroughOwner = kind.countedOwners.allSatisfy { owners in
+            owners.contains(owner) { packed.string(at: "metadata", "labels", $0) != nil }
+        }
+        guard !countsThroughOwner, packed.string(at: "metadata", "deletionTimestamp") == nil
         else {
             return nil
         }
@@ -238,7 +241,7 @@ private struct CountedKind: Sendable, Hashable {
     let apiVersion: String
     let definition: WorkloadKind?
     let problem: String?
-    let countedOwners: Set<TargetKind>
+    let countedOwners: Set<CountedOwners>
     let labels: Set<String>
 
     static func all(of policies: PolicySet) -> Set<CountedKind> {
@@ -249,7 +252,7 @@ private struct CountedKind: Sendable, Hashable {
                     kind: kind,
                     apiVersion: kinds[kind]?.listedVersion ?? ResourceKind.horizontalPodAutoscaler.apiVersion,
                     definition: kinds[kind]?.definition, problem: kinds.problem(with: kind),
-                    countedOwners: policies.ownersCounting(for: kind), labels: policies.selectedLabels)
+                    countedOwners: policies.countedOwners(of: kind), labels: policies.selectedLabels)
             })
     }
 }
