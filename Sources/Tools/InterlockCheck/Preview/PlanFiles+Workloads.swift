@@ -3,7 +3,6 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
-import KubeRuntime
 import Previews
 
 extension PlanFiles {
@@ -13,13 +12,13 @@ extension PlanFiles {
     ///
     /// - Parameter onNote: is called with what was skipped, and with what the verdicts may miss.
     package func workloadPreviews(
-        in session: ClusterSession, for requester: PlanPreviewer.Requester, onNote: (String) -> Void
+        in session: ClusterSession, for requester: PlanPreviewer.Requester, at now: Timestamp, onNote: (String) -> Void
     ) async throws -> [PlanPreview] {
         guard !others.isEmpty else { return [] }
         var set = ManifestSet(defaultNamespace: session.namespace)
         for object in others { set.addOther(object, for: .subjects) }
         let live = try await LiveSide.read(session, for: set)
-        var settings = CheckSettings(now: .systemNow())
+        var settings = CheckSettings(now: now)
         (settings.namespace, settings.explains) = (session.namespace, true)
         switch requester {
         case .caller(let user): settings.requester = user
@@ -38,12 +37,12 @@ extension PlanFiles {
             let kinds = Set(objects.map(\.kind)).sorted().joined(separator: ", ")
             onNote("\(source): note: skipped, because no policy names these kinds for their namespace: \(kinds)")
         }
-        return changes.map(PlanPreview.init)
+        return changes.map { PlanPreview($0, at: now) }
     }
 }
 
 extension PlanPreview {
-    fileprivate init(_ checked: CheckedChange) {
+    fileprivate init(_ checked: CheckedChange, at now: Timestamp) {
         let messages = checked.findings.filter { $0.level == .denied || $0.level == .invalid }.map(\.message)
         let approvers = checked.verdict.rules.filter { $0.decision == .requireApproval }.map(\.message)
         let answer: Answer =
@@ -57,6 +56,6 @@ extension PlanPreview {
             kind: ResourceKind(group: target?.kind.group ?? "", version: "", kind: checked.kind, plural: ""),
             key: ObjectKey(namespace: checked.namespace, name: checked.name), answer: answer)
         (plan, verdict, approvals) = (checked.plan, checked.verdict, checked.approvals)
-        (advisories, changes, plannedAt) = (checked.advisories, checked.request?.changes ?? [], .systemNow())
+        (advisories, changes, plannedAt) = (checked.advisories, checked.request?.changes ?? [], now)
     }
 }

@@ -131,7 +131,8 @@ extension LedgerWorld {
         let context = context()
         let pools = Self.keys.compactMap { context.commitments.entry($0) }
         let scopes =
-            pools.flatMap { $0.cost.amounts.scopes(budget.per, Teams()) } + ledgers.flatMap { $0.status.scopes(budget.per) }
+            pools.flatMap { $0.cost.amounts.scopes(budget.per, Teams()) }
+            + ledgers.flatMap { $0.status.scopes(budget.per) }
         return Set(scopes).filter(\.hasOwner).flatMap { scope in
             let total = PolicyTotal(
                 of: policy, .cost, for: scope, input: GateInput(Fixture.request([]), in: context))

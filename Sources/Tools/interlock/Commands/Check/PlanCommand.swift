@@ -81,7 +81,7 @@ struct PlanCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             let requester: PlanPreviewer.Requester =
                 if let user { .other(user, groups: groups) } else { .caller(try await session.caller().user) }
-            var previews = try await input.workloadPreviews(in: session, for: requester) {
+            var previews = try await input.workloadPreviews(in: session, for: requester, at: .systemNow()) {
                 messages.line(printable($0))
             }
             if !input.objects.isEmpty {
