@@ -22,6 +22,8 @@ final class WorkloadCache: Sendable {
         private(set) var names: [Summary: Set<String>] = [:]
         /// Why objects cannot be read, by namespace; an empty name stands for all.
         var problems: [String: String] = [:]
+        /// Whether the whole cluster could not be listed.
+        var isOfSingleNamespaces: Bool = false
 
         /// - Returns: whether anything changed.
         @discardableResult
@@ -59,7 +61,6 @@ final class WorkloadCache: Sendable {
         update { state in
             guard state.wanted != kinds else { return false }
             state.wanted = kinds
-            state.listings = state.listings.filter { kinds.contains($0.key) }
             return true
         }
     }
@@ -125,7 +126,7 @@ final class WorkloadCache: Sendable {
                 max(range.lowerBound, other.lowerBound)...max(range.upperBound, other.upperBound)
         }
         var all: [ExistingWorkloads] = []
-        for kind in state.wanted {
+        for kind in state.wanted.union(state.listings.keys) {
             let problems = state.listings[kind]?.problems ?? ["": "they have not been read yet"]
             all += problems.map { ExistingWorkloads(unread: kind, in: $0.key, because: $0.value) }
             for case (.workload(var group), let names) in state.listings[kind]?.names ?? [:] {

@@ -126,6 +126,20 @@ struct WorkloadScenarioTests {
         }
     }
 
+    @Test("existing workloads still count after their policy is deleted and created again")
+    func recreatedPolicy() async throws {
+        try await ObjectScenario.run { objects in
+            try await Self.add("untouched", replicas: 3, to: objects)
+            for _ in 0..<3 {
+                try await objects.scenario.delete(GuardPolicy.self, ObjectKey(name: "guard"))
+                try await Self.limit(gpus: 100, objects)
+                _ = try await objects.cluster.expect(GuardPolicy.self, ObjectKey(name: "guard"), to: "count it") {
+                    $0.status.gpusCommitted == 16 + 6
+                }
+            }
+        }
+    }
+
     @Test("small Jobs of one agent add up, also across a restart")
     func smallJobs() async throws {
         try await Scenario.withCluster { scenario in

@@ -26,10 +26,23 @@ struct WorkloadWatcher: Sendable {
         let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         context.cluster.policies.onChange { if $0.changesSpec { continuation.yield() } }
         await cancelWhenGracefulShutdown {
+            // Otherwise a list of single namespaces would miss some.
+            guard await context.cluster.namespaces.waitUntilSynced() else { return }
             var running: [CountedKind: Task<Void, Never>] = [:]
+            var reminder: Task<Void, any Error>?
             for await _ in changes {
                 let wanted = CountedKind.all(of: context.cluster.policySetNow)
+                let isSettling = context.cluster.settlingPolicies(at: context.now()) != nil
                 for (kind, task) in running where !wanted.contains(kind) {
+                    // A deleted policy still counts its workloads until it has settled.
+                    if isSettling, !wanted.contains(where: { $0.kind == kind.kind }) {
+                        reminder?.cancel()
+                        reminder = Task {
+                            try await clock.sleep(for: Self.interval)
+                            continuation.yield()
+                        }
+                        continue
+                    }
                     task.cancel()
                     await task.value
                     running[kind] = nil
@@ -37,6 +50,7 @@ struct WorkloadWatcher: Sendable {
                 }
                 for kind in wanted where running[kind] == nil { running[kind] = Task { await follow(kind) } }
             }
+            reminder?.cancel()
             for task in running.values { task.cancel() }
             for task in running.values { await task.value }
         }
@@ -51,8 +65,10 @@ struct WorkloadWatcher: Sendable {
         for kind in CountedKind.all(of: context.cluster.policySetNow) {
             let matched = namespaces(of: kind)
             let tried = matched.filter { namespace == nil || $0 == namespace }
-            var (listing, version) = try await list(kind, WorkloadReader.Memory(), orIn: tried)
-            if !listing.problems.isEmpty || (version == nil && tried != matched) { incomplete.append(kind.kind) }
+            var (listing, _) = try await list(kind, WorkloadReader.Memory(), orIn: tried)
+            if !listing.problems.isEmpty || (listing.isOfSingleNamespaces && tried != matched) {
+                incomplete.append(kind.kind)
+            }
             listing.problems = [:]
             cache.replace(kind.kind, by: listing)
         }
@@ -60,22 +76,22 @@ struct WorkloadWatcher: Sendable {
     }
 
     private func follow(_ kind: CountedKind) async {
-        var delay = Duration.seconds(1)
+        var backoff = Duration.seconds(1)
         while !Task.isCancelled {
-            var isListed = false
+            let start = context.now()
+            var (isListed, delay) = (false, Self.interval)
             do {
                 let memory = WorkloadReader.Memory()
                 let (listing, version) = try await list(kind, memory, orIn: namespaces(of: kind))
                 cache.replace(kind.kind, by: listing)
-                (isListed, delay) = (true, Self.interval)
+                isListed = true
                 if let version { try await watch(kind, since: version, memory) }
-            } catch  where isListed && Self.isForbidden(error) {
-                // The role allows lists only.
             } catch {
                 if Task.isCancelled { return }
-                // A watch ends like this whenever the API server restarts, and the next list usually works.
-                delay = isListed ? .seconds(1) : min(delay * 2, Self.interval)
                 if !isListed { report(error, of: kind) }
+                // A watch ends like this when the API server restarts, or if the role allows only lists.
+                backoff = context.now() - start > Self.interval * 10 ? .seconds(1) : min(backoff * 2, Self.interval)
+                delay = backoff
             }
             do { try await clock.sleep(for: delay) } catch { return }
         }
@@ -119,6 +135,7 @@ struct WorkloadWatcher: Sendable {
             let version = try await add("")
             return (listing, (resource, version))
         } catch  where Self.isForbidden(error) {
+            listing.isOfSingleNamespaces = true
             for namespace in namespaces() {
                 do { _ = try await add(namespace) } catch  where Self.isForbidden(error) {
                     listing.problems[namespace] =

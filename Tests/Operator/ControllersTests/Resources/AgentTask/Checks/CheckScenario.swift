@@ -82,7 +82,10 @@ struct CheckScenario: Sendable {
         var soon = cluster
         soon.patience = .seconds(1)
         do {
-            try await soon.expect(AgentTask.self, key, to: "go on") { $0.metadata.resourceVersion != before }
+            try await soon.expect(AgentTask.self, key, to: "go on") {
+                // A task that has ended before the clock moved has nothing left to do.
+                $0.metadata.resourceVersion != before || $0.status.phase == .rolledBack
+            }
         } catch is UnmetExpectation {
             let woken = try await cluster.edit(
                 AgentTask.self, key, ["metadata": ["labels": ["clock": .string("\(clock.time)".filter(\.isNumber))]]])
