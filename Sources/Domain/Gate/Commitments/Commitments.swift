@@ -27,7 +27,7 @@ public struct Commitments: Sendable {
     /// The workloads to which tasks have added GPUs. They are few, and are added up for each request.
     public var workloads: [CountedWorkload] = []
     /// The workloads of the kinds that policies name, whoever created them.
-    package var existing: [ExistingWorkloads] = []
+    package var existing: WorkloadInventory = .empty
     /// The recent increases that nobody approved.
     package var increases: [RecentIncrease] = []
     /// Of the namespaces of these workloads. A policy that selects namespaces matches those that are missing.

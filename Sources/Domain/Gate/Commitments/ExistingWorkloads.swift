@@ -91,12 +91,13 @@ extension Commitments {
     /// For checks of files: lets a workload count as `group`, and no longer in any other way.
     package mutating func replace(_ workload: TargetChange, in namespace: String, by group: ExistingWorkloads?) {
         workloads.removeAll { $0.namespace == namespace && $0.kind == workload.kind && $0.name == workload.target }
-        for index in existing.indices.reversed()
-        where existing[index].namespace == namespace && existing[index].kind == workload.kind {
-            if existing[index].names.remove(workload.target) != nil, existing[index].names.isEmpty {
-                existing.remove(at: index)
+        var groups = existing.groups
+        for index in groups.indices.reversed()
+        where groups[index].namespace == namespace && groups[index].kind == workload.kind {
+            if groups[index].names.remove(workload.target) != nil, groups[index].names.isEmpty {
+                groups.remove(at: index)
             }
         }
-        existing += [group].compactMap(\.self)
+        existing = WorkloadInventory(groups + [group].compactMap(\.self))
     }
 }

@@ -35,7 +35,7 @@ struct WorkloadSurvey: Sendable {
         let counted = groups.map { places in
             listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
         }
-        add(listed, and: context.commitments.existing, besides: known, in: context)
+        add(listed, and: context.commitments.existing.sections, besides: known, in: context)
         for (places, counted) in zip(groups, counted) {
             let change = WorkloadChange(
                 places.map { request.changes[$0] }, counted: counted, of: request, pools, in: context)
@@ -48,7 +48,7 @@ struct WorkloadSurvey: Sendable {
     init(for policy: CompiledPolicy, in context: GateContext) {
         let listed = context.commitments.workloads.filter { $0.endedAt == nil }
         pools = PoolRoom(context.commitments)
-        let existing = context.commitments.existing.filter {
+        let existing = context.commitments.existing.sections.filter {
             $0.namespace.isEmpty
                 || policy.covers(namespace: $0.namespace, labels: context.commitments.namespaceLabels[$0.namespace])
         }
@@ -82,7 +82,7 @@ struct WorkloadSurvey: Sendable {
     ///   - listed: the entries of the ledger.
     ///   - known: the workloads that count in another way.
     private mutating func add(
-        _ listed: [CountedWorkload], and existing: [ExistingWorkloads], besides known: [CountedWorkload],
+        _ listed: [CountedWorkload], and existing: [WorkloadInventory.Section], besides known: [CountedWorkload],
         in context: GateContext
     ) {
         for entry in listed { pools.take(entry.gpusOnPool ?? 0, of: entry.pool) }
@@ -90,27 +90,61 @@ struct WorkloadSurvey: Sendable {
         guard !existing.isEmpty else { return }
         let byNamespace = Dictionary(grouping: known, by: \.namespace)
         let kinds = context.policies.countedKinds
-        for group in existing {
-            let labels = ownLabels[group.namespace] ?? context.commitments.namespaceLabels[group.namespace]
-            let isNamed = kinds[group.kind]?.contains {
-                group.namespace.isEmpty || $0.covers(namespace: group.namespace, labels: labels)
+        for section in existing {
+            let labels = ownLabels[section.namespace] ?? context.commitments.namespaceLabels[section.namespace]
+            let isNamed = kinds[section.kind]?.contains {
+                section.namespace.isEmpty || $0.covers(namespace: section.namespace, labels: labels)
             }
-            let twice = Set((byNamespace[group.namespace] ?? []).filter { $0.kind == group.kind }.map(\.name))
-                .filter(group.names.contains)
-            guard isNamed == true, group.names.isEmpty || group.names.count > twice.count else { continue }
+            guard isNamed == true else { continue }
+            let names = Set((byNamespace[section.namespace] ?? []).filter { $0.kind == section.kind }.map(\.name))
+            let found =
+                names.isEmpty
+                ? section.sizes(at: context.prices) { sizes(of: section, besides: [], in: context) }
+                : sizes(of: section, besides: names, in: context)
+            others += found
+        }
+    }
+
+    /// Workloads that no policy can tell apart become one entry.
+    private mutating func sizes(
+        of section: WorkloadInventory.Section, besides names: Set<String>, in context: GateContext
+    )
+        -> [Other]
+    {
+        var found: [(entry: CountedWorkload, owner: TargetKind?, isUnread: Bool)] = []
+        var places: [Likeness: Int] = [:]
+        for group in section.groups {
+            let twice = names.filter(group.names.contains)
+            guard group.names.isEmpty || group.names.count > twice.count else { continue }
             let size = WorkloadSize(
                 of: group.shape, copies: group.names.count - twice.count, in: group.namespace, pools,
                 prices: context.prices)
             guard size.isUnbound else { continue }
+            pools.take(size)
+            if size.problem == nil {
+                let likeness = Likeness(labels: group.labels, owner: group.owner, deadline: group.shape.deadline)
+                if let place = places[likeness] {
+                    found[place].entry.gpus += size.gpusOutside
+                    found[place].entry.hourly = found[place].entry.hourly + size.hourly
+                    continue
+                }
+                places[likeness] = found.count
+            }
             var entry = CountedWorkload()
             (entry.namespace, entry.kind, entry.labels) = (group.namespace, group.kind, group.labels)
             // Only a message needs the name.
             if size.problem != nil { entry.name = group.names.subtracting(twice).min() ?? "" }
             entry.until = group.shape.deadline.map { context.now + $0.duration }
             entry.set(size)
-            pools.take(size)
-            others.append(Other(entry, owner: group.owner, isUnread: group.names.isEmpty))
+            found.append((entry, group.owner, group.names.isEmpty))
         }
+        return found.map { Other($0.entry, owner: $0.owner, isUnread: $0.isUnread) }
+    }
+
+    private struct Likeness: Hashable {
+        let labels: [String: String]
+        let owner: TargetKind?
+        let deadline: DurationString?
     }
 
     /// The other workloads that count to a policy. An object whose owner counts is left out.

@@ -146,6 +146,19 @@ struct WorkloadTotalTests {
         #expect(totals?.unknownWorkloads.map { $0.hasPrefix("Deployment shop/camera: example.com/camera") } == [true])
     }
 
+    @Test("the sizes of existing workloads follow the prices")
+    func repriced() {
+        var world = World(maxGPUs: 100)
+        world.add(existing: World.scale("a", from: 1, to: 1), World.scale("b", from: 2, to: 2))
+        let context = world.context
+        func hourly(_ books: [PriceBook]) -> Money? {
+            context.policies.policies[0].totals(
+                in: context.commitments, prices: PriceTable(books: books, at: world.now))?.hourlyAdmitted
+        }
+        #expect(hourly(world.books) == Money(6))
+        #expect(hourly([Fixture.book("new", [Fixture.price(gpuClass: "nvidia-l4-24gb", 2)])]) == Money(12))
+    }
+
     @Test("objects that cannot be listed are not taken for none", arguments: [World.deployment, World.autoscaler])
     func unread(kind: TargetKind) {
         var world = World(maxGPUs: 100)

@@ -69,7 +69,7 @@ struct WorkloadWorld {
     var context: GateContext {
         var commitments = Commitments(pools: pools)
         (commitments.workloads, commitments.increases) = (list.entries, list.increases)
-        commitments.existing = existing
+        commitments.existing = WorkloadInventory(existing)
         return GateContext(
             policies: PolicySet([policy]), prices: PriceTable(books: books, at: now), commitments: commitments, now: now
         )

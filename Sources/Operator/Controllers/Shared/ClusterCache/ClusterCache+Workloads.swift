@@ -19,7 +19,7 @@ extension ClusterCache {
             (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
         }
         commitments.existing = workloads.existing
-        for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.map(\.namespace)) {
+        for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.namespaces) {
             commitments.namespaceLabels[namespace] = labels(ofNamespace: namespace)
         }
         return commitments

@@ -46,7 +46,7 @@ final class WorkloadCache: Sendable {
         var wanted: Set<TargetKind> = []
         var listings: [TargetKind: Listing] = [:]
         /// Nil after a change.
-        var existing: [ExistingWorkloads]?
+        var existing: WorkloadInventory?
     }
 
     // Mutexes: watches write, and decisions read.
@@ -94,9 +94,9 @@ final class WorkloadCache: Sendable {
     }
 
     /// In a fixed order, because pools pay for the workloads that come first.
-    var existing: [ExistingWorkloads] {
+    var existing: WorkloadInventory {
         state.withLock { state in
-            let existing = state.existing ?? Self.existing(in: state)
+            let existing = state.existing ?? WorkloadInventory(Self.existing(in: state))
             state.existing = existing
             return existing
         }
