@@ -44,7 +44,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             AgentTask.kind, "a ConfigMap takes data, and every other kind takes spec",
             [remove("/spec/changes/3/data"), add("/spec/changes/3/spec", [:])]),
         BrokenRule(
-            AgentTask.kind, "operation Run is for Jobs, and a Job cannot be applied",
+            AgentTask.kind, "operation Run is for Jobs of batch/v1, and such a Job cannot be applied",
             [remove("/spec/changes/2/pool"), add("/spec/changes/2/operation", "Apply")]),
         BrokenRule(AgentTask.kind, "pool is only for operation Run", [add("/spec/changes/0/pool", "h100")]),
         BrokenRule(
@@ -74,6 +74,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
         BrokenRule(
             GuardPolicy.kind, "set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask",
             [add("/spec/budget", ["currency": "USD"])]),
+        BrokenRule(GuardPolicy.kind, "teamLabel is only for per: Team", [add("/spec/budget/teamLabel", "team")]),
         BrokenRule(
             GuardPolicy.kind, "quorum is higher than the number of people in from",
             [add("/spec/approvals/0/from", ["users": ["alice"]]), add("/spec/approvals/0/secondFactor", "None")]),

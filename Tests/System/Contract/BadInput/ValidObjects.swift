@@ -131,6 +131,16 @@ enum ValidObjects {
             onExhausted: ScaleToFloor
             charge: Running
           nodePools: [{name: gpu-SUFFIX, pool: ml/gpu}]
+          workloadKinds:
+          - kind: Trainer.example.com
+            version: v1
+            creates: [Job.batch]
+            createdLabel: example.com/trainer
+            variables: [{name: size, expression: object.spec.size}]
+            podSets: [{name: main, pod: object.spec.pod, unlimited: [{when: "false", message: it has no maximum}]}]
+            unknown: [{when: "false", message: it has no size}]
+            notReady: [{when: "false", message: it is starting}]
+            scaleFields: [/spec/size]
           idleness: {retireAfter: 2h, query: avg(up), below: "0.1"}
           shadowChanges: PutBack
           rules:
