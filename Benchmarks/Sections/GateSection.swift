@@ -71,7 +71,7 @@ enum GateSection {
     private static func policyForEachAgent(_ index: Int) -> GuardPolicy {
         var policy = policy(index)
         policy.spec.bounds?.maxGPUsPerAgent = 1_000
-        policy.spec.budget?.per = .agent
+        policy.spec.budget?.division = .agent
         return policy
     }
 

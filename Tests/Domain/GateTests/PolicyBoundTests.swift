@@ -81,7 +81,7 @@ struct PolicyBoundTests {
     func overruns(limit: Int64, messages: [String]) {
         let policy = Fixture.policy { spec in
             var budget = Budget()
-            (budget.currency, budget.maxHourly, budget.per) = ("USD", Money(limit), .namespace)
+            (budget.currency, budget.maxHourly, budget.division) = ("USD", Money(limit), .namespace)
             spec.budget = budget
         }
         let context = Fixture.context([policy], commitments: Self.pools)

@@ -35,10 +35,10 @@ struct CostStatementTests {
         return account
     }
 
-    private func policy(_ name: String, per: BudgetScope = .policy, monthly: Int64) -> GuardPolicy {
+    private func policy(_ name: String, per: BudgetDivision = .policy, monthly: Int64) -> GuardPolicy {
         var spec = GuardPolicySpec()
         var budget = Budget()
-        (budget.currency, budget.maxMonthly, budget.per) = ("USD", Money(monthly), per)
+        (budget.currency, budget.maxMonthly, budget.division) = ("USD", Money(monthly), per)
         spec.budget = budget
         return GuardPolicy(metadata: ObjectMeta(name: name), spec: spec)
     }

@@ -45,7 +45,7 @@ extension TargetDenial {
 struct TotalCheck: Sendable {
     let measure: Measure
     /// Which pools are added up: all that match, or those of one namespace, agent or task.
-    let per: BudgetScope
+    let per: BudgetDivision
     /// The sum above which `overrun` asks for the largest scope; nil where it never does.
     let ceiling: Int128?
     let findings: @Sendable (PolicyTotal, String) -> [Finding]

@@ -11,8 +11,8 @@ extension PolicyBound {
         },
         PolicyBound(budget: "maxHourly", \.maxHourly, kind: .hourlyBudget) { limit, budget in
             limited(
-                limit, "a cost above \(limit.text) \(budget.currency) per hour for \(budget.per.pools)",
-                per: budget.per,
+                limit, "a cost above \(limit.text) \(budget.currency) per hour for \(budget.division.pools)",
+                per: budget.division,
                 overrun: { rateOverrun(limit, budget, $0) }
             ) { rateFindings(limit, budget, $0, $1) }
         },
@@ -28,15 +28,15 @@ extension PolicyBound {
         let window = "calendar \(kind.rawValue.lowercased()) (\(zone))"
         let charge = budget.chargesRunning ? ", counting the nodes that run in autoscaled pools" : ""
         return limited(
-            limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.per.pools)\(charge)",
-            per: budget.per,
+            limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.division.pools)\(charge)",
+            per: budget.division,
             findings: { total, bound in
                 WindowCheck(kind, limit: limit, of: total).map { windowFindings($0, budget, total, bound) } ?? []
             })
     }
 
     private static func limited(
-        _ limit: Money, _ denied: String, per scope: BudgetScope,
+        _ limit: Money, _ denied: String, per scope: BudgetDivision,
         overrun: (@Sendable (PolicyLedger) -> String?)? = nil,
         findings: @escaping @Sendable (PolicyTotal, String) -> [TotalCheck.Finding]
     ) -> BoundLimit {
@@ -82,8 +82,8 @@ extension PolicyBound {
     /// What is admitted alone counts for the policy as a whole: a task that waits for its nodes costs nothing yet.
     private static func rateOverrun(_ limit: Money, _ budget: Budget, _ ledger: PolicyLedger) -> String? {
         var (cost, place) = (ledger.hourlyAdmitted, "")
-        if budget.per != .policy {
-            let largest = ledger.largest(.cost, per: budget.per, above: Int128(limit.millionths))
+        if budget.division != .policy {
+            let largest = ledger.largest(.cost, per: budget.division, above: Int128(limit.millionths))
             cost = largest.map { Money(clamping: $0.amount) }
             place = largest?.scope.title.map { " for \($0)" } ?? ""
         }

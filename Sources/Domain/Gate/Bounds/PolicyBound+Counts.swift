@@ -10,7 +10,8 @@ extension PolicyBound {
 
     /// - Parameter scope: whose pools are added up: all that the policy matches, or those of one namespace, agent or task.
     private static func count(
-        _ name: String, _ limit: @escaping @Sendable (PolicyBounds) -> Int?, of count: PoolCount, per scope: BudgetScope
+        _ name: String, _ limit: @escaping @Sendable (PolicyBounds) -> Int?, of count: PoolCount,
+        per scope: BudgetDivision
     ) -> PolicyBound {
         PolicyBound(name, limit, kind: .gpuTotal, limits: LimitedField.size + [.pool("gpusPerNode")]) { limit, _ in
             let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total, bound in
@@ -38,7 +39,7 @@ extension PolicyBound {
     }
 }
 
-extension BudgetScope {
+extension BudgetDivision {
     /// The pools that are added up, for people.
     var pools: String {
         switch self {

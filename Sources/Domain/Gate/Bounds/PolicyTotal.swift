@@ -56,7 +56,7 @@ struct PolicyTotal {
         if measure == .closable || measure == .closing { return }
         if !input.workloads.isEmpty { add(WorkloadTotal(of: policy, measure, for: scope, input: input)) }
         guard measure == .cost else { return }
-        if let budget = policy.content.budget, budget.chargesRunning, budget.per == scope.per {
+        if let budget = policy.content.budget, budget.chargesRunning, budget.division == scope.per {
             let closable = PolicyTotal(of: policy, .closable, for: scope, input: input)
             let closing = PolicyTotal(of: policy, .closing, for: scope, input: input)
             running = (

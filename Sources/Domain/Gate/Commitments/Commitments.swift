@@ -104,7 +104,7 @@ public struct Commitments: Sendable {
     }
 
     /// The scopes that have a part in a pool without a price, of those that the ledger's policy matches.
-    func unpricedScopes(_ per: BudgetScope, _ ledger: PolicyLedger) -> [SpendScope] {
+    func unpricedScopes(_ per: BudgetDivision, _ ledger: PolicyLedger) -> [SpendScope] {
         unpriced.keys.compactMap { entries[$0] }.filter(ledger.counts).flatMap {
             $0.cost.amounts.scopes(per, ledger.teams)
         }

@@ -47,7 +47,7 @@ extension CompiledPolicy {
         let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
         let workloads = WorkloadSurvey(for: self, in: context).others(of: self, in: context).map(\.entry)
         var totals = CommittedTotals(context.commitments.ledger(of: self), workloads, self)
-        if let per = content.budget?.per, per != .policy, totals.hourlyAdmitted != nil {
+        if let per = content.budget?.division, per != .policy, totals.hourlyAdmitted != nil {
             totals.hourlyOfLargestScope = largestCost(per: per, context.commitments.ledger(of: self), workloads)
         }
         guard !totalChecks.isEmpty else { return totals }
@@ -62,7 +62,7 @@ extension CompiledPolicy {
         return totals
     }
 
-    private func largestCost(per: BudgetScope, _ ledger: PolicyLedger, _ workloads: [CountedWorkload]) -> Money {
+    private func largestCost(per: BudgetDivision, _ ledger: PolicyLedger, _ workloads: [CountedWorkload]) -> Money {
         var costs: [SpendScope: Int128] = [:]
         for scope in ledger.scopes(of: .cost, per: per) { costs[scope] = ledger.forecast(.cost, of: scope)?.now.peak }
         for workload in workloads {

@@ -21,8 +21,8 @@ struct PolicyLedger: Sendable {
         endings = dates.map { _ in 0 }
         self.policy = policy
         // Rules in CEL read the budget's sum, too.
-        let perBudget = policy.spec?.budget?.per ?? .policy
-        var wanted: [(Measure, BudgetScope)] = [(.cost, .policy), (.cost, perBudget), (.count(.gpus), .policy)]
+        let perBudget = policy.spec?.budget?.division ?? .policy
+        var wanted: [(Measure, BudgetDivision)] = [(.cost, .policy), (.cost, perBudget), (.count(.gpus), .policy)]
         if policy.spec?.budget?.chargesRunning == true { wanted += [(.closable, perBudget), (.closing, perBudget)] }
         wanted += policy.totalChecks.map { ($0.measure, $0.per) }
         for (measure, per) in wanted where place(of: measure, per: per) == nil {
@@ -33,7 +33,7 @@ struct PolicyLedger: Sendable {
 
     var teams: Teams { policy.teams }
 
-    private func place(of measure: Measure, per: BudgetScope) -> Int? {
+    private func place(of measure: Measure, per: BudgetDivision) -> Int? {
         kept.indices.first { kept[$0].measure == measure && kept[$0].per == per }
     }
 
@@ -65,14 +65,14 @@ struct PolicyLedger: Sendable {
     }
 
     /// The scopes whose sum is not zero.
-    func scopes(of measure: Measure, per: BudgetScope) -> Set<SpendScope> {
+    func scopes(of measure: Measure, per: BudgetDivision) -> Set<SpendScope> {
         place(of: measure, per: per).map { kept[$0].scopes } ?? []
     }
 
     /// The scope with the largest sum now, if that exceeds the limit.
     ///
     /// - Parameter limit: the `ceiling` of one of the policy's checks on this sum.
-    func largest(_ measure: Measure, per: BudgetScope, above limit: Int128) -> (scope: SpendScope, amount: Int128)? {
+    func largest(_ measure: Measure, per: BudgetDivision, above limit: Int128) -> (scope: SpendScope, amount: Int128)? {
         place(of: measure, per: per).flatMap { kept[$0].largest(above: limit) }
     }
 

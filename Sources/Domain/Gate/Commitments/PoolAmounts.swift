@@ -112,7 +112,7 @@ struct PoolAmounts: Sendable, Hashable {
     }
 
     /// The scopes that have a part in it, each once.
-    func scopes(_ per: BudgetScope, _ teams: Teams) -> [SpendScope] {
+    func scopes(_ per: BudgetDivision, _ teams: Teams) -> [SpendScope] {
         ([base] + shares).reduce(into: []) { scopes, share in
             let scope = SpendScope(per, teams, namespace: namespace, agent: share.agent, task: share.task)
             if !scopes.contains(scope) { scopes.append(scope) }

@@ -6,7 +6,7 @@ import InterlockAPI
 /// Copying it and changing one sum takes the same time for any number of scopes.
 struct ScopeSums: Sendable {
     let measure: Measure
-    let per: BudgetScope
+    let per: BudgetDivision
     /// The lowest limit that a policy reports when a sum exceeds it; nil where it reports none.
     private let ceiling: Int128?
     /// Without those that are zero.
@@ -14,7 +14,7 @@ struct ScopeSums: Sendable {
     /// The scopes whose sum is above `ceiling`. They are few, because the policy denies what leads there.
     private var exceeding: TreeSet<SpendScope> = []
 
-    init(of measure: Measure, per: BudgetScope, ceiling: Int128?) {
+    init(of measure: Measure, per: BudgetDivision, ceiling: Int128?) {
         self.measure = measure
         self.per = per
         self.ceiling = ceiling

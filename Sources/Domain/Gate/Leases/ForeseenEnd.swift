@@ -50,7 +50,8 @@ extension GPUNodePoolStatus {
         let owners = [(admittedBy?.agent, admittedBy?.task)] + activeLeases.map { ($0.agent, Optional($0.task)) }
         let ends = owners.enumerated().compactMap { place, owner -> ForeseenEnd? in
             let scope = SpendScope(
-                budget.per, policy.teams, namespace: namespace, agent: owner.0, task: owner.1.map(PoolOwners.taskName))
+                budget.division, policy.teams, namespace: namespace, agent: owner.0,
+                task: owner.1.map(PoolOwners.taskName))
             guard let at = closings.filter({ !$0.isClosed && $0.of == scope.title }).compactMap(\.at).min(),
                 at <= horizon
             else { return nil }

@@ -92,7 +92,7 @@ struct LedgerAccounts {
     /// or task has less than before.
     ///
     /// - Parameter per: the owners that stay separate as long as possible.
-    func compacted(keeping usage: [PoolUsage], per: BudgetScope) -> [SpendAccount] {
+    func compacted(keeping usage: [PoolUsage], per: BudgetDivision) -> [SpendAccount] {
         var pile = Pile(accounts)
         if pile.isTooLarge {
             var running: Set<Key> = []

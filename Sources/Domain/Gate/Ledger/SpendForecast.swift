@@ -55,7 +55,8 @@ package struct SpendForecast: Sendable {
         for pool in payers.keys.sorted(by: { ($0.namespace, $0.name) < ($1.namespace, $1.name) }) {
             for payer in payers[pool] ?? [] {
                 let scope = SpendScope(
-                    budget.per, Teams(ledger.teams), namespace: pool.namespace, agent: payer.agent, task: payer.task)
+                    budget.division, Teams(ledger.teams), namespace: pool.namespace, agent: payer.agent,
+                    task: payer.task)
                 scopes[scope, default: []].append(payer)
             }
         }

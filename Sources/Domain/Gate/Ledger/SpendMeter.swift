@@ -15,7 +15,7 @@ public enum SpendMeter {
     ///   - per: the `per` of the policy's budget.
     public static func advanced(
         _ status: SpendLedgerStatus, of spec: SpendLedgerSpec, by usage: [PoolUsage], to now: Timestamp,
-        zone: any TimeZoneRules, per: BudgetScope = .policy
+        zone: any TimeZoneRules, per: BudgetDivision = .policy
     ) -> SpendLedgerStatus {
         var status = status
         guard let start = spec.start, let end = spec.end, start < end else { return status }

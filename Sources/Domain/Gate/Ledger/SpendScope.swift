@@ -22,7 +22,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     }
 
     /// The scope that a budget with this `per` has for an agent's task in a namespace.
-    package init(_ per: BudgetScope, _ teams: Teams, namespace: String, agent: String?, task: String?) {
+    package init(_ per: BudgetDivision, _ teams: Teams, namespace: String, agent: String?, task: String?) {
         self =
             switch per {
             case .policy: .all
@@ -34,7 +34,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     }
 
     /// The `per` of budgets that have such scopes.
-    var per: BudgetScope {
+    var per: BudgetDivision {
         switch self {
         case .all: .policy
         case .team: .team
@@ -112,12 +112,12 @@ public enum SpendScope: Sendable, Hashable, Comparable {
 
 extension SpendLedgerStatus {
     /// The scope that an account counts to. The ledger remembers teams, so that deleting a namespace refunds nothing.
-    package func scope(of account: SpendAccount, per: BudgetScope) -> SpendScope {
+    package func scope(of account: SpendAccount, per: BudgetDivision) -> SpendScope {
         SpendScope(per, Teams(teams), namespace: account.namespace, agent: account.agent, task: account.task)
     }
 
     /// The scopes that have an amount of the budget and have spent something.
-    public func scopes(_ per: BudgetScope) -> Set<SpendScope> {
+    public func scopes(_ per: BudgetDivision) -> Set<SpendScope> {
         if per == .policy { return [.all] }
         let all = accounts.map { scope(of: $0, per: per) }
         return Set(all).filter(\.hasOwner)

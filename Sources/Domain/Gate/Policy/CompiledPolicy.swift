@@ -69,7 +69,7 @@ public final class CompiledPolicy: Sendable {
 
     /// The label of namespaces that names their team; nil unless the budget is per team.
     package var teamLabel: String? {
-        content.budget.flatMap { $0.per == .team ? $0.teamLabel ?? Budget.defaultTeamLabel : nil }
+        content.budget.flatMap { $0.division == .team ? $0.teamLabel ?? Budget.defaultTeamLabel : nil }
     }
 
     /// The policy with the teams of these namespaces, if its budget is per team.

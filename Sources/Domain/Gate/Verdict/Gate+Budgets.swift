@@ -38,7 +38,7 @@ extension BudgetOutlook {
                     total.problem ?? total.unknownIncrease?.message ?? input.estimate.problems.first?.message))
         }
         // An amount for each agent or task does not limit a change that no agent or task asked for.
-        guard let scope = input.request.scope(budget.per, of: policy) else { return outlooks }
+        guard let scope = input.request.scope(budget.division, of: policy) else { return outlooks }
         let total = PolicyTotal(of: policy, .cost, for: scope, input: input)
         let problem = total.problem ?? total.unknownIncrease?.message ?? input.estimate.problems.first?.message
         if let limit = budget.maxHourly {

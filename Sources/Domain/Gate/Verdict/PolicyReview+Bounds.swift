@@ -115,7 +115,7 @@ extension PolicyReview {
 
 extension ChangeRequest {
     /// The part of a budget that the request counts to; nil where it is for agents or tasks, and none asked.
-    func scope(_ per: BudgetScope, of policy: CompiledPolicy) -> SpendScope? {
+    func scope(_ per: BudgetDivision, of policy: CompiledPolicy) -> SpendScope? {
         let scope = SpendScope(per, policy.teams, namespace: namespace, agent: agent?.name, task: taskName)
         return scope.hasOwner ? scope : nil
     }

@@ -18,7 +18,7 @@ enum RuleCost {
     /// An unknown amount is an error if an expression reads it, so a rule that needs it denies.
     static func budget(of policy: CompiledPolicy, input: GateInput) -> Value {
         guard let budget = policy.spec?.budget else { return .null }
-        let scope = input.request.scope(budget.per, of: policy)
+        let scope = input.request.scope(budget.division, of: policy)
         let total = PolicyTotal(of: policy, .cost, for: scope ?? .all, input: input)
         if let problem = total.problem ?? total.unknownIncrease?.message {
             return .failure(.other, "the cost for the budget is not known: \(problem)")

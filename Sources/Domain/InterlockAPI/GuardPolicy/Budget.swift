@@ -7,13 +7,20 @@ public struct Budget: SchemaObject {
     public var timeZone: String?
     public var maxPerTask: Money?
     public var alertAt: [Int] = []
-    public var per = BudgetScope.policy
+    /// The field `per`.
+    public var division: BudgetDivision = .policy
     package var teamLabel: String?
     public var onExhausted = OnExhausted.block
     /// Nil stands for `admitted`.
     public var charge: BudgetCharge?
 
     package static let defaultTeamLabel: String = "team"
+
+    /// `division` without its case for teams, which reads as `namespace`.
+    public var per: BudgetScope {
+        get { BudgetScope(rawValue: division.rawValue) ?? .namespace }
+        set { division = BudgetDivision(rawValue: newValue.rawValue) ?? .policy }
+    }
 
     public init() {}
 
@@ -43,7 +50,7 @@ public struct Budget: SchemaObject {
             .maximumItems(16),
             .eachItem([.minimum(1), .maximum(100)])),
         .defaulted(
-            "per", \.per, to: .policy,
+            "per", \.division, to: .policy,
             "Scope of the amounts. With Policy, they apply to the total of all matching objects; otherwise to each team, namespace, agent or task."
         ),
         .optional(
@@ -69,9 +76,17 @@ public struct Budget: SchemaObject {
 }
 
 /// The scope of a budget's amounts.
-public enum BudgetScope: String, SchemaEnum {
+public enum BudgetDivision: String, SchemaEnum {
     case policy = "Policy"
     case team = "Team"
+    case namespace = "Namespace"
+    case agent = "Agent"
+    case task = "Task"
+}
+
+/// `BudgetDivision` as it was released. A further case would break the switches of programs that use the library.
+public enum BudgetScope: String, SchemaEnum {
+    case policy = "Policy"
     case namespace = "Namespace"
     case agent = "Agent"
     case task = "Task"

@@ -139,7 +139,8 @@ package struct CostStatement: Hashable {
         row.isCounted = ledger.status.through != nil || ledger.status.spent != nil
         row.hasUnpricedPools = ledger.status.breakdown?.unpricedPools.isEmpty == false
         // A budget for each namespace or agent is no budget for the policy as a whole.
-        guard let limit = budget?.maxMonthly, budget?.currency == ledger.spec.currency, budget?.per == .policy else {
+        guard let limit = budget?.maxMonthly, budget?.currency == ledger.spec.currency, budget?.division == .policy
+        else {
             return row
         }
         (row.budget, row.left) = (limit, forecast.map { limit - $0 })
@@ -157,7 +158,7 @@ package struct CostStatement: Hashable {
     private static func limits(
         _ grouping: Grouping, in currency: String, _ ledgers: [SpendLedger], _ budgets: [String: Budget?]
     ) -> [String: Limit] {
-        let scope: BudgetScope
+        let scope: BudgetDivision
         switch grouping {
         case .namespace: scope = .namespace
         case .agent: scope = .agent
@@ -165,7 +166,7 @@ package struct CostStatement: Hashable {
         }
         var limits: [String: Limit] = [:]
         for ledger in ledgers where ledger.spec.currency == currency {
-            guard let policy = ledger.spec.policy, let budget = budgets[policy] ?? nil, budget.per == scope,
+            guard let policy = ledger.spec.policy, let budget = budgets[policy] ?? nil, budget.division == scope,
                 let limit = budget.maxMonthly, budget.currency == currency
             else { continue }
             let sums = CostSums(grouping, of: ledger)

@@ -120,7 +120,7 @@ package struct OverviewReport {
     private static func budget(of policy: GuardPolicy, _ rows: [CostStatement.Row]) -> String? {
         guard let budget = policy.spec.budget else { return nil }
         var parts: [String] = []
-        let each = budget.per == .policy ? "" : " for each \(budget.per.rawValue.lowercased())"
+        let each = budget.division == .policy ? "" : " for each \(budget.division.rawValue.lowercased())"
         if let limit = budget.maxHourly {
             let used = each.isEmpty ? policy.status.hourlyCommitted.map { "\($0.text) of " } : nil
             parts.append("\(used ?? "")\(limit.text) an hour")

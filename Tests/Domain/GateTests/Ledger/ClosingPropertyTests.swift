@@ -12,7 +12,7 @@ struct ClosingPropertyTests {
     private struct Evening {
         var random: SeededGenerator = SeededGenerator()
         var world: RunningWorld
-        let per: BudgetScope
+        let per: BudgetDivision
         let limit: Int64
         let midnight: Timestamp = RunningWorld.start + .seconds(86_400)
         /// By the test's own arithmetic: node-seconds in each namespace.
@@ -21,7 +21,7 @@ struct ClosingPropertyTests {
         var deadlines: [Int: Timestamp] = [:]
 
         init() {
-            let per: BudgetScope = Bool.random(using: &random) ? .policy : .namespace
+            let per: BudgetDivision = Bool.random(using: &random) ? .policy : .namespace
             var specs: [GPUNodePoolSpec] = []
             for _ in 0..<Int.random(in: 1...3, using: &random) {
                 var spec = RunningWorld.spec(Int.random(in: 1...8, using: &random))
@@ -39,7 +39,7 @@ struct ClosingPropertyTests {
             }
             let limit = Int64(specs.reduce(0) { $0 + $1.floor }) * 1_920 + Int64.random(in: 600...1_500, using: &random)
             (self.per, self.limit) = (per, limit)
-            world = RunningWorld { ($0.maxDaily, $0.per) = (Money(limit), per) }
+            world = RunningWorld { ($0.maxDaily, $0.division) = (Money(limit), per) }
             for (index, spec) in specs.enumerated() {
                 world.add("pool-\(index)", in: ClosingPropertyTests.namespaces[index % 2], spec)
                 world.pools[index].status.nodes = spec.floor

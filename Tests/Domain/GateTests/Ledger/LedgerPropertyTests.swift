@@ -50,7 +50,9 @@ struct LedgerPropertyTests {
         let budget = world.budget
         let owners = world.naive.owners
         let scopes = Set(
-            owners.map { SpendScope(budget.per, Teams(), namespace: $0.pool.namespace, agent: $0.agent, task: $0.task) }
+            owners.map {
+                SpendScope(budget.division, Teams(), namespace: $0.pool.namespace, agent: $0.agent, task: $0.task)
+            }
         ).filter { scope in
             switch scope {
             case .agent(_, nil), .task(_, nil): false

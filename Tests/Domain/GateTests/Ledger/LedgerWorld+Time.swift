@@ -64,7 +64,7 @@ extension LedgerWorld {
             admittedBy.agent = pending.claim.agent
             admittedBy.task = pending.claim.task.map { "\(pending.pool.namespace)/\($0)" }
             pools[pending.pool]?.admittedBy = admittedBy
-            if budget.per == .agent || budget.per == .task {
+            if budget.division == .agent || budget.division == .task {
                 // Nodes that are being deleted change their owner with the base, without a decision.
                 let admitted = pools[pending.pool]?.admitted?.desiredReplicas ?? 0
                 running[pending.pool] = min(running[pending.pool] ?? 0, admitted)
@@ -131,8 +131,8 @@ extension LedgerWorld {
         let context = context()
         let pools = Self.keys.compactMap { context.commitments.entry($0) }
         let scopes =
-            pools.flatMap { $0.cost.amounts.scopes(budget.per, Teams()) }
-            + ledgers.flatMap { $0.status.scopes(budget.per) }
+            pools.flatMap { $0.cost.amounts.scopes(budget.division, Teams()) }
+            + ledgers.flatMap { $0.status.scopes(budget.division) }
         return Set(scopes).filter(\.hasOwner).flatMap { scope in
             let total = PolicyTotal(
                 of: policy, .cost, for: scope, input: GateInput(Fixture.request([]), in: context))

@@ -72,7 +72,7 @@ struct LedgerWorld {
         latest = clock
         naive = NaiveLedger(from: clock, isBerlin: isBerlin)
         let amounts = [2_000_000, 40_000_000, 700_000_000].map { Int64.random(in: $0 / 2..<$0, using: &generator) }
-        let per = BudgetScope.allCases.randomElement(using: &generator) ?? .policy
+        let per = BudgetDivision.allCases.randomElement(using: &generator) ?? .policy
         let which = Int.random(in: 1..<8, using: &generator)
         policy = Fixture.policy { spec in
             var budget = Budget()
@@ -80,7 +80,7 @@ struct LedgerWorld {
             if which & 1 != 0 { budget.maxHourly = Money(millionths: amounts[0]) }
             if which & 2 != 0 { budget.maxDaily = Money(millionths: amounts[1]) }
             if which & 4 != 0 { budget.maxMonthly = Money(millionths: amounts[2]) }
-            budget.per = per
+            budget.division = per
             budget.timeZone = isBerlin ? "Europe/Berlin" : nil
             spec.budget = budget
             spec.approvals.append(Fixture.rule { $0.when = "cost.hourlyDelta > 0.05" })

@@ -6,8 +6,8 @@ import Testing
 @Suite("Scopes and their accounts")
 struct SpendScopeTests {
     @Test(
-        "a scope counts its own accounts and the merged ones that it belongs to", arguments: BudgetScope.allCases)
-    func accounts(per: BudgetScope) {
+        "a scope counts its own accounts and the merged ones that it belongs to", arguments: BudgetDivision.allCases)
+    func accounts(per: BudgetDivision) {
         let names = [nil, "a", "b", SpendScope.several, SpendScope.several(like: "a"), SpendScope.several(like: "b")]
         let all = ["shop", "lab"].flatMap { place in
             names.flatMap { agent in names.map { (place: place, agent: agent, task: $0) } }

@@ -10,7 +10,7 @@ struct WindowBudgetTests {
     static let now = SpendMeterTests.at(24 * 10 + 12)
 
     static func policy(
-        daily: Int64? = nil, monthly: Int64? = nil, per: BudgetScope = .policy, hourly: Int64? = nil
+        daily: Int64? = nil, monthly: Int64? = nil, per: BudgetDivision = .policy, hourly: Int64? = nil
     ) -> CompiledPolicy {
         Fixture.policy { spec in
             var budget = Budget()
@@ -18,7 +18,7 @@ struct WindowBudgetTests {
             budget.maxHourly = hourly.map { Money($0) }
             budget.maxDaily = daily.map { Money($0) }
             budget.maxMonthly = monthly.map { Money($0) }
-            budget.per = per
+            budget.division = per
             spec.budget = budget
         }
     }

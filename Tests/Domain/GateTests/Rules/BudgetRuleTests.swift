@@ -9,7 +9,7 @@ struct BudgetRuleTests {
     static let now = Timestamp(parsing: "2026-11-11T00:00:00Z") ?? Timestamp(seconds: 0)
 
     private func budget(
-        daily: Int64? = nil, monthly: Int64? = nil, hourly: Int64? = nil, per: BudgetScope = .policy,
+        daily: Int64? = nil, monthly: Int64? = nil, hourly: Int64? = nil, per: BudgetDivision = .policy,
         rule: String? = nil, when: String = "false"
     ) -> CompiledPolicy {
         Fixture.policy { spec in
@@ -18,7 +18,7 @@ struct BudgetRuleTests {
             budget.maxDaily = daily.map { Money($0) }
             budget.maxMonthly = monthly.map { Money($0) }
             budget.maxHourly = hourly.map { Money($0) }
-            budget.per = per
+            budget.division = per
             spec.budget = budget
             spec.approvals = [Fixture.rule("people") { $0.when = when }]
             guard let rule else { return }

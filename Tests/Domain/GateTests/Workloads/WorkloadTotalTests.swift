@@ -186,7 +186,7 @@ struct WorkloadTotalTests {
     func teams() {
         var world = World { spec in
             spec.budget = Budget()
-            (spec.budget!.currency, spec.budget!.maxHourly, spec.budget!.per) = ("USD", Money(10), .team)
+            (spec.budget!.currency, spec.budget!.maxHourly, spec.budget!.division) = ("USD", Money(10), .team)
         }
         world.add(existing: World.scale("search", from: 4, to: 4), in: "lab")
         func decision(_ teams: [String: String]) -> Decision {
@@ -212,7 +212,7 @@ struct WorkloadTotalTests {
             spec.budget = Budget()
             spec.budget?.currency = "USD"
             spec.budget?.maxHourly = Money(10)
-            spec.budget?.per = .agent
+            spec.budget?.division = .agent
         }
         world.admit(World.scale("search", from: 0, to: 4))
         #expect(world.assess(World.scale(from: 1, to: 2)).ruleNames == ["guard/budget.maxHourly"])

@@ -59,7 +59,7 @@ extension ContractSuite {
             try await UserFixture.open { users in
                 try await users.place.policy { spec in
                     var budget = Budget()
-                    (budget.currency, budget.maxHourly, budget.per) = ("USD", Money(500), .namespace)
+                    (budget.currency, budget.maxHourly, budget.division) = ("USD", Money(500), .namespace)
                     spec.budget = budget
                 }
                 let identity = try await users.tool("whoami")

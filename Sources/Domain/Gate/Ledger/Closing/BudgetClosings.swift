@@ -31,10 +31,10 @@ public struct BudgetClosings: Sendable {
         guard let budget = policy.spec?.budget, budget.chargesRunning, let zone = policy.budgetZone else { return }
         let (now, totals) = (context.now, context.commitments.ledger(of: policy))
         let earlier = Dictionary(grouping: ledger.closings) { $0.of }
-        let known = ledger.scopes(budget.per)
+        let known = ledger.scopes(budget.division)
         // A pool without a price seems to cost nothing.
-        let unpriced = Set(context.commitments.unpricedScopes(budget.per, totals))
-        var scopes = totals.scopes(of: .closable, per: budget.per).union(known.filter { earlier[$0.title] != nil })
+        let unpriced = Set(context.commitments.unpricedScopes(budget.division, totals))
+        var scopes = totals.scopes(of: .closable, per: budget.division).union(known.filter { earlier[$0.title] != nil })
         scopes.formUnion(unpriced)
         let wording = ClosingText(policy: policy, currency: budget.currency)
         for scope in scopes.filter(\.hasOwner).sorted() {

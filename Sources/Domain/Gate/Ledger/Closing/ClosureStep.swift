@@ -28,7 +28,7 @@ extension BudgetClosings {
         guard budget.chargesRunning, status.isClosable else { return current == nil ? nil : .keepLow }
         func scope(agent: String?, task: String?) -> SpendScope {
             SpendScope(
-                budget.per, policy.teams, namespace: namespace, agent: agent, task: task.map(PoolOwners.taskName))
+                budget.division, policy.teams, namespace: namespace, agent: agent, task: task.map(PoolOwners.taskName))
         }
         let owner = scope(agent: status.admittedBy?.agent, task: status.admittedBy?.task)
         if let closing = closed[owner] {

@@ -32,7 +32,7 @@ struct LedgerOwner: Sendable, Hashable {
 
     /// Notes the team of each namespace with an account. A namespace that is deleted or loses its label keeps its team for the month.
     func recordTeams(in status: inout SpendLedgerStatus) {
-        guard budget?.per == .team else { return status.teams = [:] }
+        guard budget?.division == .team else { return status.teams = [:] }
         for account in status.accounts {
             status.teams[account.namespace] = teams.names[account.namespace] ?? status.teams[account.namespace]
         }

@@ -17,8 +17,8 @@ struct BudgetUse: Sendable, Hashable {
         return limits.flatMap { kind, limit -> [Self] in
             guard let limit else { return [] }
             let window = BudgetWindow.containing(now, kind: kind, zone: zone)
-            let sums = status.spent(in: window, per: budget.per)
-            return status.scopes(budget.per).sorted().map { scope in
+            let sums = status.spent(in: window, per: budget.division)
+            return status.scopes(budget.division).sorted().map { scope in
                 let spent = scope.accounts.reduce(ExactAmount.zero) { $0 + (sums[$1] ?? .zero) }
                 return Self(window: window, scope: scope, limit: limit, spent: spent)
             }

@@ -36,7 +36,7 @@ struct LedgerUpdate: Sendable {
     mutating func count(_ usage: [PoolUsage]) {
         self.usage = usage
         status = SpendMeter.advanced(
-            status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.per ?? .policy)
+            status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.division ?? .policy)
         owner.recordTeams(in: &status)
         if let from = ledger.status.through ?? ledger.spec.start, let until = status.through {
             for pool in usage {
@@ -94,7 +94,7 @@ struct LedgerUpdate: Sendable {
     }
 
     private mutating func checkBudget() {
-        let limit = owner.budget.flatMap { $0.per == .policy ? $0.maxMonthly : nil }
+        let limit = owner.budget.flatMap { $0.division == .policy ? $0.maxMonthly : nil }
         status.setBudget(limit)
         // A period that is over gets no alerts.
         guard let budget = owner.budget, now < ledger.spec.end ?? now else {

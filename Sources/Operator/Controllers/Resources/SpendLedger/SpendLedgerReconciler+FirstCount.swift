@@ -20,7 +20,7 @@ extension ControllerContext {
     /// zone, it takes the month and the day of UTC for its own.
     func withEarlierAccounts(_ ledger: SpendLedger, for policy: CompiledPolicy) -> SpendLedger {
         guard ledger.status.through == nil, let budget = policy.spec?.budget,
-            [.policy, .team, .namespace].contains(budget.per) || budget.chargesRunning,
+            [.policy, .team, .namespace].contains(budget.division) || budget.chargesRunning,
             let clusterLedger = clusterLedger(like: ledger.spec, inAnyZone: budget.chargesRunning)
         else { return ledger }
         var filled = ledger

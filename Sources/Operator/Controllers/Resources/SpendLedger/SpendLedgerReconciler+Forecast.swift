@@ -52,7 +52,7 @@ extension SpendLedgerReconciler {
         else { return nil }
         let usage = past + ledgers.expectedUsage(for: owner, until: end, from: now)
         var status = SpendMeter.advanced(
-            ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.per ?? .policy)
+            ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: owner.budget?.division ?? .policy)
         owner.recordTeams(in: &status)
         return (status, usage)
     }

@@ -14,7 +14,7 @@ extension SpendLedger {
 
 extension SpendLedgerStatus {
     /// What each scope spent in a window.
-    func spent(in window: BudgetWindow, per: BudgetScope) -> [SpendScope: ExactAmount] {
+    func spent(in window: BudgetWindow, per: BudgetDivision) -> [SpendScope: ExactAmount] {
         accounts.reduce(into: [:]) { sums, account in
             let scope = self.scope(of: account, per: per)
             switch window.kind {

@@ -32,7 +32,7 @@ struct BudgetList: Sendable {
         entries = policies.sorted { $0.name < $1.name }.compactMap { policy in
             let own = outlooks.filter { $0.policy == policy.name }
             guard let spec = policy.spec, let budget = spec.budget, !own.isEmpty else { return nil }
-            let isShared = budget.per == .policy
+            let isShared = budget.division == .policy
             let ledger = ledgers.first {
                 isShared && $0.spec.policy == policy.name && $0.spec.currency == budget.currency
             }
@@ -51,7 +51,7 @@ struct BudgetList: Sendable {
         .always("policy", "Name of the policy.") { $0.policy },
         .always("currency", "Currency of all amounts.") { $0.budget.currency },
         .always("per", "Who has these amounts: all together, or each team, namespace, agent or task.") {
-            $0.budget.per
+            $0.budget.division
         },
         .optional("maxHourly", "Limit of the cost per hour.") { $0.budget.maxHourly },
         .optional("maxDaily", "Limit of a day.") { $0.budget.maxDaily },

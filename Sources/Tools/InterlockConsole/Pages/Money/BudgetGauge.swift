@@ -13,7 +13,7 @@ struct BudgetGauge: Sendable {
     let limit: Money
     /// Percentages.
     let alerts: [Int]
-    let per: BudgetScope
+    let per: BudgetDivision
     /// For a budget that each namespace, agent or task has for itself: the one that uses most of it.
     var highest: String?
     /// Nil if nobody has counted it.
@@ -37,17 +37,17 @@ struct BudgetGauge: Sendable {
             limit.map {
                 BudgetGauge(
                     policy: policy.metadata.name, enforcement: policy.spec.enforcement, window: window,
-                    currency: budget.currency, limit: $0, alerts: budget.alertAt, per: budget.per, ledger: ledger)
+                    currency: budget.currency, limit: $0, alerts: budget.alertAt, per: budget.division, ledger: ledger)
             }
         }
         // The policy may have had another limit in an earlier month.
         var monthly = use(.month, isPresent ? budget.maxMonthly : ledger?.status.budget)
         monthly?.count { $0.month.amount }
-        if budget.per == .policy, let spent = ledger?.status.spent {
+        if budget.division == .policy, let spent = ledger?.status.spent {
             monthly?.spent = spent
             monthly?.committed = ledger?.status.forecast.map { max(.zero, $0 - spent) }
         }
-        if [.team, .namespace, .agent].contains(budget.per) { monthly?.addForecast() }
+        if [.team, .namespace, .agent].contains(budget.division) { monthly?.addForecast() }
         guard isPresent else { return [monthly].compactMap(\.self) }
         var daily = use(.day, budget.maxDaily)
         if daily != nil, let zone = SystemTimeZones().zone(named: budget.timeZone ?? "UTC") {
@@ -55,7 +55,7 @@ struct BudgetGauge: Sendable {
             daily?.count { account in account.day.flatMap { $0.since == today ? $0.amount : nil } ?? .zero }
         }
         var hourly = use(.hour, budget.maxHourly)
-        if budget.per == .policy { hourly?.spent = policy.status.hourlyCommitted }
+        if budget.division == .policy { hourly?.spent = policy.status.hourlyCommitted }
         return [monthly, daily, hourly].compactMap(\.self)
     }
 
@@ -76,7 +76,7 @@ struct BudgetGauge: Sendable {
     private mutating func addForecast() {
         guard let ledger, let parts = ledger.forecastParts, !parts.isEmpty else { return }
         var sums: [SpendScope: (spent: Money, committed: Money)] = [:]
-        func add(_ namespace: String, _ agent: String?, spent: Money, committed: Money, per: BudgetScope) {
+        func add(_ namespace: String, _ agent: String?, spent: Money, committed: Money, per: BudgetDivision) {
             if namespace.isEmpty || (per == .agent && agent == nil) { return }
             let scope = SpendScope(per, Teams(ledger.status.teams), namespace: namespace, agent: agent, task: nil)
             let sum = sums[scope] ?? (spent: Money.zero, committed: Money.zero)

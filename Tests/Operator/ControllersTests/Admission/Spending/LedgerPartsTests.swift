@@ -162,7 +162,7 @@ struct LedgerPartsTests {
     func nobody() throws {
         let now = try time("2026-11-21T10:00:00Z")
         var budget = Budget()
-        (budget.currency, budget.maxDaily, budget.per) = ("USD", Money(100), .agent)
+        (budget.currency, budget.maxDaily, budget.division) = ("USD", Money(100), .agent)
         var status = SpendLedgerStatus()
         status.accounts = [nil, "devops", "*"].map { agent in
             var account = SpendAccount()
@@ -172,7 +172,7 @@ struct LedgerPartsTests {
         }
         let uses = BudgetUse.all(of: budget, status, at: now, zone: FixedOffset.utc)
         #expect(uses.map(\.scope) == [.agent(namespace: "shop", name: "devops")])
-        budget.per = .task
+        budget.division = .task
         #expect(BudgetUse.all(of: budget, status, at: now, zone: FixedOffset.utc).isEmpty)
     }
 
@@ -203,7 +203,7 @@ struct LedgerPartsTests {
     func exhaustion() throws {
         let start = try time("2026-11-21T10:00:00Z")
         var owner = try owner("team")
-        owner.budget?.per = .namespace
+        owner.budget?.division = .namespace
         owner.budget?.maxDaily = Money(100)
         owner.budget?.maxMonthly = nil
         let identity = try #require(owner.identity(at: start))

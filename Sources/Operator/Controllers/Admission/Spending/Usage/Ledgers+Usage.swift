@@ -74,7 +74,7 @@ extension Ledgers {
                 }
                 for index in ledger.status.accounts.indices { ledger.status.accounts[index].pool = "" }
                 ledger.status = SpendMeter.advanced(
-                    ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.per)
+                    ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.division)
                 owner.recordTeams(in: &ledger.status)
                 // The costs of model calls are dated ahead, so that every ledger counts them. Admissions do not wait for that.
                 let reported = modelUsage(for: owner, from: now.withoutFraction + .seconds(1), to: now + .seconds(600))

@@ -62,7 +62,7 @@ struct PolicyActions {
         case .open?, .keepLow?, nil: break
         }
         let scope = SpendScope(
-            budget.per, policy.teams, namespace: pool.metadata.namespace, agent: pool.status.admittedBy?.agent,
+            budget.division, policy.teams, namespace: pool.metadata.namespace, agent: pool.status.admittedBy?.agent,
             task: nil)
         let expected = closings.all.filter { $0.of == scope.title }.compactMap(\.at).min()
         let when = expected.map { "at about \($0), if the same nodes go on running" } ?? "if the budget runs out"
@@ -75,7 +75,7 @@ struct PolicyActions {
         else { return nil }
         let due = exhausted.first { pool.status.scaleDown(exhausted: $0.scope, in: pool.metadata.namespace) != nil }
         let change =
-            due?.scope.title == nil || [.team, .namespace].contains(budget.per)
+            due?.scope.title == nil || [.team, .namespace].contains(budget.division)
             ? lowering(spec) : "loses the nodes of its spender"
         let why = due.map { ", because \($0.title(in: budget.currency)) are spent" } ?? " when the budget is spent"
         return Action(kind: .scaleToFloor, pool: pool.key, isDue: due != nil, message: change + why)
