@@ -130,7 +130,7 @@ Objects:
 - what: devices in a PriceBook
   source: [PriceBook.swift, '"devices"', '.maximumItems(']
   past: refused
-- what: workloads with GPUs that count at a time
+- what: workloads with GPUs that tasks have raised, at a time
   source: [CountedWorkload.swift, 'maximumKept = ']
   past: a task that adds one is denied
 - what: annotations of an object
