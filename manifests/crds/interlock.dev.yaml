@@ -4140,7 +4140,7 @@ spec:
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
               budgetUsed:
-                description: Percentage of budget.maxHourly that is in use, rounded down. With another per than Policy, the highest.
+                description: Percentage of budget.maxHourly that is in use, rounded down. If each scope has its own amount, the highest.
                 type: integer
                 format: int64
               denials:

@@ -25,7 +25,8 @@ public struct GuardPolicyStatus: SchemaObject {
         .optional("hourlyCommitted", \.hourlyCommitted, "Hourly cost of everything that the policy matches."),
         .optional(
             "budgetUsed", \.budgetUsed,
-            "Percentage of budget.maxHourly that is in use, rounded down. With another per than Policy, the highest."),
+            "Percentage of budget.maxHourly that is in use, rounded down. If each scope has its own amount, the highest."
+        ),
         .collection(
             "denials", \.denials,
             "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied.",
