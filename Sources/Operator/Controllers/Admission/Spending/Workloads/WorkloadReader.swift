@@ -55,8 +55,7 @@ package struct WorkloadReader: Sendable {
             }
         }
         for claim in kinds.claims(of: change) {
-            change.claims[claim.title] = try await remembered(claim.title) { try await object(of: claim) }
-                .map(claim.requests(in:))
+            change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
         return change
     }
@@ -97,10 +96,12 @@ package struct WorkloadReader: Sendable {
         if planned.contains(where: { $0.mayHaveAutoscaler(kinds) }) {
             objects += try await unlessForbidden(autoscalers) ?? []
         }
+        var reader = self
+        reader.memory = Memory()
         for change in planned {
-            let change = try await withDependencies(change)
+            let change = try await reader.withDependencies(change)
             objects += change.state.references.values.filter { !$0.isNull }
-            for claim in kinds.claims(of: change) { objects += [try await object(of: claim)].compactMap(\.self) }
+            for claim in kinds.claims(of: change) { objects += [try await reader.object(of: claim)].compactMap(\.self) }
         }
         return objects
     }
@@ -122,11 +123,13 @@ package struct WorkloadReader: Sendable {
     }
 
     private func object(of claim: DeviceClaim) async throws -> JSONValue? {
-        for kind in claim.kinds {
-            let reference = ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: claim.name))
-            if let object = try await readable(reference) { return object }
+        try await remembered(claim.title) {
+            for kind in claim.kinds {
+                let reference = ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: claim.name))
+                if let object = try await readable(reference) { return object }
+            }
+            return nil
         }
-        return nil
     }
 
     private func object(_ target: ChangeTarget) async throws -> JSONValue? {
