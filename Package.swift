@@ -112,7 +112,8 @@ let package = Package(
         Layer.kubernetes.library(
             "DevCluster",
             [
-                "CDataFiles", "CEL", "Cryptography", "HTTPServer", "JSON", "KubeCEL", "KubeCore", "Protobuf", "Text",
+                "CDataFiles", "CEL", "Cryptography", "HTTP", "HTTPServer", "JSON", "KubeCEL", "KubeCore", "Protobuf",
+                "Text",
                 "YAML", deque, heap,
             ]),
         Layer.kubernetes.library(

@@ -67,13 +67,13 @@ def only_if(condition, text):
     return f"{{{{- if {condition} }}}}\n" + text.rstrip("\n") + "\n{{- end }}\n"
 
 
-def with_more(text, key, indent, definition):
+def with_more(text: str, key: str, indent: int, definition: str, argument: str = ".") -> str:
     """A definition of the chart adds items to a list."""
     lines = block(text, key, indent)
     pad = " " * indent
     return replace(
         text, lines,
-        f'{lines}{pad}{{{{- with include "{definition}" . | fromYamlArray }}}}\n'
+        f'{lines}{pad}{{{{- with include "{definition}" {argument} | fromYamlArray }}}}\n'
         f"{pad}{{{{- toYaml . | nindent {indent} }}}}\n{pad}{{{{- end }}}}\n")
 
 
@@ -136,7 +136,7 @@ def pod(text):
     source = "        secret: {secretName: interlock-webhook, optional: true}\n"
     return replace(
         text, source,
-        "        {{- if and .Stamps.webhook .Values.webhook.existingSecret }}\n"
+        "        {{- if and .HasWebhook .Values.webhook.existingSecret }}\n"
         "        secret: {secretName: {{ quote .Values.webhook.existingSecret }}, optional: false}\n"
         f"        {{{{- else }}}}\n{source}        {{{{- end }}}}\n")
 
@@ -145,21 +145,37 @@ def container(text):
     text = with_value(text, "resources", 8, "(.Values.resources | default $kept.resources)")
     text = with_more(text, "ports", 8, "interlock.ports")
     text = with_more(text, "volumeMounts", 8, "interlock.mounts")
+    names = " ".join(f'"{name}"' for name in re.findall(r"^        - name: (\S+)$", block(text, "env", 8), re.M))
+    text = with_more(text, "env", 8, "interlock.env", f"(list . (list {names}))")
     lines = block(text, "args", 8)
     arguments = " ".join(f'"{line[10:]}"' for line in lines.split("\n") if line.startswith("        - "))
     return replace(
         text, lines,
-        optional("env", 'include "interlock.env" . | fromYamlArray', 8)
-        + f"        args:\n          {{{{- include \"interlock.args\" (list . (list {arguments})) | nindent 10 }}}}\n")
+        f"        args:\n          {{{{- include \"interlock.args\" (list . (list {arguments})) | nindent 10 }}}}\n")
 
 
-def webhook(text):
+def configuration(text: str) -> str:
+    """A webhook configuration gets the annotations of the values, and each of its webhooks gets the CA bundle."""
     text = before(placed(text), "webhooks:\n", optional("annotations", ".Values.webhook.annotations", 2))
     bundle = '    {{- with include "interlock.caBundle" . }}\n    caBundle: {{ b64enc . }}\n    {{- end }}\n'
     head, *webhooks = re.split(r"^(?=- name: \S+\.interlock\.dev$)", text, flags=re.M)
     if not webhooks:
         raise Changed("the manifest of the webhook has no webhooks; correct packaging/chart.py")
-    return only_if(".Stamps.webhook", head + "".join(after(part, "  clientConfig:\n", bundle) for part in webhooks))
+    return head + "".join(after(part, "  clientConfig:\n", bundle) for part in webhooks)
+
+
+def webhook(text: str) -> str:
+    """The Service has its own condition, because the webhook for direct writes uses it, too."""
+    service, _, stamps = text.partition("---\n")
+    if "\nkind: Service\n" not in service:
+        raise Changed("the manifest of the webhook does not begin with its Service; correct packaging/chart.py")
+    return only_if(".HasWebhook", placed(service)) + only_if(".Stamps.webhook", "---\n" + configuration(stamps))
+
+
+def writes(text: str) -> str:
+    path = "      path: /proof/"
+    text = replace(configuration(text), path + "\n", path + '{{ include "interlock.proofSecret" . }}\n')
+    return only_if(".Values.guardWrites", text)
 
 
 def kueue(text):
@@ -208,6 +224,7 @@ def templates():
         "validating.yaml": "---\n".join(map(placed, read("admission/validating"))),
         "mutating.yaml": only_if(".Stamps.policy", "---\n".join(map(placed, read("admission/mutating")))),
         "webhook.yaml": webhook((MANIFESTS / "webhook/webhook.yaml").read_text()),
+        "writes.yaml": writes((MANIFESTS / "webhook/writes.yaml").read_text()),
         "kueue.yaml": kueue((ROOT / "examples/kueue/controller.yaml").read_text()),
     }
 

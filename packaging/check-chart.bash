@@ -17,6 +17,11 @@ check_chart() {
     check "the webhook is installed where the MutatingAdmissionPolicy is not" chart_webhook_choice
     check "the webhook's certificate fits its Service, and a new one starts new pods" chart_certificate
     check "the webhook can use a certificate of the user" chart_own_certificate
+    check "guardWrites is off by default, and brings its Service and certificate to every cluster" chart_writes_choice
+    check "both webhooks for direct writes match the same requests, with the release's groups and namespace" chart_writes_match
+    check "the webhooks for direct writes trust the chart's certificate, or that of the user" chart_writes_certificate
+    check "the proof's secret is random, unless a value sets it" chart_proof_secret
+    check "POD_IP stays beside the variables of values, and occurs once" chart_environment
     check "all objects are part of Interlock, and only the controller's pods have its name" chart_labels
     check "NetworkPolicies let in whom values name, and everybody to the webhook" chart_network
     check "the chart renders without the defaults that --reuse-values leaves out" chart_without_defaults
@@ -29,6 +34,7 @@ check_chart_upgrades() {
     check "Pod Security restricted admits the pods of all parts" all_parts_are_admitted
     check "an upgrade keeps the certificate, and renews it in its last year" certificate_is_renewed
     check "a certificate of another tool is taken over as it is" certificate_is_adopted
+    check "an upgrade keeps the proof's secret, unless it is too short or a value replaces it" proof_secret_is_kept
     check "an upgrade that forgets the journal or its bucket is refused" forgotten_journal
     check "a journal that was patched in stays, until values take it over" patched_journal
 }
@@ -122,6 +128,7 @@ JOURNAL=journal.enabled=true,journal.keySecret=key
 # Prints the name of a file with values that turn everything on.
 all_parts() {
     cat >"$work/all-parts.yaml" <<'VALUES'
+guardWrites: true
 webhook: {enabled: true}
 journal:
   enabled: true
@@ -295,6 +302,73 @@ chart_own_certificate() {
     same "two renderings" "$(render --set $own | cksum)" "$(render --set $own | cksum)"
 }
 
+chart_writes_choice() {
+    local guarded="Secret/interlock-webhook Service/interlock-webhook ValidatingWebhookConfiguration/interlock-writes"
+    local stamped="MutatingWebhookConfiguration/interlock-stamps Secret/interlock-webhook Service/interlock-webhook"
+    local both="MutatingWebhookConfiguration/interlock-stamps $guarded"
+    parts() { of_kind '[A-Za-z]*' '{.kind}/{.metadata.name}' | sed -n '/WebhookConfiguration\/\|\/interlock-webhook$/p' | LC_ALL=C sort | xargs; }
+    older() { helm template interlock "$work/chart" --kube-version 1.34.0 --set crds.install=false "$@"; }
+    same "default on 1.36" "" "$(render | parts)"
+    same "default on 1.34" "$stamped" "$(older | parts)"
+    same 1.36 "$guarded" "$(render --set guardWrites=true | parts)"
+    same 1.34 "$both" "$(older --set guardWrites=true | parts)"
+    same "without stamps" "$guarded" "$(older --set guardWrites=true,webhook.enabled=false | parts)"
+}
+
+# writes JSONPATH ARGUMENT…: a field of the configuration for direct writes.
+writes() { field writes ValidatingWebhookConfiguration "$1" --set guardWrites=true "${@:2}"; }
+
+chart_writes_match() {
+    local values=(--namespace guard --set 'agentGroups={bots,robots}') key first
+    same webhooks "writes.interlock.dev proof.interlock.dev" "$(writes '{.webhooks[*].name}')"
+    # A failure of the second webhook would show its path to the agent.
+    same "failure policies" "Fail Ignore" "$(writes '{.webhooks[*].failurePolicy}')"
+    same namespaces "guard guard" "$(writes '{.webhooks[*].clientConfig.service.namespace}' "${values[@]}")"
+    for key in rules matchPolicy matchConditions; do
+        first=$(writes "{.webhooks[0].$key}" "${values[@]}")
+        [ -n "$first" ]
+        same "$key" "$first" "$(writes "{.webhooks[1].$key}" "${values[@]}")"
+    done
+    grep -F "g in ['bots', 'robots']" <<<"$first"
+    grep -F "'system:serviceaccount:guard:interlock'" <<<"$first"
+    if grep 'ai-agents\|interlock-system' <<<"$first"; then return 1; fi
+}
+
+chart_writes_certificate() {
+    local own=webhook.existingSecret=mine pem='-----BEGIN CERTIFICATE-----' bundles='{.webhooks[*].clientConfig.caBundle}' ca
+    render --set guardWrites=true,crds.install=false >"$work/writes.yaml"
+    ca=$(of_kind Secret '{.data.ca\.crt}' <"$work/writes.yaml")
+    same caBundle "$ca $ca" "$(of_kind ValidatingWebhookConfiguration "$bundles" <"$work/writes.yaml")"
+    same digest "$(of_kind Secret '{.data.tls\.crt}' <"$work/writes.yaml" | base64 -d | sha256sum | cut -d ' ' -f 1)" \
+        "$(of_kind Deployment '{.spec.template.metadata.annotations.interlock\.dev/webhook-certificate}' <"$work/writes.yaml")"
+    ca=$(printf %s "$pem" | base64)
+    same "own caBundle" "$ca $ca" "$(writes "$bundles" --set "$own,webhook.caBundle=$pem")"
+    own=$own,webhook.annotations.inject=issuer
+    same injected issuer/ "$(writes "{.metadata.annotations.inject}/$bundles" --set $own)"
+    same volume mine "$(pod 'spec.volumes[*].secret.secretName' --set $own,guardWrites=true)"
+}
+
+PROOF_PATH='{.webhooks[1].clientConfig.service.path}'
+PROOF_SECRET=0123456789abcdef0123456789abcdef
+
+chart_proof_secret() {
+    local path fixed=guardWrites=true,webhook.existingSecret=mine,webhook.annotations.inject=issuer,webhook.proofSecret=$PROOF_SECRET
+    path=$(writes "$PROOF_PATH")
+    grep -Ex '/proof/[0-9a-f]{40}' <<<"$path"
+    [ "$path" != "$(writes "$PROOF_PATH")" ]
+    same value "/proof/$PROOF_SECRET" "$(writes "$PROOF_PATH" --set "$fixed")"
+    same occurrences 1 "$(render --set "$fixed" | grep -c $PROOF_SECRET)"
+    same "two renderings" "$(render --set "$fixed" | cksum)" "$(render --set "$fixed" | cksum)"
+    refused proofSecret render --set "guardWrites=true,webhook.proofSecret=${PROOF_SECRET%?}"
+    refused proofSecret render --set "guardWrites=true,webhook.proofSecret=${PROOF_SECRET^^}"
+}
+
+chart_environment() {
+    local values=(--set aws.region=eu-west-1 --set-json 'extraEnv=[{"name": "POD_IP", "value": "a"}, {"name": "TEAM", "value": "b"}]')
+    same names "POD_IP AWS_REGION TEAM" "$(pod 'spec.containers[0].env[*].name' "${values[@]}")"
+    same source status.podIP "$(pod 'spec.containers[0].env[0].valueFrom.fieldRef.fieldPath' "${values[@]}")"
+}
+
 chart_labels() {
     render --values "$(all_parts)" --set serviceMonitor.enabled=true,crds.install=false >"$work/all.yaml"
     same part-of interlock "$(of_kind '[A-Za-z]*' '{.metadata.labels.app\.kubernetes\.io/part-of}.' <"$work/all.yaml" | sort -u | sed 's/\.$//')"
@@ -311,6 +385,9 @@ chart_network() {
     same defaults '9443=;8080=;4318=[{"namespaceSelector":{}}];' "$(field networkpolicy NetworkPolicy "$rules" --values "$all")"
     same controller "9443=;8080=$peer;4318=$peer;" \
         "$(field networkpolicy NetworkPolicy "$rules" --values "$all" --set-json "spans.from=$peer,networkPolicy.metricsFrom=$peer")"
+    # Replicas forward reviews to the leader, so port 9443 is open to all and egress is not limited.
+    same "only guardWrites" "Ingress 9443=;8080=$peer;" \
+        "$(field networkpolicy NetworkPolicy "{.spec.policyTypes[*]} $rules" --set guardWrites=true --set-json "networkPolicy.metricsFrom=$peer")"
     same console '8080=[{"podSelector":{}}];' "$(field console NetworkPolicy "$rules" --values "$all")"
     same mcp "8090=$peer;" "$(field mcp NetworkPolicy "$rules" --values "$all" --set-json "mcp.from=$peer")"
     same kueue "8080=$peer;" "$(field kueue NetworkPolicy "$rules" --values "$all" --set-json "networkPolicy.metricsFrom=$peer")"
@@ -318,7 +395,7 @@ chart_network() {
 }
 
 chart_without_defaults() {
-    local values=(--namespace interlock-system --kube-version 1.34.0 --values "$(all_parts)" --set webhook.enabled=false)
+    local values=(--namespace interlock-system --kube-version 1.34.0 --values "$(all_parts)" --set webhook.enabled=false,guardWrites=false)
     cp -r "$work/chart" "$work/bare"
     : >"$work/bare/values.yaml"
     helm template interlock "$work/bare" --kube-version 1.34.0 >/dev/null
@@ -328,7 +405,7 @@ chart_without_defaults() {
 
 install_lacks_webhook() {
     python3 -B packaging/install.py interlock:7 >"$work/install.yaml"
-    same webhooks "" "$(sed -n '/^kind: MutatingWebhookConfiguration$/p' "$work/install.yaml")"
+    same webhooks "" "$(sed -n '/^kind: .*WebhookConfiguration$/p' "$work/install.yaml")"
 }
 
 # upgrade ARGUMENT…
@@ -390,6 +467,18 @@ certificate_is_adopted() {
     same Secret "$before" "$(live secret/interlock-webhook '{.data}')"
     same caBundle "$(cat "$work/other.crt")" \
         "$(live mutatingwebhookconfiguration/interlock-stamps '{.webhooks[0].clientConfig.caBundle}' | base64 -d)"
+}
+
+proof_secret_is_kept() {
+    local before configuration=validatingwebhookconfiguration/interlock-writes
+    before=$(live $configuration "$PROOF_PATH")
+    upgrade
+    same path "$before" "$(live $configuration "$PROOF_PATH")"
+    upgrade --reuse-values --set webhook.proofSecret=$PROOF_SECRET
+    same value "/proof/$PROOF_SECRET" "$(live $configuration "$PROOF_PATH")"
+    kubectl patch $configuration --type json --patch '[{"op": "replace", "path": "/webhooks/1/clientConfig/service/path", "value": "/proof/short"}]'
+    upgrade --reuse-values --set webhook.proofSecret= --force-conflicts
+    live $configuration "$PROOF_PATH" | grep -Ex '/proof/[0-9a-f]{40}'
 }
 
 forgotten_journal() {

@@ -1,4 +1,4 @@
-"""Prints manifests/ without the webhook as one file for `kubectl apply --server-side -f`: install.py IMAGE"""
+"""Prints manifests/ without the webhooks as one file for `kubectl apply --server-side -f`: install.py IMAGE"""
 
 import pathlib
 import re
@@ -8,7 +8,7 @@ MANIFESTS = pathlib.Path(__file__).resolve().parent.parent / "manifests"
 # Objects come after what they need, and the controller after the admission policies.
 FIRST = ["crds/interlock.dev.yaml", "deployment/namespace.yaml"]
 LAST = ["deployment/controller.yaml"]
-# The webhook needs a certificate, and a published file cannot contain one.
+# The webhooks need a certificate, and a published file cannot contain one.
 LEFT_OUT = "webhook/"
 
 

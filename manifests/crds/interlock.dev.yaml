@@ -337,6 +337,72 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              writes:
+                description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field. Maximum: 50 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      description: Name of the write. It is unique in the task.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    target:
+                      description: Object that is written.
+                      type: object
+                      properties:
+                        apiVersion:
+                          description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                          type: string
+                          pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
+                          maxLength: 317
+                        kind:
+                          description: "Kind of the target: GPUNodePool, AgentConfig, or another kind that a policy and the controller's role allow. Maximum: 63 characters."
+                          type: string
+                          minLength: 1
+                          maxLength: 63
+                        name:
+                          description: Name of the target, in the task's namespace.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      required:
+                      - kind
+                      - name
+                      x-kubernetes-validations:
+                      - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
+                        message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                    verb:
+                      description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
+                      type: string
+                      enum:
+                      - Create
+                      - Update
+                      - Delete
+                      - Connect
+                    patch:
+                      description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. Maximum: 4096 entries.'
+                      type: array
+                      items:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      maxItems: 4096
+                    baseDigest:
+                      description: 'Digest of the target for which the write was requested. Missing for Create. Maximum: 71 characters.'
+                      type: string
+                      maxLength: 71
+                  required:
+                  - name
+                  - target
+                  - verb
+                maxItems: 50
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               bounds:
                 description: Limits for this task. They apply in addition to all policies.
                 type: object
@@ -528,6 +594,8 @@ spec:
             x-kubernetes-validations:
             - rule: '!has(self.changes) || self.changes.all(c, !has(c.dependsOn) || c.dependsOn.all(d, self.changes.exists(o, o.name == d)))'
               message: dependsOn names a change that is not in this task
+            - rule: "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')"
+              message: a task with writes has no changes, lease, sandbox, checks or rollback
             description: Requested state.
           status:
             type: object
@@ -947,6 +1015,33 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then leave them out.
                           type: boolean
+                        routine:
+                          description: Everyday operations that the change consists of, such as Restart.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - Restart
+                            - Scale
+                            - SetImage
+                            - SetResources
+                            - DeletePod
+                            - UndoRollout
+                            - PauseRollout
+                            - ResumeRollout
+                            - Suspend
+                            - Resume
+                            - Cordon
+                            - Uncordon
+                          x-kubernetes-list-type: atomic
+                        verb:
+                          description: Set if the requester makes the write itself. Its fields can then be outside of spec.
+                          type: string
+                          enum:
+                          - Create
+                          - Update
+                          - Delete
+                          - Connect
                       required:
                       - name
                       - kind
@@ -2307,7 +2402,7 @@ spec:
                       type: string
                       maxLength: 317
                       x-kubernetes-validations:
-                      - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
+                      - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
                         message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
                     x-kubernetes-list-type: set
                     maxItems: 64
@@ -3191,6 +3286,120 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - kind
+              routine:
+                description: 'Everyday operations that need no approval within their bounds. Limits, budgets and approval rules still apply. Maximum: 16 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    operation:
+                      description: Name of the operation.
+                      type: string
+                      enum:
+                      - Restart
+                      - Scale
+                      - SetImage
+                      - SetResources
+                      - DeletePod
+                      - UndoRollout
+                      - PauseRollout
+                      - ResumeRollout
+                      - Suspend
+                      - Resume
+                      - Cordon
+                      - Uncordon
+                    kinds:
+                      description: 'Kinds on which the operation is routine. If empty, all that the policy matches. Maximum: 16 entries.'
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 317
+                        x-kubernetes-validations:
+                        - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
+                          message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
+                      x-kubernetes-list-type: set
+                      maxItems: 16
+                    maxPerHour:
+                      description: How often one agent or user may do it within an hour without approval. From 1 to 100.
+                      type: integer
+                      format: int64
+                      minimum: 1
+                      maximum: 100
+                    maxFactor:
+                      description: 'For Scale: the factor by which the replicas may rise or fall within an hour. For SetResources: the factor by which one change may move a value. Default for SetResources: 2.'
+                      type: string
+                      pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                    minReplicas:
+                      description: 'For Scale: the fewest replicas. Default: 1. Minimum: 0.'
+                      type: integer
+                      format: int64
+                      minimum: 0
+                    maxReplicas:
+                      description: 'For Scale: the most replicas. Minimum: 1.'
+                      type: integer
+                      format: int64
+                      minimum: 1
+                    repositories:
+                      description: 'For SetImage: repositories besides that of the present image. * matches any text. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      x-kubernetes-list-type: set
+                      maxItems: 32
+                  required:
+                  - operation
+                  x-kubernetes-validations:
+                  - rule: "!has(self.maxFactor) || self.operation in ['Scale', 'SetResources']"
+                    message: maxFactor is only for Scale and SetResources
+                  - rule: "!(has(self.minReplicas) || has(self.maxReplicas)) || self.operation == 'Scale'"
+                    message: minReplicas and maxReplicas are only for Scale
+                  - rule: "!has(self.repositories) || self.operation == 'SetImage'"
+                    message: repositories is only for SetImage
+                maxItems: 16
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - operation
+              harmlessValues:
+                description: 'Values that a change may set without approval, such as pull secrets. Maximum: 32 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    field:
+                      description: Field of a pod or container. Label and Annotation are those of the target itself.
+                      type: string
+                      enum:
+                      - Env
+                      - Label
+                      - Annotation
+                      - ImagePullSecret
+                      - RuntimeClassName
+                      - PriorityClassName
+                    name:
+                      description: 'For Env, Label and Annotation: its name. * matches any text. Maximum: 317 characters.'
+                      type: string
+                      minLength: 1
+                      maxLength: 317
+                    values:
+                      description: 'Harmless values. * matches any text. Maximum: 32 entries.'
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 253
+                      x-kubernetes-list-type: set
+                      minItems: 1
+                      maxItems: 32
+                  required:
+                  - field
+                  - values
+                  x-kubernetes-validations:
+                  - rule: has(self.name) == (self.field in ['Env', 'Label', 'Annotation'])
+                    message: Env, Label and Annotation need a name, and the other fields take none
+                maxItems: 32
+                x-kubernetes-list-type: atomic
               idleness:
                 description: When the GPUs of a pool are idle, and when an idle pool scales down.
                 type: object
@@ -4196,6 +4405,94 @@ spec:
                   - message
                 x-kubernetes-list-type: atomic
                 maxItems: 20
+              writes:
+                description: Direct writes of agents. Each counts under one policy.
+                type: object
+                properties:
+                  counts:
+                    description: 'Writes of the last 31 days. If there are too many entries, older ones lose their details. Maximum: 400 entries.'
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        day:
+                          description: Day in UTC, as 2026-12-28.
+                          type: string
+                        user:
+                          description: User who wrote.
+                          type: string
+                        namespace:
+                          description: Namespace of the targets.
+                          type: string
+                        action:
+                          description: Routine operation, or else the verb.
+                          type: string
+                        outcome:
+                          description: Verdict on the writes.
+                          type: string
+                          enum:
+                          - Allowed
+                          - Approved
+                          - ApprovalNeeded
+                          - Denied
+                          - Undecided
+                        audited:
+                          description: True if the writes passed whatever the verdict, because the policy is not enforced.
+                          type: boolean
+                        count:
+                          description: Number of writes.
+                          type: integer
+                          format: int64
+                      required:
+                      - day
+                      - outcome
+                      - audited
+                      - count
+                    maxItems: 400
+                    x-kubernetes-list-type: atomic
+                  recent:
+                    description: 'Latest writes that were not allowed, or would not have been. Maximum: 40 entries.'
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        at:
+                          description: When the agent last tried it.
+                          type: string
+                          format: date-time
+                        user:
+                          description: User who wrote.
+                          type: string
+                        namespace:
+                          description: Namespace of the target.
+                          type: string
+                        summary:
+                          description: What the write does, and what it costs.
+                          type: string
+                        outcome:
+                          description: Verdict on the write.
+                          type: string
+                          enum:
+                          - Allowed
+                          - Approved
+                          - ApprovalNeeded
+                          - Denied
+                          - Undecided
+                        audited:
+                          description: True if the write passed, because the policy is not enforced.
+                          type: boolean
+                        reason:
+                          description: Why it was not allowed.
+                          type: string
+                      required:
+                      - user
+                      - namespace
+                      - summary
+                      - outcome
+                      - audited
+                      - reason
+                    maxItems: 40
+                    x-kubernetes-list-type: atomic
               conditions:
                 description: 'Conditions: Ready, Stalled, BudgetAlert, OutOfBounds, WorkloadsUnknown.'
                 type: array
@@ -6340,6 +6637,33 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then leave them out.
                           type: boolean
+                        routine:
+                          description: Everyday operations that the change consists of, such as Restart.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - Restart
+                            - Scale
+                            - SetImage
+                            - SetResources
+                            - DeletePod
+                            - UndoRollout
+                            - PauseRollout
+                            - ResumeRollout
+                            - Suspend
+                            - Resume
+                            - Cordon
+                            - Uncordon
+                          x-kubernetes-list-type: atomic
+                        verb:
+                          description: Set if the requester makes the write itself. Its fields can then be outside of spec.
+                          type: string
+                          enum:
+                          - Create
+                          - Update
+                          - Delete
+                          - Connect
                       required:
                       - name
                       - kind
@@ -8856,6 +9180,33 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then leave them out.
                           type: boolean
+                        routine:
+                          description: Everyday operations that the change consists of, such as Restart.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - Restart
+                            - Scale
+                            - SetImage
+                            - SetResources
+                            - DeletePod
+                            - UndoRollout
+                            - PauseRollout
+                            - ResumeRollout
+                            - Suspend
+                            - Resume
+                            - Cordon
+                            - Uncordon
+                          x-kubernetes-list-type: atomic
+                        verb:
+                          description: Set if the requester makes the write itself. Its fields can then be outside of spec.
+                          type: string
+                          enum:
+                          - Create
+                          - Update
+                          - Delete
+                          - Connect
                       required:
                       - name
                       - kind
@@ -10295,6 +10646,10 @@ spec:
                     change:
                       description: Change of this task. Until it is done, the admitted size counts.
                       type: string
+                    reservedUntil:
+                      description: 'For a write of an agent: until when the admitted size counts, if the API server does not store it.'
+                      type: string
+                      format: date-time
                     from:
                       description: Since when it has this cost and this owner.
                       type: string
@@ -10400,6 +10755,62 @@ spec:
                   - pods
                   - hourlyBefore
                   - minHourlyBefore
+                maxItems: 512
+                x-kubernetes-list-type: atomic
+              operations:
+                description: 'Only in the ledger interlock-workloads: routine operations of the last hour that nobody approved. Maximum: 512 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    operation:
+                      description: Name of the operation.
+                      type: string
+                      enum:
+                      - Restart
+                      - Scale
+                      - SetImage
+                      - SetResources
+                      - DeletePod
+                      - UndoRollout
+                      - PauseRollout
+                      - ResumeRollout
+                      - Suspend
+                      - Resume
+                      - Cordon
+                      - Uncordon
+                    requester:
+                      description: User who requested it.
+                      type: string
+                    agent:
+                      description: Agent that requested it.
+                      type: string
+                    namespace:
+                      description: Namespace of the agent.
+                      type: string
+                    at:
+                      description: When Interlock admitted it last.
+                      type: string
+                      format: date-time
+                    count:
+                      description: Number of operations that the entry combines.
+                      type: integer
+                      format: int64
+                    field:
+                      description: 'For Scale: the target and its field.'
+                      type: string
+                    lowest:
+                      description: 'For Scale: the fewest replicas before it.'
+                      type: integer
+                      format: int64
+                    highest:
+                      description: 'For Scale: the most replicas before it.'
+                      type: integer
+                      format: int64
+                  required:
+                  - operation
+                  - namespace
+                  - count
                 maxItems: 512
                 x-kubernetes-list-type: atomic
               teams:
@@ -10917,6 +11328,72 @@ spec:
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                         - name
+                      writes:
+                        description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field. Maximum: 50 entries.'
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the write. It is unique in the task.
+                              type: string
+                              minLength: 1
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            target:
+                              description: Object that is written.
+                              type: object
+                              properties:
+                                apiVersion:
+                                  description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                                  type: string
+                                  pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
+                                  maxLength: 317
+                                kind:
+                                  description: "Kind of the target: GPUNodePool, AgentConfig, or another kind that a policy and the controller's role allow. Maximum: 63 characters."
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 63
+                                name:
+                                  description: Name of the target, in the task's namespace.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              required:
+                              - kind
+                              - name
+                              x-kubernetes-validations:
+                              - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
+                                message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                            verb:
+                              description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
+                              type: string
+                              enum:
+                              - Create
+                              - Update
+                              - Delete
+                              - Connect
+                            patch:
+                              description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. Maximum: 4096 entries.'
+                              type: array
+                              items:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              x-kubernetes-list-type: atomic
+                              maxItems: 4096
+                            baseDigest:
+                              description: 'Digest of the target for which the write was requested. Missing for Create. Maximum: 71 characters.'
+                              type: string
+                              maxLength: 71
+                          required:
+                          - name
+                          - target
+                          - verb
+                        maxItems: 50
+                        x-kubernetes-list-type: map
+                        x-kubernetes-list-map-keys:
+                        - name
                       bounds:
                         description: Limits for this task. They apply in addition to all policies.
                         type: object
@@ -11108,6 +11585,8 @@ spec:
                     x-kubernetes-validations:
                     - rule: '!has(self.changes) || self.changes.all(c, !has(c.dependsOn) || c.dependsOn.all(d, self.changes.exists(o, o.name == d)))'
                       message: dependsOn names a change that is not in this task
+                    - rule: "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')"
+                      message: a task with writes has no changes, lease, sandbox, checks or rollback
                 required:
                 - spec
               successfulTasksHistoryLimit:

@@ -62,6 +62,11 @@ spec:
         - --log-format=json
         # Only `kubectl port-forward` reaches it: docs/guides/operating.md.
         - --log-level-listen=127.0.0.1:8081
+        env:
+        # The other replica passes the writes of agents on to the leader, at this address.
+        - name: POD_IP
+          valueFrom:
+            fieldRef: {apiVersion: v1, fieldPath: status.podIP}
         ports:
         - name: http
           containerPort: 8080
@@ -100,7 +105,7 @@ spec:
           capabilities:
             drop: [ALL]
       volumes:
-      # Only clusters without MutatingAdmissionPolicy have this Secret.
+      # Only clusters with a webhook have this Secret: those without MutatingAdmissionPolicy, and those that guard direct writes.
       - name: webhook
         secret: {secretName: interlock-webhook, optional: true}
 ---

@@ -23,7 +23,7 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [agenttasks, gpunodepools, agentconfigs, guardpolicies, pricebooks, scheduledtasks]
   verbs: [get, list, watch]
-# The tasks of a ScheduledTask. It deletes old ones, and ended tasks after a policy's retention.
+# The tasks of a ScheduledTask, and those for direct writes that need approval. It deletes old ones, and ended tasks after a policy's retention.
 - apiGroups: [interlock.dev]
   resources: [agenttasks]
   verbs: [create, delete]
@@ -86,9 +86,10 @@ rules:
   resources: [nodes]
   verbs: [get, list, watch, patch]
 # To list in a plan the pods that it evicts, to choose the node that loses the least work, and to name a pod that blocks a drain.
+# It reads the pod of an agent's eviction or exec.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [list]
+  verbs: [get, list]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
@@ -112,7 +113,11 @@ rules:
 # To count the GPUs of existing workloads and their claims. It watches only the kinds that a policy limits.
 - apiGroups: [apps]
   resources: [deployments, statefulsets]
-  verbs: [list, watch]
+  verbs: [get, list, watch]
+# To recognize the undo of a rollout.
+- apiGroups: [apps]
+  resources: [replicasets, controllerrevisions]
+  verbs: [list]
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]
   verbs: [get]
@@ -128,6 +133,11 @@ rules:
   - mutatingadmissionpolicies
   - mutatingadmissionpolicybindings
   verbs: [get, list, watch]
+# Its path proves that the review of an agent's write comes from the API server.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  resourceNames: [interlock-writes]
+  verbs: [get]
 # To check that an approver has the verb approve.
 - apiGroups: [authorization.k8s.io]
   resources: [subjectaccessreviews]

@@ -81,7 +81,8 @@ extension DevCluster {
             + "too expensive. Sets and keyed lists are compared in their order.",
         "A list instead of a string with a format (date-time) is rejected; Kubernetes accepts it. Kubernetes reports more "
             + "causes for a malformed Scale.",
-        "Admission policies are in force immediately. There is no audit log. Webhooks are stored, but not called.",
+        "Admission policies are in force immediately. There is no audit log. Of the webhooks, only validating ones with a URL "
+            + "are called.",
         "Every user may send every request, whatever the RBAC roles. Roles decide only on the verbs \"approve\" and "
             + "\"breakglass\" in access reviews, and on all verbs in the authorizer of admission policies.",
         "Versions of custom resources are converted by changing the apiVersion. Conversion webhooks are rejected.",

@@ -125,6 +125,7 @@ public final class DevCluster: Sendable {
         running.ticker.cancel()
         running.api.finishWatches()
         await running.server.shutdown()
+        await running.api.closeWebhookConnections()
         running.log?.close()
         if let lock = running.lock { StoreFile.unlock(lock) }
     }

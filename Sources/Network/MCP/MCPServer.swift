@@ -19,6 +19,8 @@ public struct MCPServer: Sendable {
     /// How an agent should use the tools.
     let instructions: String
     let tools: [MCPTool]
+    /// What `tools/list` shows, if that is less than all that can be called.
+    package var listed: [MCPTool]?
 
     public init(name: String, version: String, instructions: String, tools: [MCPTool]) {
         self.name = name
@@ -96,7 +98,7 @@ public struct MCPServer: Sendable {
             ]
         case "ping" where !request.isCurrent: return [:]
         case "tools/list":
-            var result: JSONObject = ["tools": .array(tools.map(\.json))]
+            var result: JSONObject = ["tools": .array((listed ?? tools).map(\.json))]
             if request.isCurrent { (result["ttlMs"], result["cacheScope"]) = (3_600_000, "private") }
             return result
         case "tools/call": return try await call(request.parameters)

@@ -58,6 +58,12 @@ static const char examples_story_11_task_delete_pool[] = {
 static const char examples_story_12_task_two_more_l4[] = {
 #embed "../../../examples/story/12-task-two-more-l4.yaml"
 };
+static const char examples_agents_instructions[] = {
+#embed "../../../examples/agents/AGENTS.md"
+};
+static const char examples_agents_shop[] = {
+#embed "../../../examples/agents/shop.yaml"
+};
 static const char examples_lease_pool[] = {
 #embed "../../../examples/lease/pool.yaml"
 };
@@ -130,6 +136,9 @@ static const char manifests_rbac_people[] = {
 static const char manifests_webhook_webhook[] = {
 #embed "../../../manifests/webhook/webhook.yaml"
 };
+static const char manifests_webhook_writes[] = {
+#embed "../../../manifests/webhook/writes.yaml"
+};
 
 #define CARRIED(path, text) {path, text, sizeof text}
 
@@ -152,6 +161,8 @@ static const il_file files[] = {
     CARRIED("examples/story/10-task-over-budget.yaml", examples_story_10_task_over_budget),
     CARRIED("examples/story/11-task-delete-pool.yaml", examples_story_11_task_delete_pool),
     CARRIED("examples/story/12-task-two-more-l4.yaml", examples_story_12_task_two_more_l4),
+    CARRIED("examples/agents/AGENTS.md", examples_agents_instructions),
+    CARRIED("examples/agents/shop.yaml", examples_agents_shop),
     CARRIED("examples/lease/pool.yaml", examples_lease_pool),
     CARRIED("examples/lease/task.yaml", examples_lease_task),
     CARRIED("manifests/admission/mutating/limits.yaml", manifests_admission_mutating_limits),
@@ -176,6 +187,7 @@ static const il_file files[] = {
     CARRIED("manifests/rbac/controller.yaml", manifests_rbac_controller),
     CARRIED("manifests/rbac/people.yaml", manifests_rbac_people),
     CARRIED("manifests/webhook/webhook.yaml", manifests_webhook_webhook),
+    CARRIED("manifests/webhook/writes.yaml", manifests_webhook_writes),
 };
 
 const il_file *il_carried_files(void) { return files; }

@@ -30,7 +30,11 @@ struct Interlock: AsyncParsableCommand {
                     PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self, StatementCommand.self,
                     RollbackCommand.self, ConsoleCommand.self,
                 ]),
-            CommandGroup(name: "Agent", subcommands: [AgentCommand.self, MCPCommand.self, ProposeCommand.self]),
+            CommandGroup(
+                name: "Agent",
+                subcommands: [
+                    AgentCommand.self, SubmitCommand.self, WaitCommand.self, MCPCommand.self, ProposeCommand.self,
+                ]),
             CommandGroup(
                 name: "Emergency", subcommands: [HaltCommand.self, ResumeCommand.self, BreakGlassCommand.self]),
             CommandGroup(name: "Check", subcommands: [PlanCommand.self, CheckCommand.self, PolicyCommand.self]),

@@ -68,10 +68,12 @@ extension FullObjects {
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
              endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",
-             minimum: true}], minHourly: "20"}
+             minimum: true}], reservedUntil: "2026-11-21T10:09:44Z", minHourly: "20"}
           increases:
           - {requester: r, agent: a, namespace: ns, kind: Deployment.apps, name: w, at: "2026-11-21T10:08:59Z", hourly: "20", pods: 1,
              hourlyBefore: "60", minHourlyBefore: "20"}
+          operations:
+          - {operation: Scale, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3}
           teams: {ns: search}
           reservations:
           - {holder: AgentTask/n/t, uid: u, digest: "\(digest)", hourly: "393.28", at: "2026-11-21T10:08:59Z"}

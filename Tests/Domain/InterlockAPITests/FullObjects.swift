@@ -41,6 +41,8 @@ enum FullObjects {
               gpusAfter: 6
               evictions: {nodes: 1, gpus: 8, nodeNames: [node], namespaces: [ml], omittedPods: 1, providerChooses: true, unknown: u,
                 pods: [{namespace: ml, name: train, node: node, gpus: 8, startedAt: "2026-11-21T10:08:59Z"}]}
+              routine: [Scale]
+              verb: Update
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval
               fields:
@@ -129,6 +131,9 @@ enum FullObjects {
           justification: SLO breach INC-4211
           context:
           - {name: prompt, digest: "\(digest)", uri: "https://example.com/p"}
+          writes:
+          - {name: web, target: {apiVersion: apps/v1, kind: Deployment, name: web}, verb: Update, baseDigest: "\(digest)",
+             patch: [{op: replace, path: /spec/replicas, value: 3}]}
           changes:
           - name: more-h100
             target: {apiVersion: apps/v1, kind: Deployment, name: devops-assistant}
@@ -298,6 +303,10 @@ enum FullObjects {
             charge: Running
             teamLabel: example.com/team
           nodePools: [{name: gpu, pool: ml/gpu}]
+          routine:
+          - {operation: Scale, kinds: [Deployment.apps], maxPerHour: 3, maxFactor: "2.50", minReplicas: 1, maxReplicas: 20,
+             repositories: [example.com/*]}
+          harmlessValues: [{field: Env, name: LOG_LEVEL, values: [debug]}]
           workloadKinds:
           - kind: Trainer.example.com
             version: v1
@@ -376,6 +385,9 @@ enum FullObjects {
           matchedAgents: 1
           gpusCommitted: 24
           hourlyCommitted: "196.64"
+          writes:
+            counts: [{day: "2026-11-21", user: u, namespace: ns, action: Scale, outcome: Denied, audited: true, count: 2}]
+            recent: [{at: "2026-11-21T10:08:59Z", user: u, namespace: ns, summary: s, outcome: Denied, audited: true, reason: r}]
           budgetUsed: 78
           denials:
           - at: "2026-11-21T10:08:59Z"

@@ -1,5 +1,5 @@
 # The requester of a task is the user who created it. Only the requester may change its spec. The controller creates the tasks of a
-# ScheduledTask for the user who last changed the schedule.
+# ScheduledTask for the user who last changed the schedule, and the task of a direct write for the agent that sent it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -92,20 +92,25 @@
 {{- toYaml $variables -}}
 {{- end -}}
 
+{{/* Called with the root and the names of the variables in the manifests. Server-side apply refuses a name that occurs twice. */}}
 {{- define "interlock.env" -}}
+{{- $root := index . 0 -}}
+{{- $fixed := index . 1 -}}
 {{- $sources := dict -}}
-{{- $bucket := .Values.journal.bucket -}}
-{{- if and .Values.journal.enabled $bucket.url $bucket.credentialsSecret -}}
+{{- $bucket := $root.Values.journal.bucket -}}
+{{- if and $root.Values.journal.enabled $bucket.url $bucket.credentialsSecret -}}
 {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" "AWS_SESSION_TOKEN" -}}
 {{- $_ := set $sources . (dict "name" $bucket.credentialsSecret "key" . "optional" (eq . "AWS_SESSION_TOKEN")) -}}
 {{- end -}}
 {{- end -}}
-{{- with .Values.traces.headersSecret }}{{ $_ := set $sources "OTEL_EXPORTER_OTLP_HEADERS" (dict "name" . "key" "headers") }}{{ end -}}
+{{- with $root.Values.traces.headersSecret }}{{ $_ := set $sources "OTEL_EXPORTER_OTLP_HEADERS" (dict "name" . "key" "headers") }}{{ end -}}
 {{- $env := list -}}
 {{- range $name, $source := $sources }}{{ $env = append $env (dict "name" $name "valueFrom" (dict "secretKeyRef" $source)) }}{{ end -}}
-{{- $variables := include "interlock.variables" . | fromYaml -}}
+{{- $variables := include "interlock.variables" $root | fromYaml -}}
 {{- range $name, $value := $variables }}{{ $env = append $env (dict "name" $name "value" $value) }}{{ end -}}
-{{- range .Values.extraEnv }}{{ if not (or (hasKey $sources .name) (hasKey $variables .name)) }}{{ $env = append $env . }}{{ end }}{{ end -}}
+{{- range $root.Values.extraEnv -}}
+{{- if not (or (has .name $fixed) (hasKey $sources .name) (hasKey $variables .name)) }}{{ $env = append $env . }}{{ end -}}
+{{- end -}}
 {{- toJson $env -}}
 {{- end -}}
 
@@ -132,7 +137,7 @@ by their name, they would follow older pods to different nodes.
 {{/* A new certificate starts new pods, because the kubelet takes a minute to update a mounted Secret. */}}
 {{- define "interlock.podAnnotations" -}}
 {{- $annotations := deepCopy .Values.podAnnotations -}}
-{{- if and .Stamps.webhook (not .Values.webhook.existingSecret) -}}
+{{- if and .HasWebhook (not .Values.webhook.existingSecret) -}}
 {{- $_ := set $annotations "interlock.dev/webhook-certificate" ((include "interlock.certificate" . | fromYaml).cert | sha256sum) -}}
 {{- end -}}
 {{- toJson $annotations -}}

@@ -1,7 +1,8 @@
 {{/*
 Every template begins with this, because any of them may be rendered first. It completes and checks .Values, and adds to the root:
-  .Live    the controller's Deployment and container in the cluster; empty without one
-  .Stamps  whether the MutatingAdmissionPolicy (policy) and the webhook (webhook) are installed
+  .Live        the controller's Deployment and container in the cluster; empty without one
+  .Stamps      whether the MutatingAdmissionPolicy (policy) and the webhook (webhook) are installed
+  .HasWebhook  whether any webhook is installed, which needs the Service and the certificate
 */}}
 {{- define "interlock.prepare" -}}
 {{- if not (hasKey . "Live") -}}
@@ -16,6 +17,7 @@ Every template begins with this, because any of them may be rendered first. It c
 {{- $policy := kindIs "invalid" .Values.mutation | ternary $isServed .Values.mutation -}}
 {{- $webhook := kindIs "invalid" .Values.webhook.enabled | ternary (not $policy) .Values.webhook.enabled -}}
 {{- $_ := set . "Stamps" (dict "policy" $policy "webhook" $webhook) -}}
+{{- $_ := set . "HasWebhook" (or $webhook .Values.guardWrites) -}}
 {{- include "interlock.check" . -}}
 {{- end -}}
 {{- end -}}

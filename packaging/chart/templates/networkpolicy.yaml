@@ -12,7 +12,8 @@ spec:
       app.kubernetes.io/name: interlock
   policyTypes: [Ingress]
   ingress:
-  # The webhook. No selector finds the API server in every cluster.
+  # The webhooks, for the API server and for replicas that forward reviews to the leader.
+  # No selector finds the API server in every cluster.
   - ports: [{port: 9443, protocol: TCP}]
   - ports: [{port: 8080, protocol: TCP}]
     {{- with $policy.metricsFrom }}

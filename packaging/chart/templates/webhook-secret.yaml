@@ -1,5 +1,5 @@
 {{- include "interlock.prepare" . }}
-{{- if and .Stamps.webhook (not .Values.webhook.existingSecret) }}
+{{- if and .HasWebhook (not .Values.webhook.existingSecret) }}
 {{- $certificate := include "interlock.certificate" . | fromYaml }}
 apiVersion: v1
 kind: Secret

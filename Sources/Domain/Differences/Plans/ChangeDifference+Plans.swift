@@ -20,6 +20,10 @@ extension ChangeDifference {
 
     /// The difference of a change in a status, completed from the sources. Without any, it has what the status has.
     package init(_ planned: PlannedChange, sources: PlanSources = PlanSources()) {
+        guard planned.verb == nil else {
+            self.init(write: planned, sources: sources)
+            return
+        }
         let known = PlanFields(planned, sources)
         let others = known.others(of: planned.kind)
         // Each key of a ConfigMap is a key, whatever it looks like.

@@ -20,6 +20,8 @@ package struct PlanSources: Sendable {
     package var task: JSONValue?
     /// Contents that the target may have had when the change was planned.
     package var before: [JSONValue] = []
+    /// The whole target as it is now.
+    package var object: JSONValue?
     /// For a direct edit: the content that it is to get.
     package var after: JSONValue?
     /// The earlier values that an admitted task keeps for a rollback.

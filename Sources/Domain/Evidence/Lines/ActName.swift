@@ -16,6 +16,10 @@ package enum ActName {
     package static let checkFailed = "CheckFailed"
     package static let rollingBack = "RollingBack"
 
+    // Of a write that an agent sends to the API server itself.
+    package static let writePassed = "WritePassed"
+    package static let writeRefused = "WriteRefused"
+
     // Of other objects, and of agents.
     package static let policyChanged = "PolicyChanged"
     package static let pricesChanged = "PricesChanged"

@@ -8,7 +8,7 @@ extension ApprovalRequirement {
     }
 
     /// For people: `2 approvals of group owners and the approval of user bob`.
-    var title: String {
+    package var title: String {
         seats.map { seat in
             let what = seat.quorum == 1 ? "the approval" : "\(seat.quorum) approvals"
             return "\(what) of \(approvers(of: seat))"

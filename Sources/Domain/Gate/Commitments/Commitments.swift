@@ -30,6 +30,8 @@ public struct Commitments: Sendable {
     package var existing: WorkloadInventory = .empty
     /// The recent increases that nobody approved.
     package var increases: [RecentIncrease] = []
+    /// The routine operations that nobody approved.
+    package var operations: [RecentOperation] = []
     /// Of the namespaces of these workloads. A policy that selects namespaces matches those that are missing.
     public var namespaceLabels: [String: [String: String]] = [:]
 

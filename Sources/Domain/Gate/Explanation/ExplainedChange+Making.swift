@@ -53,7 +53,26 @@ extension DecodedChange {
 
     private func objectSentence(from before: JSONValue?, to after: JSONValue?) -> Sentence {
         let gpus = workload?.summary.map { ", \($0)" } ?? ""
-        guard let after else { return ("Delete", gpus) }
+        let operation = routine?.onlyOperation(of: self)
+        let others = change.direct?.otherFields.map(\.path) ?? []
+        if operation == .deletePod, let owner = change.state.owner {
+            return ("Delete", ", which its \(owner.name) replaces")
+        }
+        guard let after else {
+            let forced = others.contains("/deleteOptions/gracePeriodSeconds") ? ", without a grace period" : ""
+            let orphans =
+                others.contains("/deleteOptions/propagationPolicy") ? ", and leave its dependents running" : gpus
+            return ("Delete", forced + orphans)
+        }
+        if change.direct?.verb == .connect {
+            let way = others.first.flatMap { FieldPath($0).steps.first } ?? ""
+            return way == "exec" ? ("Run a command in", "") : ("Connect to", way.isPlainName ? " with \(way)" : "")
+        }
+        if let operation, operation != .scale {
+            return (
+                operation.verb, (operation == .setImage || operation == .undoRollout ? fields(after: ": ") : "") + gpus
+            )
+        }
         if change.operation == .run { return ("Run", (job.map { " with \($0.summary)" } ?? "") + risks) }
         guard let before else { return ("Create", gpus + fields(after: ": ")) }
         guard let old = before["replicas"]?.integerValue, let new = after["replicas"]?.integerValue, old != new else {
@@ -78,6 +97,8 @@ extension DecodedChange {
         guard hasChanges, change.through == nil else { return nil }
         if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }
         let target = "\(change.kind.noun) \(change.target)"
+        if routine?.onlyOperation(of: self) == .deletePod { return "\(target) loses what it has not stored elsewhere" }
+        if change.direct?.verb == .connect { return "what is done in \(target) is not undone" }
         if change.operation == .run { return "what \(target) does is not undone" }
         if cloudResource?.isReplaced == true { return "the old \(target) is gone, with its data" }
         return change.operation == .delete ? "\(target) is gone, and no rollback brings it back" : nil

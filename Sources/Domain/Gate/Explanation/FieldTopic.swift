@@ -50,7 +50,12 @@ package enum FieldTopic {
     }
 
     private static func name(of path: String, in kind: TargetKind) -> String {
-        var steps = path.split(separator: "/").dropFirst()
+        let all = path.split(separator: "/")
+        var steps = all.dropFirst()
+        if let first = all.first, first != kind.contentField, first != "spec" {
+            let field = first == "metadata" ? steps.first ?? first : first
+            return field.isPlainName ? String(field) : "a field"
+        }
         if kind == .configMap { return steps.first.map { $0.isPlainName ? "key \($0)" : "a key" } ?? "data" }
         if !kind.isOwn {
             while steps.count > 2, ["template", "jobTemplate"].contains(steps.first) {

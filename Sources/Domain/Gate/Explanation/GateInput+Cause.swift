@@ -24,7 +24,14 @@ extension DecodedChange {
     /// It follows `it`.
     fileprivate func words(for reason: ImpactReason) -> String {
         switch reason {
+        case .beyondRoutine: return routine?.excess.inWords ?? "exceeds a bound"
         case .unlisted:
+            if change.direct?.verb == .connect {
+                return "gives access to \(kindWithArticle), and nobody can tell what is done there"
+            }
+            if let operation = routine?.onlyOperation(of: self), operation != .scale {
+                return "is the operation \(operation.rawValue), which no policy lists in spec.routine"
+            }
             let fields = FieldTopic.list(paths: unlisted, of: change.kind) ?? "a field"
             return "\(change.before == nil ? "sets" : "changes") what is not known to be harmless: \(fields)"
         case .unreadable: return "has content that cannot be read"
@@ -60,6 +67,9 @@ extension DecodedChange {
             guard change.operation != .run else { return "runs 4 or more pods on GPU machines outside of pools" }
             return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
         case .harmless:
+            if let operation = routine?.onlyOperation(of: self), routine?.hasRule(for: operation) == true {
+                return "is the routine operation \(operation.rawValue)"
+            }
             guard change.operation != .run else { return "runs a Job whose fields are known to be harmless" }
             return "changes " + (FieldTopic.list(paths: differences.map(\.path), of: change.kind) ?? kindWithArticle)
         case .other: return "changes \(kindWithArticle)"

@@ -1,6 +1,6 @@
 extension Sequence where Element: Hashable {
     /// Each element once, at its first place.
-    var withoutRepetition: [Element] {
+    package var withoutRepetition: [Element] {
         var seen: Set<Element> = []
         return filter { seen.insert($0).inserted }
     }

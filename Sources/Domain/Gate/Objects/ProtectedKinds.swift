@@ -31,6 +31,11 @@ public enum ProtectedKinds {
             || ["NodePool", "NodeClaim"].contains(kind.name) || nodeGroups[kind.group]?.contains(kind.name) == true
     }
 
+    /// Whether the content of this kind is a credential.
+    static func hasSecrets(_ kind: TargetKind) -> Bool {
+        kind == TargetKind(group: "", name: "Secret") || kind.group == "authentication.k8s.io"
+    }
+
     /// Whether an agent's runtime may mount an object of this name: the pointer of an agent, or a revision.
     static func isDeliveryName(_ name: String, of kind: TargetKind) -> Bool {
         let parts = name.split(separator: "-")
@@ -49,7 +54,7 @@ public enum ProtectedKinds {
             groups.contains(group) || suffixes.contains(where: group.hasSuffix)
             || (group.isEmpty && coreKinds.contains(kind.name))
         return isProtected
-            ? "tasks can never change \(kind.rawValue), because it protects the cluster; a person has to change it"
+            ? "agents can never change \(kind.rawValue), because it protects the cluster; a person has to change it"
             : nil
     }
 

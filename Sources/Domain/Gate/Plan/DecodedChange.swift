@@ -33,8 +33,10 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var unlisted: [String] = []
     /// Boxed, because most changes have none and a Terraform plan has thousands of changes.
     private var sums: [StepSum] = []
-    /// Every field of `/spec` that changes.
+    /// Every field that changes: those of `/spec`, and then the others of a direct write.
     let differences: [FieldDifference]
+    /// For other kinds than Interlock's own.
+    private(set) var routine: RoutineReview?
     private(set) var hasChanges: Bool
     /// For messages: `GPUNodePool h100-inference`.
     let title: String
@@ -49,9 +51,10 @@ final class DecodedChange: @unchecked Sendable {
         pods = change.kind.isOwn ? nil : ObjectPods(in: after, of: change.kind)
         podsBefore = change.kind.isOwn ? nil : ObjectPods(in: change.before, of: change.kind)
         let field = change.kind.contentField
-        differences = JSONDifference.between(before: change.before, after: after).map {
-            FieldDifference(path: "/\(field)" + $0.path, from: $0.from, to: $0.to)
-        }
+        differences =
+            JSONDifference.between(before: change.before, after: after).map {
+                FieldDifference(path: "/\(field)" + $0.path, from: $0.from, to: $0.to)
+            } + (change.direct?.otherFields ?? [])
         hasChanges =
             change.operation == .delete
             ? change.targetUID != nil || change.before != nil : !differences.isEmpty || !change.unproven.isEmpty
@@ -71,12 +74,16 @@ final class DecodedChange: @unchecked Sendable {
         if case .pool(let before, let after) = content {
             machines = MachineChange(from: before, to: after, prices: context.prices)
         }
-        unlisted = ImpactTable.unlisted(in: self, of: request, context)
+        if case .object = content, hasChanges { routine = RoutineReview(self, of: request, in: context) }
+        unlisted = ImpactTable.unlisted(in: self, of: request, context).filter { routine?.covered.contains($0) != true }
         if let sum = StepSum(self, of: request, in: context) { sums = [sum] }
         extent = ChangeExtent(of: self, at: context.now)
     }
 
     var sum: StepSum? { sums.first }
+
+    /// The changed fields of `spec`, or of a ConfigMap's `data`.
+    var contentDifferences: [FieldDifference] { differences.dropLast(change.direct?.otherFields.count ?? 0) }
 
     /// Why one of these fields is not known after the change; nil where all are.
     func unproven(_ fields: String...) -> String? {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 import Text
 
 /// The fields of a plan in a form that fits into a status: long values by their beginning and digest, and a limited
@@ -29,17 +30,26 @@ package enum FieldSummary {
         }
         let after = change.change.operation == .delete ? nil : change.change.after
         planned.isAutoscaled = change.change.hasAutoscaledReplicas ? true : nil
-        planned.digest = digest(before: change.change.before, after: after, of: planned)
+        planned.digest = digest(of: change.change, as: planned)
         if planned.hasForeignTarget, change.change.through == nil, let before = change.change.before {
             planned.beforeDigest = digest(before: before, after: nil, of: planned)
         }
         guard after != nil, let content = requestedContent(of: planned.name, in: request.task?["spec"]) else { return }
         planned.requestDigest = ContentDigest.sha256(content)
+        // The patch of a direct write has all that is written, including the defaults.
+        guard change.change.direct == nil else { return }
         planned.remainder = ChangeRemainder(
             of: change, listed: listed, requested: content, among: request.changes.count)
     }
 
-    /// What `PlannedChange.digest` is for this content.
+    /// What `PlannedChange.digest` is for this change.
+    static func digest(of change: TargetChange, as planned: PlannedChange) -> String {
+        let content = digest(
+            before: change.before, after: change.operation == .delete ? nil : change.after, of: planned)
+        return change.direct.map { ContentDigest.sha256([.string(content), $0.otherFields.json]) } ?? content
+    }
+
+    /// The same for a change that has nothing but its content.
     package static func digest(before: JSONValue?, after: JSONValue?, of planned: PlannedChange) -> String {
         ContentDigest.sha256(.array([before, after].map { digested($0, isAutoscaled: planned.isAutoscaled == true) }))
     }
@@ -51,8 +61,11 @@ package enum FieldSummary {
         return .object(members)
     }
 
-    /// The spec or data of a change, or the spec of a check's Job, as the task has it.
+    /// The spec or data of a change, the patch of a write, or the spec of a check's Job, as the task has it.
     package static func requestedContent(of name: String, in taskSpec: JSONValue?) -> JSONValue? {
+        if let write = taskSpec?["writes"]?.arrayValue?.first(where: { $0["name"] == .string(name) }) {
+            return write["patch"]
+        }
         let changes = taskSpec?["changes"]?.arrayValue ?? []
         if let change = changes.first(where: { $0["name"] == .string(name) }) {
             return change["spec"] ?? change["data"]

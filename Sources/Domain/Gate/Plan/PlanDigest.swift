@@ -41,6 +41,8 @@ enum PlanDigest {
         object["apiVersion"] = change.apiVersion.map(JSONValue.string)
         object["pool"] = change.pool.map(JSONValue.string)
         object["busyNodes"] = change.evictions?.nodes.json
+        object["verb"] = change.direct?.verb.json
+        object["otherFields"] = change.direct?.otherFields.json
         return .object(object)
     }
 

@@ -2,16 +2,24 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The workloads that tasks have raised and the recent increases, as their ledger lists them. Values in, values out.
+/// The workloads that agents have raised, and the recent increases and operations, as their ledger lists them. Values in, values out.
 public struct WorkloadList: Sendable, Hashable {
     public private(set) var entries: [CountedWorkload]
     package private(set) var increases: [RecentIncrease] = []
+    package private(set) var operations: [RecentOperation] = []
 
     public init(_ entries: [CountedWorkload]) { self.entries = entries }
 
-    package init(_ entries: [CountedWorkload], increases: [RecentIncrease]) {
-        (self.entries, self.increases) = (entries, increases)
+    package init(_ ledger: SpendLedgerStatus) {
+        (entries, increases, operations) = (ledger.workloads, ledger.increases, ledger.operations)
     }
+
+    package init(_ commitments: Commitments) {
+        (entries, increases, operations) = (commitments.workloads, commitments.increases, commitments.operations)
+    }
+
+    /// How long the API server can take to store a write after its admission. It gives up after 34 seconds.
+    package static let writeTime: Duration = .seconds(45)
 
     /// What was found out about a counted workload.
     public struct Reading: Sendable {
@@ -32,7 +40,9 @@ public struct WorkloadList: Sendable, Hashable {
     /// False if the admission of a request leaves the list as it is.
     package static func mayRecord(_ request: ChangeRequest, under policies: PolicySet) -> Bool {
         request.changes.contains {
-            $0.kind == .gpuNodePool ? policies.mayReadCost : policies.workloadKinds.mayRunPods($0.kind)
+            $0.kind == .gpuNodePool
+                ? policies.mayReadCost
+                : [.node, .horizontalPodAutoscaler].contains($0.kind) || policies.workloadKinds.mayRunPods($0.kind)
         }
     }
 
@@ -45,6 +55,12 @@ public struct WorkloadList: Sendable, Hashable {
         guard Self.mayRecord(request, under: context.policies) else { return }
         let input = GateInput(request, in: context)
         increases.record(input, isApproved: isApproved, jobs: jobs)
+        let isAudited = context.policies.audits(request)
+        // Rates count during an audit, too, so that its verdicts are those of the enforced policy.
+        let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
+        operations.record(judged.changes.flatMap { $0.routine?.records ?? [] }, isApproved: isApproved, at: context.now)
+        // No rule stops an audited write when the list is full.
+        if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return }
         let changed = input.workloads.changed
         // A Job takes room on its pool even if it adds nothing.
         guard changed.contains(where: \.grows) else { return }
@@ -63,13 +79,21 @@ public struct WorkloadList: Sendable, Hashable {
             entry.running = workload.counted?.running ?? .zero
             entry.from = now
             if workload.grows { entry.raise(workload, by: request, isApproved: isApproved, at: now) }
+            if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime) }
+            // Of two writes that race for one object, the larger one may be stored.
+            if let other = workload.counted, other.isReserved(at: now),
+                other.gpus > entry.gpus || other.hourly > entry.hourly
+            {
+                (entry.gpus, entry.hourly) = (max(other.gpus, entry.gpus), max(other.hourly, entry.hourly))
+                entry.reservedUntil = entry.reservedUntil ?? other.reservedUntil
+            }
             replace(workload.counted, by: entry, at: now)
         }
     }
 
     /// Takes what a workload is now. Does nothing if its entry has changed since it was read.
     public mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in context: GateContext) {
-        let (live, isHeld) = (reading.live, reading.isHeld)
+        let live = reading.live
         guard entries.contains(entry) else { return }
         let now = context.now.withoutFraction
         var pools = PoolRoom(context.commitments)
@@ -86,8 +110,12 @@ public struct WorkloadList: Sendable, Hashable {
             return WorkloadSize(of: shape, bound, in: entry.namespace, on: key, pools, prices: context.prices)
         }
         let most = size(.most)
+        let isStored = live != nil && most.gpusOutside >= entry.gpus && most.hourly >= entry.hourly
+        let isReserved = entry.isReserved(at: now) && !isStored
+        let isHeld = reading.isHeld || isReserved
         guard isHeld || most.isUnbound else { return replace(entry, by: nil, at: now) }
         var next = entry
+        if !isReserved { next.reservedUntil = nil }
         next.labels = live?.labels ?? entry.labels
         if !isHeld {
             next.set(most)
@@ -130,6 +158,13 @@ extension WorkloadChange {
 }
 
 extension CountedWorkload {
+    /// A direct write has no task that holds its size.
+    fileprivate mutating func reserve(until end: Timestamp) {
+        (task, taskUID, change, reservedUntil) = (nil, nil, nil, end)
+    }
+
+    fileprivate func isReserved(at now: Timestamp) -> Bool { reservedUntil.map { $0 > now } ?? false }
+
     fileprivate mutating func setMinimum(_ size: WorkloadSize) { minHourly = size.hourly < hourly ? size.hourly : nil }
 
     fileprivate mutating func raise(

@@ -83,6 +83,16 @@ public final class CompiledPolicy: Sendable {
             teams: Teams(namespaces().compactMapValues { $0[teamLabel] }))
     }
 
+    /// The policy as it would be with `enforcement: Enforce`.
+    var enforced: CompiledPolicy {
+        guard !isEnforced else { return self }
+        var spec = content
+        spec.enforcement = .enforce
+        return CompiledPolicy(
+            name: name, spec: spec, bounds: bounds, problems: problems, rules: rules, freezes: freezes,
+            budgetZone: budgetZone, workloadKinds: workloadKinds, teams: teams)
+    }
+
     static func title(of name: String) -> String { "policy \(name)" }
 
     /// Whether both have the same content, and so the same verdicts.

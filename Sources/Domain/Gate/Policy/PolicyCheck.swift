@@ -13,6 +13,12 @@ struct PolicyCheck {
         if let autonomy = spec.autonomy { check(autonomy) }
         check(spec.approvals)
         check(spec.identities)
+        // Conditions can read the impact, which these fields decide.
+        if !spec.matchConditions.isEmpty, !(spec.routine.isEmpty && spec.harmlessValues.isEmpty) {
+            report(
+                "matchConditions",
+                "cannot be combined with routine or harmlessValues; move these to a policy of their own")
+        }
         if let terms = spec.breakGlass { check(terms) }
     }
 

@@ -85,6 +85,13 @@ extension TargetChange {
         members["minReplicasBefore"] = state.minReplicasBefore?.json
         members["minReplicasAfter"] = state.minReplicasAfter?.json
         members["leasedSince"] = leasedSince?.json
+        members["isUndo"] = state.isUndo ? true : nil
+        members["verb"] = direct?.verb.json
+        members["otherFields"] =
+            direct?.otherFields.map { field in
+                field.path.hasPrefix("/metadata/labels/")
+                    ? field : FieldDifference(path: field.path, from: nil, to: nil)
+            }.json
         return .object(members)
     }
 
@@ -106,5 +113,9 @@ extension TargetChange {
         state.minReplicasBefore = try members.decodeIfPresent("minReplicasBefore")
         state.minReplicasAfter = try members.decodeIfPresent("minReplicasAfter")
         leasedSince = try members.decodeIfPresent("leasedSince")
+        state.isUndo = try members.decode("isUndo", default: false)
+        if let verb: WriteVerb = try members.decodeIfPresent("verb") {
+            direct = DirectChange(verb: verb, otherFields: try members.decode("otherFields", default: []))
+        }
     }
 }

@@ -5,7 +5,7 @@ import KubeCore
 /// What the pods of a workload depend on besides its spec and labels.
 package struct WorkloadState: Sendable, Hashable {
     package var annotations: [String: String] = [:]
-    /// Nil if the change leaves them as they are, as every task does.
+    /// Nil if the change leaves them as they are, as one that Interlock applies does.
     package var annotationsBefore: [String: String]?
     package var status: JSONValue?
     /// The kind of the object that controls it, and so restores what a change takes away.
@@ -15,6 +15,9 @@ package struct WorkloadState: Sendable, Hashable {
     /// The minimum replicas of its autoscalers, before and after the change; nil where it has none.
     package var minReplicasBefore: Int?
     package var minReplicasAfter: Int?
+
+    /// Whether the change returns the pod template to that of the previous revision.
+    package var isUndo: Bool = false
 
     package init() {}
 

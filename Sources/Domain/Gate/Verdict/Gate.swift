@@ -19,13 +19,15 @@ public enum Gate {
         }
         let window = input.window(of: findings.enforced.map(\.policy))
 
-        var rules = BuiltInRules.verdicts(for: input, worstCase: input.estimate.worstCase(over: window))
+        let isAudited = context.policies.audits(request)
+        var rules =
+            isAudited ? [] : BuiltInRules.verdicts(for: input, worstCase: input.estimate.worstCase(over: window))
         rules += NodePoolGrants.denials(of: input)
         rules += OpenKinds.denials(of: input, findings.enforced)
         rules += OpenKinds.sandboxDenials(of: input, findings.enforced)
         rules += findings.rules
         var requirements = findings.requirements
-        if let impact = input.impact(except: findings.answered), impact >= .high {
+        if !isAudited, let impact = input.impact(except: findings.answered), impact >= .high {
             let (verdict, requirement) = BuiltInRules.baseline(impact: impact)
             rules.append(verdict)
             requirements.append(requirement)
@@ -49,7 +51,10 @@ public enum Gate {
             plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
             advisories: findings.advisories)
         assessment.uncounted = findings.uncounted
-        let ends = input.changes.map { $0.sum?.until ?? $0.workload?.sumChangesAt } + [input.requesterSum?.until]
+        let ends =
+            input.changes.flatMap { [$0.sum?.until ?? $0.workload?.sumChangesAt, $0.routine?.until] } + [
+                input.requesterSum?.until
+            ]
         assessment.sumChangesAt = ends.compactMap(\.self).min()
         assessment.uid = request.uid
         assessment.involved = InvolvedPerson.all(in: request, input.changes)
@@ -91,6 +96,8 @@ public enum Gate {
         planned.operation = change.change.operation
         planned.impact = impact
         planned.effect = change.effect
+        planned.routine = change.routine?.operations.map(\.operation) ?? []
+        planned.verb = change.change.direct?.verb
         planned.evictions = change.change.evictions
         planned.unlisted = FieldSummary.named(change.unlisted)
         planned.sum =

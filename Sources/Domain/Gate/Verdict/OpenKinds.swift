@@ -9,7 +9,7 @@ enum OpenKinds {
     static func denials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
         input.changes.enumerated().flatMap { index, change -> [RuleVerdict] in
             let kind = change.change.kind
-            guard !kind.isOwn else { return [] }
+            guard !kind.isOwn, !input.context.policies.audits(change.change, of: input.request) else { return [] }
             let place = VerdictPlace(change: change.change.stepName)
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
             if let message = problem(with: change, input) { return [denial("kind", .closedTarget, message, at: place)] }
@@ -48,11 +48,16 @@ enum OpenKinds {
     }
 
     static func closed(_ title: String, _ kind: TargetKind) -> String {
-        "no policy allows tasks to change \(title); an admin can name \(kind.rawValue) in spec.match.kinds of a GuardPolicy"
+        "no policy allows agents to change \(title); an admin can name \(kind.rawValue) in spec.match.kinds of a GuardPolicy"
     }
 
     private static func problem(with change: DecodedChange, _ input: GateInput) -> String? {
         let target = change.change
+        if target.kind == .node, target.direct?.verb == .update {
+            let operation = change.routine?.onlyOperation(of: change)
+            return operation == .cordon || operation == .uncordon
+                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a person has to make other changes"
+        }
         if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
             return reason
         }

@@ -42,7 +42,7 @@ public struct AdmissionManifests: Sendable, Hashable {
         agentGroups: [String] = [agentGroup], controllerUser: String = controllerUser, mutation: Bool = true
     ) -> [JSONValue] {
         let rendering = Rendering(
-            groups: "[" + agentGroups.map(Self.quoted).joined(separator: ", ") + "]",
+            groups: Self.list(of: agentGroups),
             user: Self.quoted(controllerUser), namespace: Self.namespace(of: controllerUser))
         return shipped.filter { mutation || $0["kind"]?.stringValue?.hasPrefix("Mutating") != true }
             .map(rendering.rendered)
@@ -54,6 +54,9 @@ public struct AdmissionManifests: Sendable, Hashable {
         guard parts.count == 4, parts[0] == "system", parts[1] == "serviceaccount" else { return nil }
         return String(parts[2])
     }
+
+    /// A CEL list of texts.
+    package static func list(of texts: [String]) -> String { "[" + texts.map(quoted).joined(separator: ", ") + "]" }
 
     /// A CEL text.
     private static func quoted(_ text: String) -> String {

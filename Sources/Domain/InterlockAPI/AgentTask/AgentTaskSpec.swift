@@ -15,6 +15,7 @@ public struct AgentTaskSpec: SchemaObject {
     public var justification = ""
     public var context: [ContextReference] = []
     public var changes: [TaskChange] = []
+    package var writes: [RequestedWrite] = []
     public var bounds: TaskBounds?
     public var lease: DurationString?
     public var sandbox: SandboxRequest?
@@ -44,6 +45,10 @@ public struct AgentTaskSpec: SchemaObject {
             "changes", \.changes,
             "Changes of the task, in order. A change with dependsOn waits for the changes that it names. Without changes, the task waits until its agent proposes some.",
             .maximumItems(50), .itemsByKey(["name"])),
+        .collection(
+            "writes", \.writes,
+            "Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field.",
+            .maximumItems(RequestedWrite.maximumInTask), .itemsByKey(["name"])),
         .optional("bounds", \.bounds, "Limits for this task. They apply in addition to all policies."),
         .optional(
             "lease", \.lease,
@@ -67,7 +72,10 @@ public struct AgentTaskSpec: SchemaObject {
     public static let rules: [SchemaRule] = [
         SchemaRule(
             "!has(self.changes) || self.changes.all(c, !has(c.dependsOn) || c.dependsOn.all(d, self.changes.exists(o, o.name == d)))",
-            message: "dependsOn names a change that is not in this task")
+            message: "dependsOn names a change that is not in this task"),
+        SchemaRule(
+            "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')",
+            message: "a task with writes has no changes, lease, sandbox, checks or rollback"),
     ]
 }
 

@@ -6,6 +6,9 @@ package enum TaskOrigin {
     package static let keyAnnotation: String = "interlock-request-key"
     /// The digest of the user and the spec as it was asked for over MCP. A renewal changes the spec, and not this.
     package static let contentLabel: String = "interlock-request"
+    /// On the object of a dry run: the caller wants to see the stored object, and asks for the verdict with a task.
+    package static let previewAnnotation: String = "interlock-preview"
+
     /// How long after its creation an ended task still answers a request without a key: longer than any client waits.
     package static let repetitionTime: Duration = .seconds(120)
     /// How long after its creation retention keeps a task that has a key.

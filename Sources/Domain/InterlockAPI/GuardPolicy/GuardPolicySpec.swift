@@ -19,6 +19,8 @@ public struct GuardPolicySpec: SchemaObject {
     public var budget: Budget?
     public var nodePools: [NodePoolGrant] = []
     package var workloadKinds: [WorkloadKind] = []
+    package var routine: [RoutineRule] = []
+    package var harmlessValues: [HarmlessValue] = []
     public var idleness: Idleness?
     public var driftHandling = DriftHandling.report
     public var rules: PolicyRules?
@@ -58,6 +60,13 @@ public struct GuardPolicySpec: SchemaObject {
             "workloadKinds", \.workloadKinds,
             "Definitions of the pods that objects of other kinds run. They apply to all policies, and replace built-in definitions.",
             .maximumItems(64), .itemsByKey(["kind"])),
+        .collection(
+            "routine", \.routine,
+            "Everyday operations that need no approval within their bounds. Limits, budgets and approval rules still apply.",
+            .maximumItems(16), .itemsByKey(["operation"])),
+        .collection(
+            "harmlessValues", \.harmlessValues, "Values that a change may set without approval, such as pull secrets.",
+            .maximumItems(32), .atomicItems),
         .optional("idleness", \.idleness, "When the GPUs of a pool are idle, and when an idle pool scales down."),
         .defaulted(
             "shadowChanges", \.driftHandling, to: .report,

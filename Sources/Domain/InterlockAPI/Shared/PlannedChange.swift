@@ -88,6 +88,8 @@ public struct PlannedChange: SchemaObject {
     /// For an existing target of another kind than Interlock's own.
     package var beforeDigest: String?
     package var isAutoscaled: Bool?
+    package var routine: [RoutineOperation] = []
+    package var verb: WriteVerb?
 
     /// Whether the target is a Kubernetes object that the controller does not watch, and that readers of the task may
     /// not be allowed to read.
@@ -131,5 +133,9 @@ public struct PlannedChange: SchemaObject {
             "For other kinds than Interlock's own: digest of the content that the target had when it was planned."),
         .optional(
             "autoscaled", \.isAutoscaled, "True if an autoscaler sets the replicas. The digests then leave them out."),
+        .collection(
+            "routine", \.routine, "Everyday operations that the change consists of, such as Restart.", .atomicItems),
+        .optional(
+            "verb", \.verb, "Set if the requester makes the write itself. Its fields can then be outside of spec."),
     ]
 }

@@ -18,6 +18,8 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
     /// A resource of a Terraform plan without GPUs. The API server has no such kind.
     public static let cloudResource = TargetKind(group: InterlockGroup.name, name: "CloudResource")
     public static let configMap = TargetKind(group: "", name: "ConfigMap")
+    package static let pod: TargetKind = TargetKind(group: "", name: "Pod")
+    package static let node: TargetKind = TargetKind(group: "", name: "Node")
     public static let job = TargetKind(group: "batch", name: "Job")
     package static let horizontalPodAutoscaler: TargetKind = TargetKind(
         group: "autoscaling", name: "HorizontalPodAutoscaler")
@@ -76,9 +78,10 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
             "a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps"
     )
 
-    /// Those with a namespace.
+    /// Those with a namespace, and Node, which agents can cordon.
     private static let coreKinds = [
-        "ConfigMap", "Endpoints", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "Service",
+        "ConfigMap", "Endpoints", "Node", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController",
+        "Service",
     ]
 }
 

@@ -25,6 +25,7 @@ public struct CountedWorkload: SchemaObject {
     public var task: String?
     public var taskUID: String?
     public var change: String?
+    package var reservedUntil: Timestamp?
     public var from: Timestamp?
     public var until: Timestamp?
     public var endedAt: Timestamp?
@@ -51,6 +52,9 @@ public struct CountedWorkload: SchemaObject {
         .optional("task", \.task, "Task that raised it last."),
         .optional("taskUID", \.taskUID, "UID of this task."),
         .optional("change", \.change, "Change of this task. Until it is done, the admitted size counts."),
+        .optional(
+            "reservedUntil", \.reservedUntil,
+            "For a write of an agent: until when the admitted size counts, if the API server does not store it."),
         .optional("from", \.from, "Since when it has this cost and this owner."),
         .optional("until", \.until, "Deadline of the workload."),
         .optional("endedAt", \.endedAt, "When that ended. The entry stays until every ledger has counted it."),

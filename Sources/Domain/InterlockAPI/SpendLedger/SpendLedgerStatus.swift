@@ -20,6 +20,7 @@ public struct SpendLedgerStatus: SchemaObject {
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
     package var increases: [RecentIncrease] = []
+    package var operations: [RecentOperation] = []
     package var teams: [String: String] = [:]
     public var alerts: [SpendAlert] = []
     public var closings: [BudgetClosing] = []
@@ -64,6 +65,10 @@ public struct SpendLedgerStatus: SchemaObject {
             "increases", \.increases,
             "Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved.",
             .maximumItems(RecentIncrease.maximumKept), .atomicItems),
+        .collection(
+            "operations", \.operations,
+            "Only in the ledger interlock-workloads: routine operations of the last hour that nobody approved.",
+            .maximumItems(RecentOperation.maximumKept), .atomicItems),
         .collection("teams", \.teams, "For a budget per team: the team of each namespace that has an account."),
         .collection("alerts", \.alerts, "Alerts that Interlock sent.", .atomicItems),
         .collection(

@@ -4,9 +4,17 @@ import KubeCEL
 import KubeCore
 
 extension ClusterState {
-    /// Checks a write against all ValidatingAdmissionPolicies, and then throws the first denial.
+    /// Checks a write against all ValidatingAdmissionPolicies, and then against the validating webhooks.
     func checkPolicies(_ attributes: @autoclosure () -> AdmissionAttributes, _ recorder: WarningRecorder) throws(Status)
     {
+        try checkValidatingPolicies(attributes(), recorder)
+        try checkWebhooks(attributes(), recorder)
+    }
+
+    /// Throws the first denial.
+    private func checkValidatingPolicies(
+        _ attributes: @autoclosure () -> AdmissionAttributes, _ recorder: WarningRecorder
+    ) throws(Status) {
         guard !policies.validating.active.isEmpty else { return }
         let attributes = attributes()
         guard !attributes.isExempt else { return }

@@ -5,6 +5,8 @@ import KubeCore
 struct PolicyCatalog: Sendable {
     private(set) var validating = PolicySet()
     private(set) var mutating = PolicySet()
+    /// By the name of their configuration.
+    private(set) var webhooks: [String: [ValidatingWebhook]] = [:]
 
     /// Policies of one kind with their bindings, sorted by name.
     struct PolicySet: Sendable {
@@ -41,6 +43,8 @@ struct PolicyCatalog: Sendable {
             validating.setBinding(object.map { PolicyBinding($0.json) }, named: name)
         case PolicyKind.mutatingBinding:
             mutating.setBinding(object.map { PolicyBinding($0.json) }, named: name)
+        case CollectionID(PolicyKind.group, "validatingwebhookconfigurations"):
+            webhooks[name] = object?.json["webhooks"]?.arrayValue?.map(ValidatingWebhook.init)
         default: return
         }
     }

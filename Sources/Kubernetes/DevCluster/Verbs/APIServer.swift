@@ -1,3 +1,4 @@
+import HTTP
 import HTTPServer
 import JSON
 import KubeCore
@@ -15,6 +16,8 @@ final class APIServer: Sendable {
     private let watchBufferBytes: Int
     private let inFlight: InFlightLimit
     private let isReady: Atomic<Bool>
+    /// Made at the first call, because it has a thread.
+    private let webhookClient: Mutex<HTTPClient?> = Mutex(nil)
     let faults = FaultQueue()
     let requests: RequestLog
 
@@ -62,7 +65,7 @@ final class APIServer: Sendable {
             defer { inFlight.leave(place) }
             if let response = try await faults.next(request, info) { return response }
             guard let info else { return try other(request) }
-            let response = try serve(request, info, user, &warnings, recorder)
+            let response = try await serveWithWebhooks(request, info, user, &warnings, recorder)
             if info.verb.isWriting { await watches.waitUntilComfortable() }
             return response
         } catch {
@@ -85,6 +88,31 @@ final class APIServer: Sendable {
         let catalog = try withState { (state) throws(Status) in state.catalog }
         return try discovery.response(to: request, catalog)
     }
+
+    /// Begins the request again after each call of webhooks. See `WebhookCalls`.
+    private func serveWithWebhooks(
+        _ request: HTTPServer.Request, _ info: RequestInfo, _ user: User, _ warnings: inout [String],
+        _ recorder: WarningRecorder
+    ) async throws(Status) -> HTTPServer.Response {
+        while true {
+            do {
+                return try serve(request, info, user, &warnings, recorder)
+            } catch {
+                guard try await recorder.webhooks.callDue(recorder, through: clientForWebhooks()) else { throw error }
+                warnings = []
+            }
+        }
+    }
+
+    private func clientForWebhooks() -> HTTPClient {
+        webhookClient.withLock { stored in
+            let client = stored ?? HTTPClient()
+            stored = client
+            return client
+        }
+    }
+
+    func closeWebhookConnections() async { await webhookClient.withLock { $0.take() }?.shutdown() }
 
     private func serve(
         _ request: HTTPServer.Request, _ info: RequestInfo, _ user: User, _ warnings: inout [String],

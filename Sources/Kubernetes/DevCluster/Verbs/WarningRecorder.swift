@@ -6,6 +6,9 @@ import Synchronization
 final class WarningRecorder: Sendable {
     private let texts = Mutex<[String]>([])
 
+    /// They add warnings, too, and accompany the write through the same steps.
+    let webhooks: WebhookCalls = WebhookCalls()
+
     var warnings: [String] { texts.withLock { $0 } }
 
     /// Ignores duplicates.

@@ -28,7 +28,10 @@ public final class ControllerElection: Service {
     }
 
     public func run() async throws {
-        if shard == 0 { controller.leadership?.watchAdmittingLeader { [elector] in elector.isHeld } }
+        if shard == 0 {
+            controller.leadership?.watchAdmittingLeader { [elector] in elector.isHeld }
+            controller.leadership?.watchAdmittingIdentity { [elector] in elector.holder }
+        }
         try await elector.run { [controller, configuration, shard] term in
             let client = APIClient(configuration: configuration.fenced(by: term))
             // A task of its own: the client is needed until the term's last work has ended.

@@ -44,7 +44,9 @@ extension Controllers {
     /// Ledgers are updated every minute. A change of budgets or prices, or a request by a waiting change, updates them
     /// at once.
     private func connectLedgers(_ cluster: ClusterCache) {
-        ledgerRequests.onRequest { [ledgers] in ledgers.enqueue($0) }
+        ledgerRequests.onRequest { [ledgers] key, delay in
+            delay > .zero ? ledgers.enqueue(key, after: delay) : ledgers.enqueue(key)
+        }
         ledgers.watch(cluster.policies) { $0.changesSpec ? [$0.key, LedgerOwner.clusterKey] : [] }
         ledgers.watch(cluster.prices) { change in
             change.changesSpec ? cluster.policies.store.objects.map(\.key) + [LedgerOwner.clusterKey] : []
@@ -56,6 +58,13 @@ extension Controllers {
                 change.object.document["status"]?["admission"] != nil
                 && cluster.countedWorkloads.contains { $0.namespace == namespace && $0.endedAt == nil }
             return isDue ? [LedgerOwner.workloadsKey(of: namespace)] : []
+        }
+        // A person, an autoscaler or an agent has changed a workload that the ledger counts.
+        cluster.workloads.onObjectChange { [ledgers] kind, key in
+            let isCounted = cluster.countedWorkloads.contains {
+                $0.endedAt == nil && $0.name == key.name && $0.namespace == key.namespace && $0.kind == kind
+            }
+            if isCounted { ledgers.enqueue(LedgerOwner.workloadsKey(of: key.namespace)) }
         }
         // A deleted ledger is created again.
         ledgers.watch(cluster.ledgers) { change in
@@ -159,6 +168,7 @@ extension Controllers {
         let requeue: @Sendable (ObjectKey) -> Void = { [policies] in policies.enqueue($0, after: .seconds(1)) }
         let requeueAll: @Sendable () -> Void = { for policy in cluster.policies.store.objects { requeue(policy.key) } }
         denials.onChange(requeue)
+        writeLog.onChange(requeue)
         queryErrors.onChange(requeue)
         cluster.agents.onChange { change in if change.changesLabels { requeueAll() } }
         cluster.ledgers.onChange { change in if change.key.name == SpendLedger.workloadsName { requeueAll() } }

@@ -25,6 +25,7 @@ struct Controllers: Sendable {
     /// Nil without admission policies to watch.
     let admission: Controller?
     let denials: DenialLog
+    let writeLog: WriteLog
     let policyMemory = PolicyRecordReconciler.Memory()
     let queryErrors: QueryErrors
     let ledgerRequests: LedgerRequests
@@ -91,7 +92,7 @@ struct Controllers: Sendable {
         policies = register("guardpolicy", objects: { cluster.policies.store.keys }) { services in
             PolicyReconciler(
                 context: services.context, lock: services.lock, denials: services.denials,
-                queryErrors: services.queryErrors)
+                queryErrors: services.queryErrors, writes: services.writeLog)
         }
         policyRecord = register("policyrecord", objects: { [PolicyRecordReconciler.key] }) { [policyMemory] services in
             PolicyRecordReconciler(context: services.context, memory: policyMemory)
@@ -151,6 +152,7 @@ struct Controllers: Sendable {
             admission = nil
         }
         denials = services.denials
+        writeLog = services.writeLog
         queryErrors = services.queryErrors
         ledgerRequests = services.ledgerRequests
         self.registered = registered

@@ -21,6 +21,7 @@ public final class InterlockController: Service {
     private let events: EventRecorder
     let escalations: Escalations
     let capacity: ProviderCache
+    let writes: WriteEndpoint
     private let workloads: WorkloadWatcher
     private let journal: Journal?
     private let traces: TraceExporter?
@@ -105,6 +106,9 @@ public final class InterlockController: Service {
                 context: context, approvals: services.approvals, admission: services.admission),
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
         services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
+        writes = WriteEndpoint(
+            services: services, own: reading.client, leadership: leadership, configuration: configuration,
+            clock: ContinuousClock())
         controllers = Controllers(
             services: services, admission: monitor, leadership: leadership, configuration: configuration,
             clock: clock, logger: logger, factory: factory)

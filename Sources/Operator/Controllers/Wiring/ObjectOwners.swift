@@ -9,6 +9,9 @@ extension AgentRollouts: ObjectOwner {}
 extension PoolProvisioner: ObjectOwner {}
 // The managed fields that ended tasks have left on their targets.
 extension FieldManagerReconciler: ObjectOwner {}
+// The tasks that ask for the approval of direct writes.
+extension WriteJudge: ObjectOwner {}
+
 // Records.
 extension AdmissionPolicyReconciler: ObjectOwner {}
 extension Escalations: ObjectOwner {}

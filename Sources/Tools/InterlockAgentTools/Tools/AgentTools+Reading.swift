@@ -27,6 +27,7 @@ extension AgentTools {
         let standing = try await standing()
         let facts: [(String, JSONValue)] = [
             ("Pools", PoolList.shape.json(try await objects(GPUNodePool.self))),
+            ("Other objects", ObjectRow.listShape.json(try await rows(ofKind: nil, withPools: false))),
             ("Prices", Self.priceShape.json(try await objects(PriceBook.self))),
             ("Budgets", BudgetList.shape.json(try await budgets(of: standing))),
             ("Rules", Self.ruleShape.json(try await rules(for: standing))),

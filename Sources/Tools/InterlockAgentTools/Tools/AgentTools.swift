@@ -13,21 +13,28 @@ package struct AgentTools: Sendable {
     /// The user of the session, where the API server has just named it.
     var knownCaller: Caller?
 
-    package init(session: ClusterSession, agent: String?) {
+    private let toolSet: ToolSet
+
+    package init(session: ClusterSession, agent: String?, toolSet: ToolSet = .all) {
+        self.toolSet = toolSet
         self.session = session
         self.agent = agent
     }
 
     package var server: MCPServer {
-        MCPServer(
+        let tools = readingTools + requestingTools + taskTools
+        var server = MCPServer(
             name: "interlock", version: InterlockVersion.text,
             instructions: """
-                Interlock decides on changes to infrastructure. whoami says who you are and what you can spend, and get_object \
-                reads what you want to change. Find out with check_change what a change costs and whether it would pass. Ask for \
-                it with request_change, and give it a key, so that you can repeat the call safely. Then call wait_for_change until \
-                hasEnded is true; if people must approve, do other work in between. A denied change has reasons, and often a \
-                smaller change that would pass.
-                """, tools: readingTools + requestingTools + taskTools)
+                Interlock decides on changes to infrastructure. whoami says who you are and what you can spend. list_objects and \
+                get_object read what you want to change. Use operate for everyday operations such as a restart or scaling. For \
+                other changes, find out with check_change what they cost and whether they would pass, and ask with \
+                request_change. Give it a key, so that you can repeat the call safely. Then call wait_for_change until hasEnded \
+                is true; if people must approve, do other work in between. A denied change has reasons, and often a smaller \
+                change that would pass.
+                """, tools: tools)
+        server.listed = toolSet.listed(among: tools)
+        return server
     }
 
     private var readingTools: [MCPTool] {
@@ -51,6 +58,11 @@ package struct AgentTools: Sendable {
                 try await rules(for: try await standing())
             },
             tool(
+                "list_objects",
+                "Lists the workloads and pools that you may change, with their replicas, images and state.",
+                arguments: ToolArguments.listing, answer: ObjectRow.listShape
+            ) { try await rows(ofKind: $0.arguments["kind"]?.stringValue) },
+            tool(
                 "get_object",
                 "Reads an object of your namespace, such as a Deployment or a GPUNodePool. Never a Secret.",
                 arguments: ToolArguments.object, answer: Self.objectShape
@@ -60,6 +72,10 @@ package struct AgentTools: Sendable {
 
     private var requestingTools: [MCPTool] {
         [
+            tool(
+                "operate", "Asks for an everyday operation on one object. Routine ones need no approval.",
+                arguments: ToolArguments.operation, answer: OperationAnswer.shape, effect: .writes(isIdempotent: false)
+            ) { try await operate($0) },
             tool(
                 "check_change",
                 "Says what a request would change and cost, whether it would pass, and who would have to approve it. Changes nothing.",

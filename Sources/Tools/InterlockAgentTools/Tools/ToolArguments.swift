@@ -1,5 +1,7 @@
+import InterlockAPI
 import InterlockClient
 import JSON
+import KubeCore
 import MCP
 
 /// What a tool takes. Each argument that is not required can be null, for clients in strict mode.
@@ -20,6 +22,27 @@ struct ToolArguments: Sendable {
             "kind": ["type": "string", "description": "Such as Deployment."],
             "name": ["type": "string", "description": "Name of the object."],
         ], required: ["kind", "name"])
+
+    static let listing = ToolArguments(schemas: [
+        "kind": ["type": ["string", "null"], "description": "Such as Deployment or Pod. Default: all kinds but Pod."]
+    ])
+
+    static let operation = ToolArguments(
+        schemas: [
+            "operation": ["type": "string", "enum": RoutineOperation.allCases.json],
+            "kind": ["type": "string", "description": "Such as Deployment, CronJob, Pod, Node or GPUNodePool."],
+            "name": ["type": "string", "description": "Name of the object."],
+            "reason": ["type": "string", "description": "Why it is needed. Approvers read it."],
+            "replicas": ["type": ["integer", "null"], "description": "For Scale: the new number."],
+            "image": ["type": ["string", "null"], "description": "For SetImage: the whole new image."],
+            "cpu": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 500m."],
+            "memory": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 1Gi."],
+            "container": ["type": ["string", "null"], "description": "Needed if the pod has several."],
+            "lease": ["type": ["string", "null"], "description": "For a GPUNodePool: how long, such as 2h."],
+            "dryRun": [
+                "type": ["boolean", "null"], "description": "Only say what it costs and whether it would pass.",
+            ],
+        ], required: ["operation", "kind", "name", "reason"])
 
     static let task = ToolArguments(schemas: ["name": name], required: ["name"])
     static let wait = ToolArguments(schemas: ["name": name, "seconds": WaitingTime.schema], required: ["name"])

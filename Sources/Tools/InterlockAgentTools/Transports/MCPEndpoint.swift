@@ -10,7 +10,11 @@ package struct MCPEndpoint: Sendable {
     package let connection: APIClient.Configuration
     package let agent: String?
 
-    package init(connection: APIClient.Configuration, agent: String?) {
+    /// For clients that name none in the address.
+    private let toolSet: ToolSet
+
+    package init(connection: APIClient.Configuration, agent: String?, toolSet: ToolSet = .all) {
+        self.toolSet = toolSet
         self.connection = connection
         self.agent = agent
     }
@@ -34,13 +38,18 @@ package struct MCPEndpoint: Sendable {
         }
         let namespace = request.query("namespace") ?? connection.namespace
         guard NamespaceName.isValid(namespace) else { return .text(400, NamespaceName.problem + "\n") }
+        guard let toolSet = ToolSet(rawValue: request.query("tools") ?? toolSet.rawValue) else {
+            return .text(400, "tools is small or all.\n")
+        }
         return await ClusterSession.connected(by: connection.acting(with: token)) { session in
-            await answer(request, in: session.inNamespace(namespace))
+            await answer(request, in: session.inNamespace(namespace), listing: toolSet)
         }
     }
 
-    private func answer(_ request: HTTPServer.Request, in session: ClusterSession) async -> HTTPServer.Response {
-        var tools = AgentTools(session: session, agent: agent)
+    private func answer(_ request: HTTPServer.Request, in session: ClusterSession, listing toolSet: ToolSet) async
+        -> HTTPServer.Response
+    {
+        var tools = AgentTools(session: session, agent: agent, toolSet: toolSet)
         do {
             tools.knownCaller = try await session.caller()
         } catch {

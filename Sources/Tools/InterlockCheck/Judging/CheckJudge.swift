@@ -236,12 +236,13 @@ struct CheckJudge {
         if all[.gpus] != all[.cost] { gpuCommitments = gpuCommitments ?? commitments }
         gpuCommitments?.reserve(all[.gpus], of: request)
         commitments.reserve(all[.cost], of: request)
-        var workloads = WorkloadList(commitments.workloads, increases: commitments.increases)
+        var workloads = WorkloadList(commitments)
         workloads.admit(
             request, isApproved: assessment.verdict.decision == .requireApproval, jobs: [:],
             in: context(with: commitments))
         updateCommitments { commitments in
             (commitments.workloads, commitments.increases) = (workloads.entries, workloads.increases)
+            commitments.operations = workloads.operations
             commitments.namespaceLabels[request.namespace] = request.namespaceLabels
         }
     }

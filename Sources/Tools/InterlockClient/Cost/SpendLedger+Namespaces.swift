@@ -19,6 +19,7 @@ extension SpendLedger {
         ledger.status.daily.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.workloads.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.increases.removeAll { !namespaces.contains($0.namespace) }
+        ledger.status.operations.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.teams = ledger.status.teams.filter { namespaces.contains($0.key) }
         let spent = SpendMeter.spent(ledger.status).money
         ledger.status.spent = spent

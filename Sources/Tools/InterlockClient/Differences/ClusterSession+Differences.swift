@@ -41,7 +41,9 @@ private struct TargetReader {
         sources.earlier = admitted?.earlier.map { .object($0.spec) }
         do {
             if planned.uid != nil, let kind = try await kind(of: planned) {
-                let target = try await client.get(kind, namespace: object.metadata.namespace, name: planned.target)
+                let target = try await client.get(
+                    kind, namespace: kind.isNamespaced ? object.metadata.namespace : "", name: planned.target)
+                sources.object = target
                 try add(target, of: planned.kind, to: &sources)
                 sources.absence = .changed
                 if let admitted, !planned.kind.isOwn { try add(earlier: admitted, on: target, to: &sources) }
@@ -66,7 +68,7 @@ private struct TargetReader {
     /// Nil for a target that the task does not name, such as the workload of an autoscaler.
     private mutating func kind(of planned: PlannedChange) async throws -> ResourceKind? {
         if let known = kinds[planned.kind] { return known }
-        guard let version = object.task?.changes.first(where: { $0.target.kind == planned.kind })?.target.apiVersion
+        guard let version = object.task?.targets.first(where: { $0.kind == planned.kind })?.apiVersion
         else {
             return nil
         }

@@ -40,16 +40,16 @@ package struct Doctor: Sendable {
         }
         try await check("admission") { [try await admission(in: namespace)] }
         try await check("webhook") { try await webhook(in: namespace) }
-        var approvers: [String] = []
+        var roles: RoleDiagnosis?
         try await check("roles") {
             let bindings = try await list(ManifestKind.roleBinding) + list(ManifestKind.clusterRoleBinding)
-            let roles = RoleDiagnosis(bindings: bindings, agentGroups: try await session.agentGroups(in: namespace))
-            approvers = roles.approvingUsers
-            return roles.findings
+            roles = RoleDiagnosis(bindings: bindings, agentGroups: try await session.agentGroups(in: namespace))
+            return roles?.findings ?? []
         }
+        if let roles { try await check("writes") { try await writes(in: namespace, roles) } }
         try await check("people") {
             Diagnosis.people(
-                caller: try await session.caller().user, approvers: approvers,
+                caller: try await session.caller().user, approvers: roles?.approvingUsers ?? [],
                 gitVersion: try await session.client.raw("GET", "/version")["gitVersion"]?.stringValue ?? "")
         }
         try await check("policies") { Diagnosis.policies(try await list(GuardPolicy.kind)) }
@@ -104,6 +104,17 @@ package struct Doctor: Sendable {
             ManifestKind.mutatingBinding, namespace: nil, name: AdmissionManifests.limitsPolicy)
         return stamps
             + Diagnosis.limits(of: try await list(GPUNodePool.kind), binding: binding, configuration: configuration)
+    }
+
+    private func writes(in namespace: String, _ roles: RoleDiagnosis) async throws -> [DoctorFinding] {
+        let configuration = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
+        let users = try await list(AgentConfig.kind).flatMap { $0[path: "spec", "users"]?.arrayValue ?? [] }
+        let grants = roles.agentGrants(
+            roles: try await list(ManifestKind.role) + list(ManifestKind.clusterRole),
+            users: users.compactMap(\.stringValue))
+        let answer =
+            configuration == nil ? nil : try await probeWrites(in: namespace, as: roles.agentGroups.first ?? "")
+        return Diagnosis.writes(configuration, groups: roles.agentGroups, grants: grants, answer: answer)
     }
 
     private func providers() async throws -> [DoctorFinding] {

@@ -1,4 +1,5 @@
 import JSON
+import KubeCore
 import Text
 
 /// Judges who has Interlock's roles, and whether the holders of `interlock-agent` are agents.
@@ -26,6 +27,8 @@ struct RoleDiagnosis {
             let ofAccount = accountNamespace.map { ["system:serviceaccounts", "system:serviceaccounts:\($0)"] } ?? []
             return Set(["system:authenticated"] + ofAccount + (kind == "Group" ? [name] : []))
         }
+
+        var userName: String { kind == "ServiceAccount" ? "system:serviceaccount:\(namespace):\(name)" : name }
 
         var flag: String {
             "--\(kind.lowercased())=" + ShellText.word(kind == "ServiceAccount" ? "\(namespace):\(name)" : name)
@@ -63,6 +66,40 @@ struct RoleDiagnosis {
         subjects(of: ["interlock-approver", "interlock-breakglass"]).filter { $0.kind == "User" }.map(\.name)
     }
 
+    /// The roles of the agent groups, and of the service accounts that AgentConfigs list.
+    ///
+    /// - Parameters:
+    ///   - roles: Roles and ClusterRoles.
+    ///   - users: of all AgentConfigs.
+    func agentGrants(roles: [JSONValue], users: [String]) -> [Diagnosis.AgentGrant] {
+        let rules = Dictionary(roles.map { (ObjectKey(of: $0), $0["rules"]?.arrayValue ?? []) }) { first, _ in first }
+        return bindings.flatMap { binding in
+            let key = ObjectKey(of: binding)
+            let role = ObjectKey(
+                namespace: binding[path: "roleRef", "kind"] == "Role" ? key.namespace : "",
+                name: binding[path: "roleRef", "name"]?.stringValue ?? "")
+            return Self.subjects(of: binding).filter {
+                isAgent($0) || ($0.kind != "Group" && users.contains($0.userName))
+            }.map { subject in
+                Diagnosis.AgentGrant(
+                    // Only the API server knows the groups of a User.
+                    holder: subject.title, isInAgentGroup: isAgent(subject) || subject.accountNamespace == nil,
+                    binding: (key.namespace.isEmpty ? "ClusterRoleBinding " : "RoleBinding ") + key.description,
+                    isClusterWide: key.namespace.isEmpty, rules: rules[role] ?? [])
+            }
+        }
+    }
+
+    private static func subjects(of binding: JSONValue) -> [Subject] {
+        (binding["subjects"]?.arrayValue ?? []).map { subject in
+            let kind = subject["kind"]?.stringValue ?? ""
+            let place = subject["namespace"] ?? binding[path: "metadata", "namespace"]
+            return Subject(
+                kind: kind, name: subject["name"]?.stringValue ?? "",
+                namespace: kind == "ServiceAccount" ? place?.stringValue ?? "" : "")
+        }
+    }
+
     /// A finding for a holder of the agents' role that the admission policies do not take for an agent.
     private func outsider(_ subject: Subject) -> DoctorFinding? {
         guard !isAgent(subject) else { return nil }
@@ -96,12 +133,7 @@ struct RoleDiagnosis {
             guard binding[path: "roleRef", "kind"] == "ClusterRole", place == nil || !inWholeCluster,
                 roles.contains(binding[path: "roleRef", "name"]?.stringValue ?? "")
             else { return [] }
-            return (binding["subjects"]?.arrayValue ?? []).map { subject in
-                let kind = subject["kind"]?.stringValue ?? ""
-                return Subject(
-                    kind: kind, name: subject["name"]?.stringValue ?? "",
-                    namespace: kind == "ServiceAccount" ? subject["namespace"]?.stringValue ?? place ?? "" : "")
-            }
+            return Self.subjects(of: binding)
         }
         return Set(all).sorted { $0.title < $1.title }
     }

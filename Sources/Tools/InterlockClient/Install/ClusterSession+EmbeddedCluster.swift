@@ -1,5 +1,8 @@
+import Cryptography
+import FoundationEssentials
 import InterlockAPI
 import JSON
+import Text
 
 extension ClusterSession {
     /// Installs everything but the controller in an embedded API server. The group platform-approvers may approve, and
@@ -10,6 +13,32 @@ extension ClusterSession {
         }
         for object in Self.people { _ = try await install(object) }
         try await untilAdmissionHolds(mutation: true)
+    }
+
+    /// Makes an embedded API server send the writes of agents to a controller on this machine.
+    ///
+    /// - Parameter folder: gets the certificate, for the controller's `--webhook-dir`.
+    package func guardEmbeddedWrites(certificateIn folder: String, port: Int) async throws {
+        let hosts = ["127.0.0.1", "interlock-webhook.\(Manifests.defaultNamespace).svc"]
+        let made = try ServerCertificates(named: "interlock-webhook", hosts: hosts, days: 3_650)
+        try FileManager.default.createDirectory(
+            atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+        for (name, text) in ["tls.key": made.key, "ca.crt": made.authority, "tls.crt": made.certificate] {
+            try UserFile.write(Array(text.utf8), to: "\(folder)/\(name)")
+        }
+        let configuration = try WebhookManifests(namespace: Manifests.defaultNamespace).writes(of: [
+            AdmissionManifests.agentGroup
+        ])
+        _ = try await install(
+            configuration.changingWebhooks { webhook in
+                let path = webhook[path: "clientConfig", "service", "path"]?.stringValue ?? ""
+                return webhook.merging(patch: [
+                    "clientConfig": [
+                        "service": .null, "url": .string("https://127.0.0.1:\(port)\(path)"),
+                        "caBundle": .string(Base64.encode(made.authority.utf8)),
+                    ]
+                ])
+            })
     }
 
     private static let people: [JSONValue] = [

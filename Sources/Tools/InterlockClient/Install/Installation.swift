@@ -17,6 +17,8 @@ package struct Installation: Sendable {
     package let hasMutation: Bool
     package let controllerNamespace: String?
     package let image: String?
+    /// Whether the controller judges the writes that agents make themselves; nil to leave that as it is installed.
+    package var guardsWrites: Bool?
 
     package init(part: Part, agentGroups: [String], hasMutation: Bool, controllerNamespace: String?, image: String?) {
         self.part = part
@@ -33,8 +35,8 @@ package struct Installation: Sendable {
         in namespace: String, installed: ControllerDeployment? = nil, mutates: Bool = true
     ) throws -> [JSONValue] {
         if part == .definitions { return CustomResourceDefinition.all }
+        let groups = agentGroups(besides: installed)
         if part == .webhook { return try WebhookManifests(namespace: namespace).all }
-        let groups = agentGroups.isEmpty ? installed?.agentGroups ?? [AdmissionManifests.agentGroup] : agentGroups
         let all = try Manifests.all(agentGroups: groups, mutation: mutates && hasMutation, namespace: namespace)
         return all.map { object in
             guard var deployment = ControllerDeployment(object) else { return object }
@@ -45,8 +47,20 @@ package struct Installation: Sendable {
         }
     }
 
+    /// What `install` prints. With a webhook, it contains a new private key.
+    package func printed(in namespace: String) throws -> [JSONValue] {
+        guard guardsWrites == true, part != .definitions else { return try manifests(in: namespace) }
+        let webhook = try WebhookManifests(namespace: namespace)
+        let others = part == .webhook ? webhook.all : try manifests(in: namespace) + [webhook.secret, webhook.service]
+        return others + [webhook.writes(of: agentGroups(besides: nil))]
+    }
+
+    private func agentGroups(besides installed: ControllerDeployment?) -> [String] {
+        agentGroups.isEmpty ? installed?.agentGroups ?? [AdmissionManifests.agentGroup] : agentGroups
+    }
+
     /// - Parameter report: is called with a line for each object.
-    /// - Returns: the objects, without the Secret.
+    /// - Returns: the objects, without those that contain a secret.
     package func apply(with session: ClusterSession, report: (String) -> Void) async throws -> [JSONValue] {
         let plan = try await plan(for: session)
         var awaitsPolicies = false
@@ -64,16 +78,19 @@ package struct Installation: Sendable {
         if let used, image == nil, !ControllerDeployment.isShipped(image: used) {
             report("the image stays \(printable(used)); --image changes it")
         }
-        if plan.objects.contains(where: { $0["webhooks"] != nil }) {
+        if plan.objects.contains(where: { $0["kind"] == "MutatingWebhookConfiguration" }) {
             report(
                 "kubectl can write tasks and pools once the controller runs; \(Invocation.command("doctor")) checks it")
         }
-        return plan.objects.filter { $0["kind"] != "Secret" }
+        if plan.objects.contains(where: { $0["kind"] == .string(WriteWebhook.kind.kind) }) {
+            report("agents can write only while the controller runs, and only what a GuardPolicy allows or audits")
+        }
+        return plan.objects.filter { $0["kind"] != "Secret" && $0["kind"] != .string(WriteWebhook.kind.kind) }
     }
 
     private struct Plan {
         var objects: [JSONValue]
-        /// The webhook of a cluster that has been upgraded to the mutating policy.
+        /// The webhooks that are switched off, or that the mutating policy has replaced.
         var obsolete: [JSONValue] = []
 
         var hasMutatingPolicy: Bool { objects.contains { $0["kind"] == "MutatingAdmissionPolicy" } }
@@ -90,25 +107,34 @@ package struct Installation: Sendable {
                 "the controller is installed in namespace \(printable(found)); uninstall it first, or use this namespace"
             )
         }
-        if part == .webhook {
-            guard try await session.controllerDeployment(in: namespace)?.hasOwnCertificate != true else {
+        let guarding = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
+        let guards = guardsWrites ?? (guarding != nil)
+        let installed =
+            part == .webhook
+            ? try await session.controllerDeployment(in: namespace) : try await deployment(in: namespace, of: session)
+        var plan = Plan(
+            objects: part == .webhook ? [] : try manifests(in: namespace, installed: installed, mutates: mutates))
+        let unused = try WebhookManifests(namespace: namespace)
+        if guarding != nil, !guards { plan.obsolete = [unused.writes(of: [])] }
+        guard installed?.hasOwnCertificate != true else {
+            if part == .webhook {
                 throw ClientError(
                     .conflict, "the controller mounts a certificate of your own for its webhook; renew that one")
             }
-            return Plan(objects: try await webhook(in: namespace, of: session).all)
+            guard guardsWrites == true, guarding == nil else { return plan }
+            throw ClientError(
+                .conflict,
+                "the controller mounts a certificate of your own; set guardWrites in the values of the chart instead")
         }
-        let installed = try await deployment(in: namespace, of: session)
-        var plan = Plan(objects: try manifests(in: namespace, installed: installed, mutates: mutates))
-        if !hasMutation || installed?.hasOwnCertificate == true { return plan }
-        if mutates {
-            plan.obsolete = try WebhookManifests(namespace: namespace).all.reversed()
-            return plan
-        }
+        let stamps = part == .webhook ? !(mutates && guards) : hasMutation && !mutates
+        if hasMutation, !stamps { plan.obsolete += guards ? [unused.configuration] : unused.all.reversed() }
+        guard stamps || guards else { return plan }
         // Pods that find the Secret at their start need not wait for the kubelet to mount it.
         let webhook = try await webhook(in: namespace, of: session)
         let deployment = plan.objects.firstIndex { ControllerDeployment($0) != nil } ?? plan.objects.endIndex
         plan.objects.insert(contentsOf: [webhook.secret, webhook.service], at: deployment)
-        plan.objects.append(webhook.configuration)
+        if stamps { plan.objects.append(webhook.configuration) }
+        if guards { plan.objects.append(webhook.writes(of: agentGroups(besides: installed), installed: guarding)) }
         return plan
     }
 

@@ -6,8 +6,7 @@ import KubeCore
 import KubeRuntime
 import Text
 
-/// The objects of the mutating webhook: its certificate, its Service, and the configuration that makes the API server
-/// call it.
+/// The objects of the webhooks: their certificate, their Service, and the configurations that make the API server call them.
 ///
 /// The installer makes the certificate, so that the controller needs no right to Secrets or webhook configurations.
 struct WebhookManifests: Sendable {
@@ -18,6 +17,8 @@ struct WebhookManifests: Sendable {
     let secret: JSONValue
     let service: JSONValue
     let configuration: JSONValue
+    /// The configuration for the writes of agents, with the default group and without its secret.
+    private let writesTemplate: JSONValue
 
     /// - Parameter installed: the Secret in the cluster. Its certificate stays unless it ends within a year.
     init(namespace: String, installed: JSONValue? = nil, now: Timestamp = .systemNow()) throws {
@@ -35,14 +36,34 @@ struct WebhookManifests: Sendable {
         ]
         let shipped = try Self.shipped(in: namespace)
         guard let service = shipped.first(where: { $0["kind"] == "Service" }),
-            var configuration = shipped.first(where: { $0["webhooks"] != nil })
+            let stamps = shipped.first(where: { $0["kind"] == "MutatingWebhookConfiguration" }),
+            let writes = shipped.first(where: { $0["kind"] == .string(WriteWebhook.kind.kind) })
         else { throw ClientError(.failed, "this program lacks the manifests of the webhook; build it again") }
-        configuration["webhooks"] = .array(
-            (configuration["webhooks"]?.arrayValue ?? []).map {
-                $0.merging(patch: ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]])
-            })
         self.service = service
-        self.configuration = configuration
+        configuration = stamps.changingWebhooks {
+            $0.merging(patch: ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]])
+        }
+        writesTemplate = writes.changingWebhooks {
+            $0.merging(patch: ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]])
+        }
+    }
+
+    /// The configuration that sends the writes of agents to the controller.
+    ///
+    /// - Parameter installed: the one in the cluster, whose secret stays.
+    func writes(of agentGroups: [String], installed: JSONValue? = nil) -> JSONValue {
+        let secret =
+            WriteWebhook.secret(in: installed)
+            ?? (0..<20).map { _ in String(UInt16.random(in: 256..<512), radix: 16).dropFirst() }.joined()
+        return
+            writesTemplate
+            .replacing(Self.condition(for: [AdmissionManifests.agentGroup]), with: Self.condition(for: agentGroups))
+            .replacing(.string(WriteWebhook.proofPath), with: .string(WriteWebhook.proofPath + secret))
+    }
+
+    /// The match condition for the members of these groups.
+    static func condition(for agentGroups: [String]) -> JSONValue {
+        .string("request.userInfo.?groups.orValue([]).exists(g, g in \(AdmissionManifests.list(of: agentGroups)))")
     }
 
     /// The configuration comes last, so that the API server calls nothing that is not there.
@@ -85,5 +106,14 @@ struct WebhookManifests: Sendable {
 
     private static func text(ofBase64 value: JSONValue?) -> String? {
         value?.stringValue.flatMap { Base64.decode($0.utf8) }.map { String(decoding: $0, as: UTF8.self) }
+    }
+}
+
+extension JSONValue {
+    /// A webhook configuration with each of its webhooks changed.
+    func changingWebhooks(_ change: (JSONValue) -> JSONValue) -> JSONValue {
+        var configuration = self
+        configuration["webhooks"] = .array((self["webhooks"]?.arrayValue ?? []).map(change))
+        return configuration
     }
 }

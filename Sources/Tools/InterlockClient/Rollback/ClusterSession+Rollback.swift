@@ -20,6 +20,12 @@ extension ClusterSession {
         guard task.status.phase?.isInProgress == false else {
             throw ClientError(.conflict, "\(title) has not ended yet; set spec.suspend to stop it first")
         }
+        guard !task.spec.isAppliedByRequester else {
+            throw ClientError(
+                .conflict,
+                "the requester of \(title) made its writes itself, so Interlock has no earlier values; use kubectl rollout undo or helm rollback"
+            )
+        }
         var steps: [TaskRollback] = []
         for target in admission.targets.reversed() where target.operation != .run {
             let change = task.spec.changes.first { $0.name == target.change }

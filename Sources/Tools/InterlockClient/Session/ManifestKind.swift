@@ -6,6 +6,7 @@ import KubeCore
 enum ManifestKind {
     static let clusterRole = rbac("ClusterRole", "clusterroles", isNamespaced: false)
     static let clusterRoleBinding = rbac("ClusterRoleBinding", "clusterrolebindings", isNamespaced: false)
+    static let role = rbac("Role", "roles", isNamespaced: true)
     static let roleBinding = rbac("RoleBinding", "rolebindings", isNamespaced: true)
     static let mutatingBinding = admission("MutatingAdmissionPolicyBinding", "mutatingadmissionpolicybindings")
     static let webhookConfiguration = admission("MutatingWebhookConfiguration", "mutatingwebhookconfigurations")
@@ -13,11 +14,11 @@ enum ManifestKind {
     private static let known: [ResourceKind] = [
         AgentTask.kind, GuardPolicy.kind, GPUNodePool.kind, AgentConfig.kind, PriceBook.kind, SpendLedger.kind,
         ScheduledTask.kind,
-        .namespace, .configMap, .customResourceDefinition, .lease, .secret, webhookConfiguration,
+        .namespace, .configMap, .customResourceDefinition, .lease, .secret, webhookConfiguration, WriteWebhook.kind,
         ResourceKind(group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts"),
         ResourceKind(group: "", version: "v1", kind: "Service", plural: "services"),
         ResourceKind(group: "apps", version: "v1", kind: "Deployment", plural: "deployments"),
-        clusterRole, clusterRoleBinding, rbac("Role", "roles", isNamespaced: true), roleBinding,
+        clusterRole, clusterRoleBinding, role, roleBinding,
         admission("ValidatingAdmissionPolicy", "validatingadmissionpolicies"),
         admission("ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings"),
         admission("MutatingAdmissionPolicy", "mutatingadmissionpolicies"),

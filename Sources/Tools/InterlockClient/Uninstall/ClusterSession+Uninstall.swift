@@ -46,7 +46,8 @@ extension ClusterSession {
                 || object["kind"] == "Namespace" && !removal.deletesNamespace
         }
         // First, so that no write waits for a webhook that is gone.
-        try await remove(try WebhookManifests(namespace: namespace).all.reversed(), report)
+        let webhooks = try WebhookManifests(namespace: namespace)
+        try await remove([webhooks.writes(of: [])] + webhooks.all.reversed(), report)
         try await remove(shipped.filter(isDeployment), report)
         try await waitUntilStopped(in: namespace, report)
         // Bindings are installed after their policies, so the reverse order deletes them first.

@@ -17,7 +17,7 @@ struct ConsoleFrame: Sendable {
     private static let sections: [(section: ConsoleSection, title: String, icon: Icon)] = [
         (.approvals, "Approvals", .approvals), (.tasks, "Tasks", .tasks), (.pools, "Pools", .pools),
         (.money, "Money", .money), (.agents, "Agents", .agents), (.policies, "Policies", .policies),
-        (.schedules, "Schedules", .schedules), (.activity, "Activity", .activity),
+        (.writes, "Writes", .writes), (.schedules, "Schedules", .schedules), (.activity, "Activity", .activity),
     ]
 
     func response(with page: ConsolePage) -> HTTPServer.Response {

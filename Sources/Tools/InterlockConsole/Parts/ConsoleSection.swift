@@ -9,6 +9,7 @@ enum ConsoleSection: String, Sendable, CaseIterable {
     case pools = "/pools"
     case money = "/money"
     case agents = "/agents"
+    case writes = "/writes"
     case policies = "/policies"
     case schedules = "/schedules"
     case activity = "/activity"

@@ -8,6 +8,7 @@ enum Icon: String, Sendable {
     case money = "M4 20h16M7 16v-4M12 16V5M17 16V9"
     case agents = "M5 8h14v11H5zM12 8V4.5M9.5 12.5v2M14.5 12.5v2M2 13.5h.01M22 13.5h.01"
     case policies = "M12 3l7.5 3v6c0 4.5-3 7.5-7.5 9-4.5-1.5-7.5-4.5-7.5-9V6z"
+    case writes = "M4 20h4L19 9l-4-4L4 16zM13 7l4 4"
     case schedules = "M4 6h16v14H4zM4 10.5h16M8.5 3.5v4M15.5 3.5v4"
     case activity = "M3 12h4l3-7 4 14 3-7h4"
     case halt = "M8.5 3.5h7l5 5v7l-5 5h-7l-5-5v-7zM8.5 12h7"

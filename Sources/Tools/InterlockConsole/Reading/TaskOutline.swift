@@ -12,7 +12,7 @@ struct TaskOutline: Sendable {
         self.namespace = namespace
         self.phase = phase
         agent = spec.agent
-        targets = spec.changes.map { ($0.target.kind, $0.target.name) }
+        targets = spec.targets.map { ($0.kind, $0.name) }
     }
 
     init(_ task: AgentTask) { self.init(task.spec, in: task.metadata.namespace, phase: task.status.phase) }

@@ -25,6 +25,7 @@ enum ConsoleRoutes {
         case .money?: try await MoneyPage.read(visit)
         case .agents?: try await AgentsPage.read(visit)
         case .policies?: try await PoliciesPage.read(visit)
+        case .writes?: try await WritesPage.read(visit)
         case .schedules?: try await SchedulesPage.read(visit)
         case .activity?: try await ActivityPage.read(visit)
         case .halt?: try await HaltPage.read(visit)

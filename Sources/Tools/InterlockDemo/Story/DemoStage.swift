@@ -22,6 +22,7 @@ final class DemoStage {
     private let cluster: DevCluster
     private let sessions: [DemoUser: ClusterSession]
     private var controller: BackgroundProgram?
+    private var webhookArguments: [String] = []
 
     /// Starts the API server; its kubeconfigs and the controller's log go to `folder`.
     init(folder: URL, port: Int, environment: [String: String]) async throws {
@@ -60,6 +61,13 @@ final class DemoStage {
     var isControllerRunning: Bool { controller?.isRunning ?? false }
     var controllerLog: URL { folder.appendingPathComponent("controller.log") }
 
+    /// Sends the writes of agents to the controllers that start from now on.
+    func guardWrites() async throws {
+        let (certificate, port) = (folder.appendingPathComponent("webhook").path, try await LocalPort.unused())
+        try await admin.guardEmbeddedWrites(certificateIn: certificate, port: port)
+        webhookArguments = ["--webhook-dir", certificate, "--webhook-listen", "127.0.0.1:\(port)"]
+    }
+
     /// As a separate process, so that the demo can kill it.
     func startController() async throws {
         let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().path
@@ -73,7 +81,8 @@ final class DemoStage {
         ]
         do throws(StartFailure) {
             controller = try await BackgroundProgram(
-                path: program, arguments: arguments, environment: environment, output: .file(controllerLog.path),
+                path: program, arguments: arguments + webhookArguments, environment: environment,
+                output: .file(controllerLog.path),
                 errors: .file(controllerLog.path))
         } catch {
             throw ClientError(.failed, "the controller cannot be started from \(program): \(error)")
@@ -109,14 +118,5 @@ extension ClusterSession {
             case .create: try await create(document.value)
             }
         }
-    }
-}
-
-extension EmbeddedFiles {
-    static func text(of path: String) throws -> String {
-        guard let file = all.first(where: { $0.path == path }) else {
-            throw ClientError(.failed, "this program does not contain the example \(path)")
-        }
-        return file.text
     }
 }

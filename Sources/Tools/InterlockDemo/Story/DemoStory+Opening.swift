@@ -13,6 +13,7 @@ extension DemoStory {
         report.progress("installing Interlock")
         try await stage.admin.installEmbedded()
         try await installKarpenterDefinitions()
+        try await stage.guardWrites()
         try await stage.startController()
         report.progress("waiting until the controller accepts approvals")
         try await stage.admin.awaitAdmissionRecord()

@@ -19,6 +19,7 @@ struct DemoStory {
         try await deniedHardware()
         try await tripled()
         try await overBudget()
+        try await unmodifiedAgent()
         try await drift()
         try await killed()
         try await leased()

@@ -58,6 +58,18 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
         BrokenRule(
             AgentTask.kind, "a query needs min, max or noWorseThan; an object or a Job takes none of them",
             [remove("/spec/verify/0/min"), remove("/spec/verify/0/max")]),
+        BrokenRule(
+            AgentTask.kind, "a task with writes has no changes, lease, sandbox, checks or rollback",
+            [
+                add(
+                    "/spec/writes",
+                    [
+                        [
+                            "name": "web", "target": ["apiVersion": "v1", "kind": "Service", "name": "web"],
+                            "verb": "Delete",
+                        ]
+                    ])
+            ]),
         BrokenRule(AgentTask.kind, "slack needs noWorseThan", [remove("/spec/verify/1/noWorseThan")]),
         BrokenRule(AgentTask.kind, "min must not be higher than max", [add("/spec/verify/0/min", "1")]),
     ]
@@ -70,6 +82,14 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             GuardPolicy.kind,
             "a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps",
             [add("/spec/match/kinds", ["Deployment"])]),
+        BrokenRule(
+            GuardPolicy.kind, "maxFactor is only for Scale and SetResources", [add("/spec/routine/1/maxFactor", "2")]),
+        BrokenRule(
+            GuardPolicy.kind, "minReplicas and maxReplicas are only for Scale", [add("/spec/routine/1/maxReplicas", 2)]),
+        BrokenRule(GuardPolicy.kind, "repositories is only for SetImage", [add("/spec/routine/0/repositories", ["a"])]),
+        BrokenRule(
+            GuardPolicy.kind, "Env, Label and Annotation need a name, and the other fields take none",
+            [remove("/spec/harmlessValues/0/name")]),
         BrokenRule(GuardPolicy.kind, "set allow or deny", [add("/spec/bounds/regions", [:])]),
         BrokenRule(
             GuardPolicy.kind, "set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask",

@@ -68,10 +68,23 @@ enum ValidObjects {
           suspend: true
         """
 
+    private static let writingSpec = """
+          agent: devops-assistant
+          objective: Scale the web server
+          justification: INC-4211
+          writes:
+          - {name: web, target: {apiVersion: apps/v1, kind: Deployment, name: web}, verb: Update, baseDigest: "\(digest)",
+             patch: [{op: replace, path: /spec/replicas, value: 3}]}
+        """
+
     private static let yaml = """
         kind: AgentTask
         spec:
         \(taskSpec)
+        ---
+        kind: AgentTask
+        spec:
+        \(writingSpec)
         ---
         kind: GuardPolicy
         spec:
@@ -131,6 +144,10 @@ enum ValidObjects {
             onExhausted: ScaleToFloor
             charge: Running
           nodePools: [{name: gpu-SUFFIX, pool: ml/gpu}]
+          routine:
+          - {operation: Scale, kinds: [Deployment.apps], maxPerHour: 3, maxFactor: "2.50", minReplicas: 1, maxReplicas: 20}
+          - {operation: SetImage, repositories: [example.com/*]}
+          harmlessValues: [{field: Env, name: LOG_LEVEL, values: [debug]}]
           workloadKinds:
           - kind: Trainer.example.com
             version: v1
@@ -303,5 +320,12 @@ enum ValidObjects {
             metadata: {labels: {team: checkout}, annotations: {example.com/ticket: INC-1}}
             spec:
             \(taskSpec.replacing("\n", with: "\n    "))
+        ---
+        kind: ScheduledTask
+        spec:
+          schedule: "0 8 * * *"
+          taskTemplate:
+            spec:
+            \(writingSpec.replacing("\n", with: "\n    "))
         """
 }

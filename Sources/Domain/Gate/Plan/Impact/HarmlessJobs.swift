@@ -13,7 +13,11 @@ enum HarmlessJobs {
         let tolerations = change.change.after?[path: "template", "spec", "tolerations"]?.arrayValue ?? []
         // Other taints keep pods away from nodes such as those of the control plane.
         let isTolerable = tolerations.allSatisfy { $0["key"]?.stringValue.map(keys.contains) ?? false }
-        return (fields + (isTolerable ? [toleration] : [])).unlisted(among: change.differences)
+        let spreads = change.change.after?[path: "template", "spec", "topologySpreadConstraints"]?.arrayValue ?? []
+        // A required spread can force a node for each pod.
+        let isPreferred = spreads.allSatisfy { $0["whenUnsatisfiable"] == "ScheduleAnyway" }
+        return (fields + (isTolerable ? [toleration] : []) + (isPreferred ? [spread] : [])).unlisted(
+            among: change.contentDifferences)
     }
 
     static let acceleratorTaints = [
@@ -22,6 +26,8 @@ enum HarmlessJobs {
     ]
     private static let toleration = HarmlessField("key operator value effect tolerationSeconds")
         .below("template/spec/tolerations/*")
+
+    private static let spread = HarmlessField("template/spec/topologySpreadConstraints/**")
 
     private static let fields =
         job + pod.map { $0.below("template/spec") }

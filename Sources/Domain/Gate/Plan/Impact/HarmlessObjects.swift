@@ -8,10 +8,18 @@ enum HarmlessObjects {
     static func unlisted(in change: DecodedChange, _ kinds: WorkloadKinds) -> [String] {
         let kind = change.change.kind
         let isDelivery = ProtectedKinds.isDeliveryName(change.change.target, of: kind)
-        let sizes = (kind == .configMap ? [] : kinds[kind]?.definition.scaleFields ?? []).map {
-            HarmlessField(String($0.dropFirst("/spec/".count)), if: isSome)
+        return (isDelivery ? [] : sizes(of: kind, kinds, if: isSome) + (fields[kind] ?? []))
+            .unlisted(among: change.contentDifferences)
+    }
+
+    /// The fields that are numbers of replicas.
+    static func sizes(
+        of kind: TargetKind, _ kinds: WorkloadKinds, if allows: @escaping @Sendable (JSONValue?) -> Bool = { _ in true }
+    ) -> [HarmlessField] {
+        if kind == .horizontalPodAutoscaler { return [HarmlessField("minReplicas maxReplicas", if: allows)] }
+        return (kind == .configMap ? [] : kinds[kind]?.definition.scaleFields ?? []).map {
+            HarmlessField(String($0.dropFirst("/spec/".count)), if: allows)
         }
-        return (isDelivery ? [] : sizes + (fields[kind] ?? [])).unlisted(among: change.differences)
     }
 
     private static let workload = [HarmlessField("minReadySeconds progressDeadlineSeconds revisionHistoryLimit")]
@@ -25,8 +33,8 @@ enum HarmlessObjects {
             HarmlessField("failedJobsHistoryLimit successfulJobsHistoryLimit")
         ],
         .horizontalPodAutoscaler: [
-            HarmlessField("minReplicas maxReplicas", if: isSome),
-            HarmlessField("behavior/** metrics/** targetCPUUtilizationPercentage"),
+
+            HarmlessField("behavior/** metrics/** targetCPUUtilizationPercentage")
         ],
     ]
 

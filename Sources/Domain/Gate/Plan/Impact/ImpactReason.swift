@@ -13,6 +13,8 @@ enum ImpactReason: Sendable, Hashable {
     case sum(Step)
     /// Pods that request GPUs are evicted, or may be.
     case drain
+    /// A routine operation exceeds its bounds or its rate.
+    case beyondRoutine
     case replacement, release, hardware, eviction, term
     case encryption(isOn: Bool)
     case enabling, reach, behaviour, steepWorkload, harmless, other

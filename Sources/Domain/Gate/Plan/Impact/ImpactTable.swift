@@ -18,7 +18,8 @@ enum ImpactTable {
     static func ratings(of change: DecodedChange) -> [Rating] {
         guard change.hasChanges else { return [] }
         let isDeletion = change.change.operation == .delete
-        if !change.unlisted.isEmpty { return [(.high, .unlisted)] }
+        let excess: [Rating] = change.routine?.excess.isEmpty == false ? [(.high, .beyondRoutine)] : []
+        if !change.unlisted.isEmpty { return [(.high, .unlisted)] + excess }
         switch change.content {
         case .unreadable: return [isDeletion ? (.destructive, .deletion) : (.high, .unreadable)]
         case .pool(let before, let after):
@@ -45,16 +46,15 @@ enum ImpactTable {
             let opened = after.stores.contains { $0.isEncryptedAtRest != true && encrypted.contains($0.identity) }
             return [opened ? (.high, .encryption(isOn: false)) : (.low, before == nil ? .creation : .other)]
         case .object(_, let after):
-            if after == nil { return [(.destructive, .deletion)] }
-            return [
-                change.workload?.isSteep(after: change.earlierPods) == true
-                    ? (.high, .steepWorkload) : (.medium, .harmless)
-            ]
+            if after == nil, change.routine?.hasRule(for: .deletePod) != true { return [(.destructive, .deletion)] }
+            if change.workload?.isSteep(after: change.earlierPods) == true { return [(.high, .steepWorkload)] }
+            return excess.isEmpty ? [(.medium, .harmless)] : excess
         }
     }
 
     /// The fields of a change that are not known to be harmless. Pools have none: each of their fields has a line above.
     static func unlisted(in change: DecodedChange, of request: ChangeRequest, _ context: GateContext) -> [String] {
+        let others = change.change.direct?.otherFields.map(\.path) ?? []
         switch change.content {
         case .agent(let before?, let after?):
             return HarmlessAgents.unlisted(from: before, to: after, in: change.differences)
@@ -65,8 +65,8 @@ enum ImpactTable {
             let pool = change.change.pool.flatMap {
                 context.commitments[ObjectKey(namespace: request.namespace, name: $0)]
             }
-            return HarmlessJobs.unlisted(in: change, taints: pool?.admitted?.taints ?? [])
-        case .object(_, _?): return HarmlessObjects.unlisted(in: change, context.policies.workloadKinds)
+            return HarmlessJobs.unlisted(in: change, taints: pool?.admitted?.taints ?? []) + others
+        case .object(_, _?): return HarmlessObjects.unlisted(in: change, context.policies.workloadKinds) + others
         case .agent, .object, .pool, .cloudResource, .unreadable: return []
         }
     }

@@ -32,7 +32,7 @@ extension AdmissionPipeline {
             words.verdict == result.assessment.verdict
         {
             result.assessment.plan.explanation = known.explanation
-        } else if !isStored || !result.isAdmitted || request.subject == .task {
+        } else if !isStored || !result.isAdmitted || [.task, .write].contains(request.subject) {
             // A pool or an agent keeps no plan after its admission, so nobody would read the explanation.
             result.explain(request.change, in: gate, stored: plan.stored)
         }

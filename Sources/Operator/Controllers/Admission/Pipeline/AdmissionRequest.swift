@@ -14,6 +14,8 @@ enum AdmissionSubject: String, Sendable, CaseIterable {
     case lease
     /// The earlier spec that a rollback has written to a pool or an agent.
     case rollback
+    /// A write that an agent makes itself, to another kind than Interlock's own.
+    case write
 }
 
 /// What a reconciler asks `AdmissionPipeline` to admit.
@@ -52,6 +54,12 @@ struct AdmissionRequest: Sendable {
         metadata = resource.metadata
         self.change = change
         self.basis = basis
+    }
+
+    /// For a direct write, whose target has no status of Interlock's.
+    init(writeTo kind: ResourceKind, _ metadata: ObjectMeta, change: ChangeRequest, plan: NewPlan) {
+        (subject, self.metadata, self.change, basis) = (.write, metadata, change, .newPlan(plan))
+        holder = ReservationHolder(kind: kind, metadata)
     }
 
     var newPlan: NewPlan? {

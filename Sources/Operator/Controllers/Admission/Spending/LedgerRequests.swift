@@ -4,11 +4,13 @@ import Synchronization
 /// Requests for a ledger's update at once, because a change waits for it.
 final class LedgerRequests: Sendable {
     // A mutex: set once, and read by many reconcilers.
-    private let listener = Mutex<(@Sendable (ObjectKey) -> Void)?>(nil)
+    private let listener = Mutex<(@Sendable (ObjectKey, Duration) -> Void)?>(nil)
 
-    func onRequest(_ listener: @escaping @Sendable (ObjectKey) -> Void) {
+    func onRequest(_ listener: @escaping @Sendable (ObjectKey, _ delay: Duration) -> Void) {
         self.listener.withLock { $0 = listener }
     }
 
-    func requestUpdate(of policy: String) { listener.withLock { $0 }?(ObjectKey(name: policy)) }
+    func requestUpdate(of policy: String) { requestUpdate(of: ObjectKey(name: policy), after: .zero) }
+
+    func requestUpdate(of key: ObjectKey, after delay: Duration) { listener.withLock { $0 }?(key, delay) }
 }

@@ -13,6 +13,10 @@ struct ReservationHolder: Sendable, Hashable {
         uid = resource.metadata.uid
     }
 
+    init(kind: ResourceKind, _ metadata: ObjectMeta) {
+        (self.kind, key, uid) = (kind, ObjectKey(namespace: metadata.namespace, name: metadata.name), metadata.uid)
+    }
+
     /// `kind/namespace/name`.
     var title: String { "\(kind.kind)/\(key.namespace)/\(key.name)" }
 

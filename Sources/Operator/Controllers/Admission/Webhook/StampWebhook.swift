@@ -8,7 +8,8 @@ import Metrics
 import ServiceLifecycle
 import Synchronization
 
-/// The mutating webhook for clusters without MutatingAdmissionPolicy. Every process serves it, also without leading.
+/// The mutating webhook for clusters without MutatingAdmissionPolicy. Every process serves it, also without leading. Its port
+/// also serves the webhook for the writes of agents.
 ///
 /// It listens while its folder has a certificate, and follows the folder, so that neither the first certificate nor a
 /// renewed one needs a restart.
@@ -24,6 +25,10 @@ public final class StampWebhook: Service {
     private let clock: any Clock<Duration>
     private let logger: Logger
     private let expiry: Meter
+    private let writes: WriteHandler?
+
+    /// Answers the requests of `WriteWebhook`. It gets the certificate that all processes share.
+    typealias WriteHandler = @Sendable (HTTPServer.Request, WebhookCertificate) async -> HTTPServer.Response
 
     private struct State {
         var problem: String? = "the certificate has not been read yet"
@@ -41,11 +46,21 @@ public final class StampWebhook: Service {
     /// - Parameters:
     ///   - folder: has `tls.crt` and `tls.key`, now or later.
     ///   - namespace: the controller's.
-    public init(
+    public convenience init(
         folder: String, host: String, port: Int, namespace: String, events: EventRecorder? = nil,
         clock: any Clock<Duration> = ContinuousClock(), logger: Logger = Logger(label: "interlock.webhook"),
         metrics: any MetricsFactory = MetricsSystem.factory
     ) {
+        self.init(
+            folder: folder, host: host, port: port, namespace: namespace, events: events, clock: clock, logger: logger,
+            metrics: metrics, writes: nil)
+    }
+
+    init(
+        folder: String, host: String, port: Int, namespace: String, events: EventRecorder?, clock: any Clock<Duration>,
+        logger: Logger, metrics: any MetricsFactory, writes: WriteHandler?
+    ) {
+        self.writes = writes
         secret = ObjectReference(apiVersion: "v1", kind: "Secret", namespace: namespace, name: "interlock-webhook")
         self.folder = folder
         address = (host, port)
@@ -101,8 +116,12 @@ public final class StampWebhook: Service {
         // A review has an object twice, and the API server takes up to 3 MiB of each.
         let limits = HTTPServer.Limits(maximumBodyBytes: 7 << 20, maximumConnections: 256, shutdownTimeout: .seconds(2))
         let server = HTTPServer(
-            configuration: .init(host: address.host, port: address.port, tls: certificate.tls, limits: limits),
-            handler: Self.answer)
+            configuration: .init(host: address.host, port: address.port, tls: certificate.tls, limits: limits)
+        ) { [writes] request in
+            let isWrite = request.path == WriteWebhook.path || request.path.hasPrefix(WriteWebhook.proofPath)
+            guard isWrite, request.method == "POST", let writes else { return await Self.answer(request) }
+            return await writes(request, certificate)
+        }
         let bound = try await server.start()
         state.withLock { $0.port = bound.port }
         logger.notice("the webhook listens", metadata: ["port": "\(bound.port)"])

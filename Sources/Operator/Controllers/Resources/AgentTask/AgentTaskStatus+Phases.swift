@@ -75,7 +75,8 @@ extension AgentTaskStatus {
         admission.targets = targets.map { $0.resuming(interrupted) }
         interrupted = []
         admission.stuckAfter = assessment.autonomy.compactMap(\.limits.stuckAfter).min { $0.duration < $1.duration }
-        admission.checks = CheckRules.admitted(spec, assessment.verification)
+        // Interlock has no earlier values of direct writes, and so could not act on a failed check.
+        admission.checks = spec.isAppliedByRequester ? [] : CheckRules.admitted(spec, assessment.verification)
         admission.onMissingData = CheckRules.onMissingData(assessment.verification)
         // Values from before the first change stay, if the task was planned again after it.
         resetSteps(to: targets.map(\.change))

@@ -167,6 +167,8 @@ struct TaskReconciler: Reconciler {
             return Update(status: status)
         case .plan:
             return try await plan(task, status, now: now).requeued(at: deadline, now: now)
+        case .apply where task.spec.isAppliedByRequester:
+            return try await followWrites(of: task, status, now: now).requeued(at: deadline, now: now)
         case .apply:
             // A session of an earlier version lacks the digest, and a suspension would end its Job.
             if status.session?.changes == nil { status.session?.changes = task.spec.changesDigest }

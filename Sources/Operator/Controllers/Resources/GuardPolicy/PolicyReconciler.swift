@@ -9,10 +9,12 @@ struct PolicyReconciler: Reconciler {
     let lock: AdmissionLock
     let denials: DenialLog
     let queryErrors: QueryErrors
+    var writes: WriteLog = WriteLog()
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         guard let cached = context.cluster.policies.store[key] else {
             denials.forget(key.name)
+            _ = writes.take(of: key.name)
             return .done
         }
         switch cached.content {
@@ -68,7 +70,12 @@ struct PolicyReconciler: Reconciler {
                 reason: isSizeUnknown ? ConditionReason.sizeUnknown : ConditionReason.kindUndefined,
                 message: totals.flatMap(Self.unknownWorkloads), generation: generation, at: now)
         }
+        var unstored = writes.take(of: policy.metadata.name)
+        defer { writes.putBack(unstored, for: policy.metadata.name) }
+        status.writes = (unstored.map { status.writes?.adding($0) ?? $0 } ?? status.writes)?
+            .since(now + .seconds(-86_400 * (WriteStatistics.daysKept - 1)))
         guard try await context.write(status, of: policy) != .outdated else { return .requeue }
+        unstored = nil
         recordEvents(of: policy, status)
         return .done
     }

@@ -19,7 +19,7 @@ enum JournalContent {
         case variables
         case variable
 
-        private static let secrets: Set = ["text", "data", "binaryData", "stringData", "args", "command"]
+        private static let secrets: Set = ["text", "data", "binaryData", "stringData", "args", "command", "patch"]
 
         func member(_ name: String) -> Place {
             switch self {

@@ -36,6 +36,13 @@ extension ClusterCache {
         return tasks.store.objects(index: TaskIndex.manager, value: value).contains { $0.key != task }
     }
 
+    /// The agents that a user may act as, in all namespaces. Names are compared byte by byte.
+    func agents(ofUser user: String) -> [AgentConfig] {
+        agents.store.objects(index: AgentUserIndex.name, value: user).compactMap(\.value).filter { agent in
+            agent.status.admitted?.users.contains { $0.utf8.elementsEqual(user.utf8) } == true
+        }
+    }
+
     /// Tasks of an agent that have not ended.
     func openTasks(of agent: ObjectKey) -> [ObjectKey] {
         let value = TaskIndex.agentValue(agent.namespace, agent.name)

@@ -17,6 +17,7 @@ extension ClusterCache {
         var commitments = committed.commitments(without: uid)
         if case .ledger(let ledger) = ledgerCache[SpendLedger.workloadsName] {
             (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
+            commitments.operations = ledger.status.operations
         }
         commitments.existing = workloads.existing
         for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.namespaces) {

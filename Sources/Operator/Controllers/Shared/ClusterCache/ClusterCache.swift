@@ -63,7 +63,7 @@ final class ClusterCache: Sendable {
         var registry = CacheRegistry(sources)
         tasks = registry.add(AgentTask.self, indexes: TaskIndex.all)
         pools = registry.add(GPUNodePool.self, indexes: [AwaitingAdmissionIndex.index(), ProviderIndex.index])
-        agents = registry.add(AgentConfig.self, indexes: [AwaitingAdmissionIndex.index()])
+        agents = registry.add(AgentConfig.self, indexes: [AwaitingAdmissionIndex.index(), AgentUserIndex.index])
         policies = registry.add(GuardPolicy.self)
         prices = registry.add(PriceBook.self)
         ledgers = registry.add(SpendLedger.self)

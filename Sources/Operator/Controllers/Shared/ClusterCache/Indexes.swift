@@ -75,6 +75,13 @@ enum AwaitingAdmissionIndex {
     }
 }
 
+/// Agents by the users who may act as them, as admitted.
+enum AgentUserIndex {
+    static let name = "user"
+
+    static let index = Index<AgentConfig>(name) { $0.value?.status.admitted?.users ?? [] }
+}
+
 /// ConfigMaps that deliver an agent's configuration, by agent.
 enum AgentLabelIndex {
     static let name = "agent"

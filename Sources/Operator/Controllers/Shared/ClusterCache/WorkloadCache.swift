@@ -53,6 +53,13 @@ final class WorkloadCache: Sendable {
     private let state: Mutex<State> = Mutex(State())
     private let listeners: Mutex<[@Sendable () -> Void]> = Mutex([])
 
+    private let objectListeners: Mutex<[@Sendable (TargetKind, ObjectKey) -> Void]> = Mutex([])
+
+    /// Calls `listener` with each single object whose summary changes.
+    func onObjectChange(_ listener: @escaping @Sendable (TargetKind, ObjectKey) -> Void) {
+        objectListeners.withLock { $0.append(listener) }
+    }
+
     /// Calls `listener` after each change.
     func onChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.append(listener) } }
 
@@ -76,10 +83,11 @@ final class WorkloadCache: Sendable {
 
     /// - Parameter isNew: false to leave out an object that has been removed since it was read.
     func set(_ summary: Summary?, for key: ObjectKey, of kind: TargetKind, isNew: Bool = true) {
-        update { state in
+        let hasChanged = update { state in
             guard isNew || state.listings[kind]?.summaries[key] != nil else { return false }
             return state.listings[kind]?.set(summary, for: key) ?? false
         }
+        if hasChanged { for listener in objectListeners.withLock({ $0 }) { listener(kind, key) } }
     }
 
     /// Whether each kind has been listed, or has failed to be.
@@ -102,13 +110,15 @@ final class WorkloadCache: Sendable {
         }
     }
 
-    private func update(_ change: (inout State) -> Bool) {
+    @discardableResult
+    private func update(_ change: (inout State) -> Bool) -> Bool {
         let hasChanged = state.withLock { state in
             guard change(&state) else { return false }
             state.existing = nil
             return true
         }
         if hasChanged { for listener in listeners.withLock({ $0 }) { listener() } }
+        return hasChanged
     }
 
     private struct Place: Hashable {

@@ -14,6 +14,7 @@ final class Leadership: Sendable {
         /// By shard.
         var leads: [Int: Lead] = [:]
         var hasAdmittingLeader: @Sendable () -> Bool = { true }
+        var admittingLeader: @Sendable () -> String? = { nil }
     }
 
     let shards: ShardMap
@@ -31,6 +32,17 @@ final class Leadership: Sendable {
     func watchAdmittingLeader(_ isHeld: @escaping @Sendable () -> Bool) {
         state.withLock { $0.hasAdmittingLeader = isHeld }
     }
+
+    /// Sets how this process finds the identity of the process that makes admissions.
+    func watchAdmittingIdentity(_ holder: @escaping @Sendable () -> String?) {
+        state.withLock { $0.admittingLeader = holder }
+    }
+
+    /// The identity of the process that made admissions last; nil if there is none.
+    var admittingLeader: String? { state.withLock { $0.admittingLeader }() }
+
+    /// Nil unless this process makes the admissions.
+    var admitting: Lead? { state.withLock { $0.leads[0] } }
 
     /// Whether any process makes admissions now, by the last known state of its leader-election lease.
     var hasAdmittingLeader: Bool { state.withLock { $0.hasAdmittingLeader }() }

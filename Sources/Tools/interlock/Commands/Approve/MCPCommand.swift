@@ -27,21 +27,31 @@ struct MCPCommand: AsyncParsableCommand {
             valueName: "host:port"))
     var listen: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Which tools to list. Clients can call all of them in either case.",
+            discussion:
+                "all adds prices, budgets, leases, checks and the schemas of results. Over HTTP, a client can ask with ?tools=all."
+        ))
+    var tools: ToolSet = .small
+
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
         try await connection.withSession { session in
             if let listen {
                 let (host, port) = try ListenAddress.read(listen, of: "--listen")
-                let server = MCPEndpoint(connection: try connection.clientConfiguration(), agent: agent)
+                let server = MCPEndpoint(connection: try connection.clientConfiguration(), agent: agent, toolSet: tools)
                     .server(host: host, port: port)
                 let address = try await server.start()
                 Terminal.writeError("interlock: listens at http://\(address.host):\(address.port)/mcp")
                 await InterruptSignal.wait()
                 await server.shutdown()
             } else {
-                await MCPStreams(server: AgentTools(session: session, agent: agent).server).run()
+                await MCPStreams(server: AgentTools(session: session, agent: agent, toolSet: tools).server).run()
             }
         }
     }
 }
+
+extension ToolSet: ExpressibleByArgument {}

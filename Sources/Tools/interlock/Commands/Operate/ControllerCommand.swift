@@ -1,5 +1,6 @@
 import ArgumentParser
 import Controllers
+import HTTP
 import InterlockClient
 import KubeClient
 import KubeRuntime
@@ -87,9 +88,13 @@ struct ControllerCommand: AsyncParsableCommand {
         let recorder = EventRecorder(
             sink: APIEventSink(client), controller: "interlock.dev/controller", instance: Self.hostName,
             logger: logger, metrics: telemetry.registry)
-        let stamps = try webhook.webhook(
-            isInPod: connection.isInPod, namespace: namespace(of: configuration), events: recorder,
-            metrics: telemetry.registry)
+        let peers = HTTPClient()
+        let stamps = try webhook.settings(isInPod: connection.isInPod).map { folder, host, port in
+            controller.webhook(
+                folder: folder, host: host, port: port, namespace: namespace(of: configuration), events: recorder,
+                peers: peers,
+                metrics: telemetry.registry)
+        }
         if let stamps { health.readiness.add("webhook") { stamps.problem.map { .failing($0) } ?? .healthy } }
         let webhooks: [any Service] = stamps.map { [$0] } ?? []
         // Services stop in the opposite order: the lease is released after the controller has stopped, and the
@@ -100,9 +105,11 @@ struct ControllerCommand: AsyncParsableCommand {
             // A pod has 30 seconds between SIGTERM and SIGKILL.
             try await runtime.serviceGroup(shutdownLimit: .seconds(25), logger: logger).run()
         } catch {
+            await peers.shutdown()
             await client.shutdown()
             throw CommandExit.explaining(error)
         }
+        await peers.shutdown()
         await client.shutdown()
         logger.notice("stopped")
     }
@@ -152,8 +159,12 @@ struct ControllerCommand: AsyncParsableCommand {
                 client: client, configuration: controllerConfiguration, logger: logger, metrics: registry)
             return (controller, [])
         }
-        let electionConfiguration = try election.configuration(
+        var electionConfiguration = try election.configuration(
             podNamespace: isInPod ? configuration.namespace : nil, host: Self.hostName)
+        if let address = try webhook.address(isInPod: isInPod) {
+            electionConfiguration.identity = InterlockController.identity(
+                electionConfiguration.identity, reachableAt: address)
+        }
         // Renewals have their own client, so that no other request delays them. The election itself retries.
         var leaseClient = configuration
         leaseClient.retry.attempts = 1

@@ -54,6 +54,17 @@ struct InstallCommand: AsyncParsableCommand {
                 """))
     var withoutMutation = false
 
+    @Flag(
+        inversion: .prefixedNo,
+        help: ArgumentHelp(
+            "Judge the writes that agents make themselves, with kubectl, Helm or any other client.",
+            discussion: """
+                Installs a validating webhook for the agent groups. Agents can then write only while the controller runs. \
+                With --apply, the default is what is installed. Without --apply, the output contains a new private key: keep \
+                it out of Git.
+                """))
+    var guardWrites: Bool?
+
     @Option(
         help: ArgumentHelp(
             "Namespace of the controller.",
@@ -82,9 +93,11 @@ struct InstallCommand: AsyncParsableCommand {
     }
 
     var installation: Installation {
-        Installation(
+        var installation = Installation(
             part: crds ? .definitions : webhook ? .webhook : .all, agentGroups: agentGroup,
             hasMutation: !withoutMutation, controllerNamespace: controllerNamespace, image: image)
+        installation.guardsWrites = guardWrites
+        return installation
     }
 
     func run() async throws {
@@ -92,7 +105,7 @@ struct InstallCommand: AsyncParsableCommand {
             throw CommandExit.error("--controller-namespace and --image must not be empty")
         }
         guard apply else {
-            let objects = try installation.manifests(in: controllerNamespace ?? Manifests.defaultNamespace)
+            let objects = try installation.printed(in: controllerNamespace ?? Manifests.defaultNamespace)
             switch output.output {
             case .text: print(crds ? Manifests.crdFile : Manifests.file(of: objects), terminator: "")
             case .json, .yaml: output.write(Manifests.list(of: objects))

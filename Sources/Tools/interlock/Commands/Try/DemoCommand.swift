@@ -9,8 +9,8 @@ struct DemoCommand: AsyncParsableCommand {
         abstract: "Show Interlock on an embedded API server, without a cluster.",
         discussion: """
             Starts an API server and the controller, and applies the files of examples/story: a small change that is admitted, \
-            hardware that is denied, a tripled pool that needs two approvals, a budget, drift, and a controller that is killed. \
-            Each step is checked against the API server.
+            hardware that is denied, a tripled pool that needs two approvals, a budget, an agent with plain kubectl, drift, and \
+            a controller that is killed. Each step is checked against the API server.
 
             Afterwards the API server stays up, so that you can try more with kubectl. Press Ctrl-C to stop it. With --once, the \
             command ends after the story: with 0 if all checks passed, otherwise with 1.

@@ -28,6 +28,19 @@ struct DevClusterCommand: AsyncParsableCommand {
     @Flag(help: "Serve only the built-in kinds of Kubernetes, without Interlock's resources.")
     var bare = false
 
+    @Flag(help: "Send the writes of agents to the controller, as interlock install --guard-writes does.")
+    var guardWrites: Bool = false
+
+    @Option(help: ArgumentHelp("With --guard-writes: the controller's port on 127.0.0.1.", valueName: "port"))
+    var webhookPort: Int = 9_443
+
+    func validate() throws {
+        if bare, guardWrites { throw ValidationError("--guard-writes needs Interlock's resources; remove --bare") }
+        guard (1...65_535).contains(webhookPort) else {
+            throw ValidationError("--webhook-port must be between 1 and 65535")
+        }
+    }
+
     func run() async throws {
         guard (0...65_535).contains(port) else { throw CommandExit.error("--port must be between 0 and 65535") }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
@@ -38,7 +51,7 @@ struct DevClusterCommand: AsyncParsableCommand {
         let cluster = DevCluster(configuration: .init(dataDirectory: folder, port: port, isReadyAtStart: false))
         do {
             let endpoint = try await cluster.start()
-            if !bare { try await Self.install(kubeconfig: "\(folder)/kubeconfig-admin") }
+            if !bare { try await install(in: folder) }
             try cluster.becomeReady()
             terminal.line("API server  \(endpoint.url)")
             terminal.line(
@@ -50,7 +63,10 @@ struct DevClusterCommand: AsyncParsableCommand {
             terminal.line()
             if !bare {
                 terminal.line("Nothing is decided until a controller runs. In another terminal:")
-                terminal.line("  " + Invocation.command("controller --kubeconfig \(folder)/kubeconfig-controller"))
+                let listen = webhookPort == 9_443 ? "" : " --webhook-listen 127.0.0.1:\(webhookPort)"
+                let webhook = guardWrites ? " --webhook-dir \(folder)/webhook\(listen)" : ""
+                terminal.line(
+                    "  " + Invocation.command("controller --kubeconfig \(folder)/kubeconfig-controller\(webhook)"))
                 terminal.line()
             }
             terminal.line("Press Ctrl-C to stop.")
@@ -63,8 +79,14 @@ struct DevClusterCommand: AsyncParsableCommand {
         if dataDir == nil { try? FileManager.default.removeItem(atPath: folder) }
     }
 
-    private static func install(kubeconfig: String) async throws {
-        let configuration = try Kubeconfig.load(path: kubeconfig, environment: [:]).clientConfiguration()
-        try await ClusterSession.connected(by: configuration) { try await $0.installEmbedded() }
+    private func install(in folder: String) async throws {
+        let configuration = try Kubeconfig.load(path: "\(folder)/kubeconfig-admin", environment: [:])
+            .clientConfiguration()
+        try await ClusterSession.connected(by: configuration) { session in
+            try await session.installEmbedded()
+            if guardWrites {
+                try await session.guardEmbeddedWrites(certificateIn: "\(folder)/webhook", port: webhookPort)
+            }
+        }
     }
 }

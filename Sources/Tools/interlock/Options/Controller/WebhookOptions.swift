@@ -1,9 +1,6 @@
 import ArgumentParser
-import Controllers
-import KubeRuntime
-import Metrics
 
-/// Options for the mutating webhook, which clusters without MutatingAdmissionPolicy need.
+/// Options for the webhooks: the mutating one of clusters without MutatingAdmissionPolicy, and the one for the writes of agents.
 struct WebhookOptions: ParsableArguments {
     /// Where the Deployment mounts the Secret. No flag names it, because upgrades keep the flags of a Deployment.
     private static let folderInPod = "/var/run/interlock/webhook"
@@ -22,19 +19,22 @@ struct WebhookOptions: ParsableArguments {
             valueName: "host:port"))
     var webhookListen: String?
 
-    /// Nil without a folder.
-    ///
-    /// - Parameter namespace: the controller's.
-    func webhook(isInPod: Bool, namespace: String, events: EventRecorder, metrics: any MetricsFactory) throws
-        -> StampWebhook?
-    {
+    /// Where the webhooks listen, and the folder of their certificate; nil without a folder.
+    func settings(isInPod: Bool) throws -> (folder: String, host: String, port: Int)? {
         guard let folder = webhookDir ?? (isInPod ? Self.folderInPod : nil) else {
             guard webhookListen == nil else { throw CommandExit.error("--webhook-listen needs --webhook-dir") }
             return nil
         }
         let (host, port) = try ListenAddress.read(
             webhookListen ?? (isInPod ? "[::]:9443" : "127.0.0.1:9443"), of: "--webhook-listen")
-        return StampWebhook(
-            folder: folder, host: host, port: port, namespace: namespace, events: events, metrics: metrics)
+        return (folder, host, port)
+    }
+
+    /// Where the other replicas reach this one; nil if that is not known.
+    func address(isInPod: Bool) throws -> String? {
+        guard let (_, listening, port) = try settings(isInPod: isInPod), port != 0,
+            let host = ["::", "0.0.0.0"].contains(listening) ? ConnectionOptions.environment["POD_IP"] : listening
+        else { return nil }
+        return host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
     }
 }

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 import Logging
@@ -34,21 +35,36 @@ extension Ledgers {
     func count(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in ledger: SpendLedger, at now: Timestamp
     ) async throws {
-        var list = WorkloadList(ledger.status.workloads, increases: ledger.status.increases)
+        var list = WorkloadList(ledger.status)
         list.admit(request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
         try await write(list, to: ledger)
     }
 
     /// Another task that has raised a workload of the request, and is still running. The plans of both would miss the other's part.
     func task(raising request: ChangeRequest) -> (name: String, workload: String)? {
+        // An agent must be able to undo or stop a rollout that a task waits for.
+        let kinds = context.cluster.policySetNow.workloadKinds
+        if request.changes.allSatisfy({ $0.direct != nil && !kinds.mayGrow(by: [$0]) }) { return nil }
         for entry in context.cluster.countedWorkloads where entry.taskUID != request.uid {
             guard request.changes.contains(where: { entry.isTarget(of: $0, in: request) }),
                 let task = context.cluster.task(of: entry),
-                task.phase?.isInProgress == true || lock.assumed.contains(task.uid)
+                task.phase?.isInProgress == true || lock.assumed.contains(task.uid),
+                // Its requester may never make its writes, and each passes only for the object that was planned.
+                task.document["spec"]?["writes"] == nil
             else { continue }
             return (task.key.name, "\(entry.kind.name) \(entry.name)")
         }
         return nil
+    }
+
+    /// Has the counted workloads of a direct write read again, once the API server has had time to store it.
+    func requestReading(of request: ChangeRequest) {
+        guard
+            context.cluster.countedWorkloads.contains(where: { entry in
+                entry.endedAt == nil && entry.namespace == request.namespace
+            })
+        else { return }
+        requests.requestUpdate(of: LedgerOwner.workloadsKey(of: request.namespace), after: .seconds(1))
     }
 
     /// Reads the counted workloads again: people and autoscalers change them, too.
@@ -78,7 +94,7 @@ extension Ledgers {
             guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
             let now = context.now()
             let gate = lock.assumed.gateContext(for: "", at: now)
-            var list = WorkloadList(ledger.status.workloads, increases: ledger.status.increases)
+            var list = WorkloadList(ledger.status)
             list.forget(endedBefore: context.cluster.countedUntil ?? now)
             for (entry, reading) in readings { list.follow(entry, reading, in: gate) }
             try await write(list, to: ledger)
@@ -106,7 +122,7 @@ extension Ledgers {
 
     private func write(_ list: WorkloadList, to ledger: SpendLedger) async throws {
         var status = ledger.status
-        (status.workloads, status.increases) = (list.entries, list.increases)
+        (status.workloads, status.increases, status.operations) = (list.entries, list.increases, list.operations)
         guard status != ledger.status else { return }
         guard try await context.cluster.ledgerCache.write(status, of: ledger, through: context.client(of: self)) != nil
         else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }

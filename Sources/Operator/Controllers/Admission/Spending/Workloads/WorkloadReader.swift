@@ -30,15 +30,20 @@ package struct WorkloadReader: Sendable {
 
     /// The change with its references, the claims of its pods, and the range of its autoscalers.
     ///
-    /// - Parameter scaler: an autoscaler of another kind than HorizontalPodAutoscaler.
-    func described(_ change: TargetChange, scaler: JSONValue? = nil) async throws -> TargetChange {
+    /// - Parameters:
+    ///   - scaler: an autoscaler of another kind than HorizontalPodAutoscaler.
+    ///   - isForApproval: false if nobody will approve the digest of the plan.
+    func described(_ change: TargetChange, scaler: JSONValue? = nil, isForApproval: Bool = true) async throws
+        -> TargetChange
+    {
         let change = try await withDependencies(change)
         guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
         let (before, after) = kinds.shapes(of: change)
         // For pods that cost nothing, the autoscalers only decide whether an approval depends on the replicas.
         let scalers =
             before?.mayCost == true || after?.mayCost == true
-            ? try await autoscalers() : change.before == nil ? [] : try await unlessForbidden(autoscalers) ?? []
+            ? try await autoscalers()
+            : change.before == nil || !isForApproval ? [] : try await unlessForbidden(autoscalers) ?? []
         return NamespaceObjects(scalers + [scaler].compactMap(\.self)).scaled(change, kinds)
     }
 
@@ -58,6 +63,21 @@ package struct WorkloadReader: Sendable {
             change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
         return change
+    }
+
+    /// Whether a change gives a workload the pod template of its previous revision.
+    func isUndo(_ change: TargetChange) async throws -> Bool {
+        guard change.kind.group == "apps", let uid = change.targetUID, let template = change.after?["template"],
+            template != change.before?["template"]
+        else { return false }
+        let kind = WorkloadRevisions.kind(for: change.kind.name)
+        let labels = change.before?[path: "selector", "matchLabels"]?.objectValue?.map {
+            "\($0.key)=\($0.value.stringValue ?? "")"
+        }
+        let revisions = try await unlessForbidden {
+            try await client.list(kind, in: namespace, labelled: labels?.joined(separator: ","))
+        }
+        return WorkloadRevisions(revisions ?? [], ownedBy: uid).isPrevious(template)
     }
 
     /// A workload as it is now; nil if it is gone.

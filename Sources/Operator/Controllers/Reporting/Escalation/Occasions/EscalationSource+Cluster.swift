@@ -80,7 +80,14 @@ private struct ClusterEscalations: Sendable {
                 labels: labels(of: change.target, in: key.namespace), operation: change.operation, before: nil,
                 after: nil)
         }
-        var request = request(task.metadata, changes: changes, provenance: provenance)
+        let writes = task.spec.writes.map { write in
+            let planned = task.status.plan?.changes.first { $0.name == write.name }
+            return TargetChange(
+                name: write.name, kind: write.target.kind, target: write.target.name,
+                labels: labels(of: write.target, in: key.namespace), operation: planned?.operation ?? .apply,
+                before: nil, after: nil)
+        }
+        var request = request(task.metadata, changes: changes + writes, provenance: provenance)
         request.agent = agent
         // An unknown agent may match any policy.
         let isAgentKnown = agent != nil

@@ -30,7 +30,7 @@ extension TaskPlanning {
         case .waiting(let message): waiting = message
         case .denied(let message): denials.append(Self.denial("agent", message, at: "spec.agent"))
         }
-        if task.spec.changes.isEmpty { waiting = waiting ?? ProposedTask.missing(for: task) }
+        if task.spec.targets.isEmpty { waiting = waiting ?? ProposedTask.missing(for: task) }
         for target in targets {
             switch target {
             case .planned(let change, let target, let messages):

@@ -20,7 +20,7 @@ extension TaskReconciler {
         // Also in a task that waits for something else: its requester stays proven when the admission policies are
         // replaced.
         status.remember(evidence.provenance.proof)
-        if task.spec.changes.isEmpty, let proposed = ProposedTask(for: task, in: context.cluster) {
+        if task.spec.targets.isEmpty, let proposed = ProposedTask(for: task, in: context.cluster) {
             return proposed.follow(status, generation: generation, now: now)
         }
         if let same = try await sameWait(of: task, status, evidence: evidence, now: now) { return same }
@@ -43,7 +43,7 @@ extension TaskReconciler {
                 return Update(status: status, outcome: .after(.seconds(60)))
             }
             // The changes of a lease are not written, and a sandbox comes first.
-            let writesTargets = task.spec.lease == nil && task.spec.sandbox == nil
+            let writesTargets = task.spec.lease == nil && task.spec.sandbox == nil && !task.spec.isAppliedByRequester
             let writesAtOnce = writesTargets && targets.first.map { $0.kind.isOwn && $0.operation == .apply } == true
             var update = try await admit(
                 task, status,
@@ -103,6 +103,10 @@ extension TaskReconciler {
         var targets: [PlannedTarget] = estimate?.changes.map(PlannedTarget.indirect) ?? []
         for change in agent.isDenied || estimate != nil ? [] : ordered {
             targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
+        }
+        for write in agent.isDenied ? [] : task.spec.writes {
+            targets += try await ServerProtection(task: task, context: context, admission: admission)
+                .checked(try await self.targets(of: task).planWrite(write), requestedBy: provenance)
         }
         var problems: [String] = []
         if !agent.isDenied {

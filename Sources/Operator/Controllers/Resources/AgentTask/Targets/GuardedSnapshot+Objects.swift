@@ -41,18 +41,8 @@ extension GuardedSnapshot {
 
     /// Removes values that a dry run invents for a new object: they would differ in each plan.
     func withoutInventedValues(_ kind: TargetKind) -> GuardedSnapshot {
-        guard kind == TargetKind(group: "", name: "Service"), case .object(var spec) = plannedSpec else { return self }
-        for field in ["clusterIP", "clusterIPs", "healthCheckNodePort"] { spec[field] = nil }
-        if let ports = spec["ports"]?.arrayValue {
-            spec["ports"] = .array(
-                ports.map { port in
-                    var port = port
-                    port["nodePort"] = nil
-                    return port
-                })
-        }
         var snapshot = self
-        snapshot.plannedSpec = .object(spec)
+        snapshot.plannedSpec = WrittenContent.withoutInventedValues(plannedSpec, of: kind)
         return snapshot
     }
 }

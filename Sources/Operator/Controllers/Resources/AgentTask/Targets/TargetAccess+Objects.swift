@@ -24,7 +24,7 @@ extension TargetAccess {
                     return [closed]
                 }
             }
-            return [.planned(try await workloads.described(direct), admitted, denials: denials)]
+            return [.planned(try await described(direct), admitted, denials: denials)]
                 + (try await indirectChanges(of: direct)).map(PlannedTarget.indirect)
         } catch let problem as UnavailableTarget {
             return [.denied("\(change.target.title): \(problem.message)")]
@@ -47,6 +47,15 @@ extension TargetAccess {
     }
 
     var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }
+
+    /// The change with all that the gate needs to know besides its content.
+    ///
+    /// - Parameter isForApproval: false if nobody will approve the digest of the plan.
+    func described(_ change: TargetChange, isForApproval: Bool = true) async throws -> TargetChange {
+        var change = try await workloads.described(change, isForApproval: isForApproval)
+        if context.cluster.policySetNow.mayBeUndo(change) { change.state.isUndo = try await workloads.isUndo(change) }
+        return change
+    }
 
     /// The changes of the objects on which the target of a change acts.
     func indirectChanges(of change: TargetChange) async throws -> [TargetChange] {

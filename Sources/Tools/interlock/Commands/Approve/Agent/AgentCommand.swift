@@ -4,8 +4,10 @@ import InterlockClient
 struct AgentCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "agent",
-        abstract: "Show what the sessions of an agent get, and release its revisions.",
+        abstract: "Onboard an agent, see what it writes, and release its revisions.",
         subcommands: [
+            OnboardCommand.self, KubeconfigCommand.self, InstructionsCommand.self, WritesCommand.self,
+
             SessionConfigCommand.self, PromoteCommand.self, RetryCommand.self, EvaluationCommand.self,
             RetireCommand.self,
         ])

@@ -1,0 +1,51 @@
+import InterlockAPI
+import KubeCore
+
+extension RecentOperation {
+    init(_ operation: RoutineOperation, by request: ChangeRequest, at now: Timestamp) {
+        self.init()
+        (self.operation, requester, agent) = (operation, request.requester, request.agent?.name)
+        (namespace, at) = (request.namespace, now.withoutFraction)
+    }
+
+    /// When it stops counting.
+    var end: Timestamp? { at.map { $0 + .seconds(3_600) } }
+
+    func counts(at now: Timestamp) -> Bool { end.map { $0 > now } ?? false }
+
+    /// Neither another agent of the same user, nor another user of the same agent, gets a rate of its own.
+    func hasRequester(of other: RecentOperation) -> Bool {
+        (requester != nil && requester == other.requester)
+            || (agent != nil && agent == other.agent && namespace == other.namespace)
+    }
+}
+
+extension [RecentOperation] {
+    /// Adds the operations of a request that is being admitted. An approved size is the start for later factors.
+    mutating func record(_ new: [RecentOperation], isApproved: Bool, at now: Timestamp) {
+        guard !new.isEmpty else { return }
+        removeAll { old in
+            !old.counts(at: now)
+                || (isApproved && old.field != nil
+                    && new.contains { $0.field == old.field && $0.namespace == old.namespace })
+        }
+        for operation in isApproved ? [] : new {
+            // The steps of one field within the same five minutes share an entry.
+            let same = firstIndex {
+                $0.field != nil && $0.field == operation.field && $0.namespace == operation.namespace
+                    && $0.requester == operation.requester && $0.agent == operation.agent
+                    && $0.at.map { $0.second / 300 } == operation.at.map { $0.second / 300 }
+            }
+            guard let same else {
+                append(operation)
+                continue
+            }
+            self[same].count += operation.count
+            self[same].at = operation.at
+            self[same].lowest = [self[same].lowest, operation.lowest].compactMap(\.self).min()
+            self[same].highest = [self[same].highest, operation.highest].compactMap(\.self).max()
+        }
+        // Only Scale is recorded without a rate, so only its entries can be many.
+        while count > RecentOperation.maximumKept { remove(at: firstIndex { $0.operation == .scale } ?? 0) }
+    }
+}

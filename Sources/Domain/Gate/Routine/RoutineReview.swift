@@ -1,0 +1,167 @@
+import InterlockAPI
+import JSON
+import KubeCEL
+import KubeCore
+
+/// The routine operations of one change, checked against the policies that allow them.
+///
+/// One matching policy is enough to make an operation routine, and the bounds of all that list it must hold.
+struct RoutineReview: Sendable {
+    /// Without a `maxFactor`, replicas may move by this factor, and always by this number.
+    static let defaultScaleFactor: Int = 4
+    static let defaultScaleStep: Int = 10
+
+    let operations: [(operation: RoutineOperation, fields: [FieldDifference])]
+    /// The paths of the fields that a policy lists as routine or as harmless.
+    private(set) var covered: Set<String> = []
+    /// The bounds that the change exceeds. Each follows the word `it`.
+    private(set) var excess: [String] = []
+    /// What the ledger remembers if the change is admitted without approval.
+    private(set) var records: [RecentOperation] = []
+    /// When an earlier operation stops counting against an exceeded bound.
+    private(set) var until: Timestamp?
+    private var ruled: Set<RoutineOperation> = []
+
+    private typealias Rule = (policy: String, bounds: RoutineRule)
+
+    init(_ decoded: DecodedChange, of request: ChangeRequest, in context: GateContext) {
+        let change = decoded.change
+        operations = RoutineOperation.all(in: decoded, context.policies.workloadKinds)
+        let policies = context.policies.policies.filter {
+            $0.isEnforced && !($0.content.routine.isEmpty && $0.content.harmlessValues.isEmpty) && $0.problems.isEmpty
+                && $0.answer(for: change, of: request) == .surely
+        }
+        let harmless = policies.flatMap(\.content.harmlessValues)
+        if change.kind != .configMap || change.direct != nil {
+            covered = Set(decoded.differences.filter { field in harmless.contains { $0.covers(field) } }.map(\.path))
+        }
+        // An admitted request is in the history itself.
+        let recent = request.isAdmitted ? [] : context.commitments.operations.filter { $0.counts(at: context.now) }
+        for (operation, fields) in operations {
+            let rules: [Rule] = policies.flatMap { policy in
+                policy.content.routine
+                    .filter { $0.operation == operation && ($0.kinds.isEmpty || $0.kinds.contains(change.kind)) }
+                    .map { (policy.name, $0) }
+            }
+            let record = RecentOperation(operation, by: request, at: context.now)
+            if operation == .scale {
+                reviewScale(fields, of: change, rules, record, recent)
+            } else if rules.contains(where: { $0.bounds.maxPerHour != nil }) {
+                records.append(record)
+            }
+            guard !rules.isEmpty else { continue }
+            ruled.insert(operation)
+            covered.formUnion(fields.map(\.path))
+            for rule in rules {
+                excess += fields.compactMap { Self.excess(of: $0, over: rule) }
+                reviewRate(rule, record, recent, in: request, at: change, context)
+            }
+        }
+        excess = excess.withoutRepetition
+    }
+
+    func hasRule(for operation: RoutineOperation) -> Bool { ruled.contains(operation) }
+
+    /// The operation that is all of the change; nil if it has several, or other fields, too.
+    func onlyOperation(of change: DecodedChange) -> RoutineOperation? {
+        guard operations.count == 1, let (operation, fields) = operations.first else { return nil }
+        return operation == .deletePod || fields.count == change.differences.count ? operation : nil
+    }
+
+    private mutating func reviewRate(
+        _ rule: Rule, _ record: RecentOperation, _ recent: [RecentOperation], in request: ChangeRequest,
+        at change: TargetChange,
+        _ context: GateContext
+    ) {
+        guard let limit = rule.bounds.maxPerHour else { return }
+        let own = recent.filter { $0.operation == record.operation && $0.hasRequester(of: record) }
+        let inRequest = request.changes.prefix { $0.name != change.name }.count { earlier in
+            RoutineOperation.all(in: DecodedChange(earlier), context.policies.workloadKinds)
+                .contains { $0.operation == record.operation }
+        }
+        guard own.reduce(inRequest, { $0 + $1.count }) >= limit else { return }
+        excess.append(
+            "exceeds the \(limit) \(record.operation.rawValue) operations per hour that policy \(rule.policy) allows")
+        note(endOf: own)
+    }
+
+    /// The factor counts from the sizes of the last hour, so that small steps do not add up to a large one.
+    private mutating func reviewScale(
+        _ fields: [FieldDifference], of change: TargetChange, _ rules: [Rule], _ template: RecentOperation,
+        _ recent: [RecentOperation]
+    ) {
+        for (index, field) in fields.enumerated() {
+            let (old, new) = (Self.replicas(field.from), Self.replicas(field.to))
+            var record = template
+            record.field = String("\(change.kind.rawValue)/\(change.target)\(field.path)".prefix(400))
+            (record.lowest, record.highest, record.count) = (old, old, index == 0 ? 1 : 0)
+            records.append(record)
+            let earlier = recent.filter { $0.field == record.field && $0.namespace == record.namespace }
+            let sizes = [old] + earlier.flatMap { [$0.lowest, $0.highest].compactMap(\.self) }
+            let start = (new > old ? sizes.min() : sizes.max()) ?? old
+            let (small, large) = (max(1, min(start, new)), max(start, new))
+            let scaling = "scales from \(start) to \(new) replicas" + (start == old ? "" : " within an hour")
+            let factors = rules.compactMap { rule in rule.bounds.maxFactor.map { (policy: rule.policy, factor: $0) } }
+            var found = factors.filter { Double(large) > Double(small) * $0.factor.approximate }.map {
+                "\(scaling), by more than the factor of \($0.factor.approximate.factorText) that policy \($0.policy) allows"
+            }
+            if factors.isEmpty, large > small * Self.defaultScaleFactor, large - small > Self.defaultScaleStep {
+                found = ["\(scaling), by a factor of more than \(Self.defaultScaleFactor)"]
+            }
+            if !found.isEmpty { note(endOf: earlier) }
+            excess += found
+        }
+    }
+
+    private mutating func note(endOf operations: [RecentOperation]) {
+        until = (operations.compactMap(\.end) + [until].compactMap(\.self)).min()
+    }
+
+    private static func replicas(_ value: JSONValue?) -> Int { max(0, Int(Int32(clamping: value?.integerValue ?? 0))) }
+
+    /// Nil if one field keeps the bounds of a rule.
+    private static func excess(of field: FieldDifference, over rule: Rule) -> String? {
+        let allowed = "that policy \(rule.policy) allows"
+        switch rule.bounds.operation {
+        case .scale:
+            let (old, new, least) = (replicas(field.from), replicas(field.to), rule.bounds.minReplicas ?? 1)
+            if let most = rule.bounds.maxReplicas, new > max(old, most) {
+                return "scales to \(new) replicas, above the \(most) \(allowed)"
+            }
+            return new < min(old, least) ? "scales to \(new) replicas, below the \(least) \(allowed)" : nil
+        case .setImage:
+            let (old, new) = (repository(of: field.from), repository(of: field.to))
+            return old.utf8.elementsEqual(new.utf8) || rule.bounds.repositories.matchesName(new)
+                ? nil : "takes an image from another repository than those \(allowed)"
+        case .setResources:
+            let (name, factor) = (FieldPath(field.path).steps.last ?? "", rule.bounds.maxFactor?.approximate ?? 2)
+            guard let old = amount(field.from), let new = amount(field.to) else {
+                return "adds or removes an amount of \(name), which no factor can limit"
+            }
+            return max(old, new) > min(old, new) * factor * (1 + 1e-9)
+                ? "changes \(name) by more than the factor of \(factor.factorText) \(allowed)" : nil
+        default: return nil
+        }
+    }
+
+    /// An image without its tag and digest. A colon before a slash belongs to the registry.
+    private static func repository(of image: JSONValue?) -> String {
+        let name = (image?.stringValue ?? "").prefix { $0 != "@" }
+        guard let colon = name.lastIndex(of: ":"), !name[colon...].contains("/") else { return String(name) }
+        return String(name[..<colon])
+    }
+
+    /// Nil for what is missing or no quantity.
+    private static func amount(_ value: JSONValue?) -> Double? {
+        guard let value else { return nil }
+        do { return try Quantity(parsing: value.stringValue ?? value.text()).approximateDouble } catch { return nil }
+    }
+}
+
+extension FixedDecimal {
+    fileprivate var approximate: Double { Double(millionths) / 1e6 }
+}
+
+extension Double {
+    fileprivate var factorText: String { self == rounded() ? "\(Int(self))" : "\(self)" }
+}

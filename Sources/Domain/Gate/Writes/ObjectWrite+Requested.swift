@@ -1,0 +1,122 @@
+import InterlockAPI
+import JSON
+
+/// A write as a task stores it: a patch, and the digest of the object that it is for.
+extension ObjectWrite {
+    /// Why a task's write cannot be planned.
+    package struct Problem: Error, Sendable, Hashable {
+        package let message: String
+    }
+
+    package func requested(named name: String) -> RequestedWrite {
+        var write = RequestedWrite()
+        (write.name, write.target, write.verb) = (name, target, verb)
+        write.patch = Self.patch(from: verb == .delete ? [:] : before ?? [:], to: after ?? [:], at: JSONPointer())
+        write.baseDigest = stored.map { Self.baseDigest(of: $0, kind: target.kind) }
+        return write
+    }
+
+    /// - Parameter live: the target; nil if it does not exist.
+    package init(_ write: RequestedWrite, on live: JSONValue?) throws(Problem) {
+        let title = "\(write.target.kind.name) \(write.target.name)"
+        guard live.map({ Self.baseDigest(of: $0, kind: write.target.kind) }) == write.baseDigest,
+            (write.verb == .create) == (live == nil)
+        else {
+            let event = live == nil ? "was deleted" : write.verb == .create ? "was created" : "was changed"
+            throw Problem(message: "\(title) \(event) after this write was requested; request it again")
+        }
+        // The other operations would let a requester copy or test values that it may not read.
+        guard write.patch.allSatisfy({ ["add", "remove", "replace"].contains($0["op"]) }) else {
+            throw Problem(message: "the patch for \(title) may only have the operations add, remove and replace")
+        }
+        let base = write.verb == .delete ? nil : live.map { WrittenContent.of($0, kind: write.target.kind) }
+        let after: JSONValue
+        do {
+            after = try JSONPatch(.array(write.patch.map(JSONValue.object))).apply(to: base ?? [:])
+        } catch {
+            throw Problem(message: "the patch does not fit \(title); request the write again")
+        }
+        self.init(
+            write.verb, write.target, stored: live, after: write.verb == .delete && write.patch.isEmpty ? nil : after)
+    }
+
+    /// Without the replicas, which autoscalers move. The digest of the plan has them wherever they matter.
+    private static func baseDigest(of object: JSONValue, kind: TargetKind) -> String {
+        var content = WrittenContent.of(object, kind: kind)
+        content["spec"]?["replicas"] = nil
+        return ContentDigest.sha256([object[path: "metadata", "uid"] ?? .null, content])
+    }
+
+    private static func patch(from old: JSONValue, to new: JSONValue, at path: JSONPointer) -> [JSONObject] {
+        func operation(_ name: JSONValue, _ path: JSONPointer, _ value: JSONValue? = nil) -> JSONObject {
+            var operation: JSONObject = ["op": name, "path": .string(path.description)]
+            operation["value"] = value
+            return operation
+        }
+        if old == new { return [] }
+        if let old = old.objectValue, let new = new.objectValue {
+            return Set(old.keys + new.keys).sorted().flatMap { key -> [JSONObject] in
+                guard let value = new[key] else { return [operation("remove", path.appending(key))] }
+                return old[key].map { patch(from: $0, to: value, at: path.appending(key)) }
+                    ?? [operation("add", path.appending(key), value)]
+            }
+        }
+        guard var list = old.arrayValue, let new = new.arrayValue else { return [operation("replace", path, new)] }
+        // Elements are matched by name, so that one more variable does not put all later ones into the task.
+        let names = Set(new.map { $0["name"] })
+        var operations: [JSONObject] = []
+        for index in list.indices.reversed() where !names.contains(list[index]["name"]) {
+            operations.append(operation("remove", path.appending(index)))
+            list.remove(at: index)
+        }
+        for (index, element) in new.enumerated() {
+            if index < list.count, list[index]["name"] == element["name"] {
+                operations += patch(from: list[index], to: element, at: path.appending(index))
+            } else {
+                operations.append(operation("add", path.appending(index), element))
+                list.insert(element, at: index)
+            }
+        }
+        return operations + (new.count..<list.count).reversed().map { operation("remove", path.appending($0)) }
+    }
+}
+
+/// How a task finds out whether its requester has made a write.
+extension ObjectWrite {
+    /// Digests of the target before and after the write, for `progress`.
+    package var marks: (before: String?, after: String?) {
+        let scales = before?[path: "spec", "replicas"] != after?[path: "spec", "replicas"] && verb != .delete
+        return (
+            before.map { Self.mark(of: $0, withReplicas: scales) },
+            after.map { Self.mark(of: WrittenContent.setting(restartTime: nil, in: $0), withReplicas: scales) }
+        )
+    }
+
+    private static func mark(of content: JSONValue, withReplicas: Bool) -> String {
+        var content = content
+        if !withReplicas { content["spec"]?["replicas"] = nil }
+        return ContentDigest.sha256(content)
+    }
+
+    package enum Progress: Sendable, Hashable {
+        case unchanged
+        case written
+        /// The target is neither as it was, nor as the write leaves it.
+        case changed
+    }
+
+    /// - Parameter live: the target; nil if it does not exist.
+    package static func progress(of write: RequestedWrite, admitted: AdmittedTarget, live: JSONValue?) -> Progress {
+        let kind = write.target.kind
+        guard let live else { return write.verb == .create ? .unchanged : write.verb == .delete ? .written : .changed }
+        let isSame = admitted.uid == nil || live[path: "metadata", "uid"]?.stringValue == admitted.uid
+        if write.verb == .delete, !isSame || live[path: "metadata", "deletionTimestamp"] != nil { return .written }
+        guard isSame else { return .changed }
+        let content =
+            write.verb == .create ? WrittenContent.of(new: live, kind: kind) : WrittenContent.of(live, kind: kind)
+        let scales = write.verb == .create || write.patch.contains { $0["path"] == "/spec/replicas" }
+        if mark(of: content, withReplicas: scales) == admitted.before { return .unchanged }
+        let result = mark(of: WrittenContent.setting(restartTime: nil, in: content), withReplicas: scales)
+        return result == admitted.after ? .written : .changed
+    }
+}

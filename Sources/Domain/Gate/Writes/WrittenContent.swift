@@ -1,0 +1,94 @@
+import InterlockAPI
+import JSON
+
+/// The part of an object that a write is judged by.
+///
+/// It leaves out what the API server and the clients record for themselves, and the values that differ each time a command
+/// is repeated. Otherwise no write would equal the one that a person has approved.
+package enum WrittenContent {
+    /// `kubectl rollout restart` sets this annotation of the pod template to the present time.
+    package static let restartAnnotation: String = "kubectl.kubernetes.io/restartedAt"
+
+    private static let recordedAnnotations: Set<String> = [
+        "kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause",
+        "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", "meta.helm.sh/release-name",
+        "meta.helm.sh/release-namespace", TaskOrigin.previewAnnotation,
+    ]
+
+    /// Helm changes these on every object of a release. On a pod, they can decide which traffic it gets.
+    private static let recordedLabels: Set<String> = [
+        "helm.sh/chart", "app.kubernetes.io/version", "app.kubernetes.io/managed-by",
+    ]
+
+    static func of(_ object: JSONValue, kind: TargetKind) -> JSONValue {
+        var metadata = JSONObject()
+        for (field, ignored) in [("labels", kind == .pod ? [] : recordedLabels), ("annotations", recordedAnnotations)] {
+            var members = object[path: "metadata", field]?.objectValue ?? [:]
+            members.removeAll { ignored.contains($0.key) }
+            metadata[field] = .object(members)
+        }
+        for field in ["finalizers", "ownerReferences"] { metadata[field] = object[path: "metadata", field] ?? [] }
+        var content = object.objectValue ?? [:]
+        for field in ["apiVersion", "kind", "status"] { content[field] = nil }
+        content["metadata"] = .object(metadata)
+        if kind == .configMap, content["data"] == nil { content["data"] = [:] }
+        // Only some versions of Kubernetes write it.
+        content["spec"]?["template"]?["metadata"]?["creationTimestamp"] = nil
+        return .object(content)
+    }
+
+    /// The content of a new object, without the values that the API server invents for it.
+    package static func of(new object: JSONValue, kind: TargetKind) -> JSONValue {
+        var object = object
+        if let spec = object["spec"] { object["spec"] = withoutInventedValues(spec, of: kind) }
+        if kind == .job, object[path: "spec", "manualSelector"] != true {
+            object["spec"] = object["spec"].map(JobTemplate.judged)
+            for name in ["controller-uid", "job-name"] {
+                for key in [name, "batch.kubernetes.io/" + name] { object["metadata"]?["labels"]?[key] = nil }
+            }
+        }
+        return of(object, kind: kind)
+    }
+
+    /// The spec of a new object, without the values that would differ in each dry run.
+    package static func withoutInventedValues(_ spec: JSONValue, of kind: TargetKind) -> JSONValue {
+        if kind == .pod { return withPlainTokenVolume(spec) }
+        guard kind == TargetKind(group: "", name: "Service") else { return spec }
+        var spec = spec
+        for field in ["clusterIP", "clusterIPs", "healthCheckNodePort"] { spec[field] = nil }
+        spec["ports"] = spec["ports"]?.arrayValue.map { .array($0.map { $0.merging(patch: ["nodePort": .null]) }) }
+        return spec
+    }
+
+    /// The volume with the token of the service account has a random suffix. Its content stays in the plan.
+    private static func withPlainTokenVolume(_ pod: JSONValue) -> JSONValue {
+        let plain = "kube-api-access"
+        let names = (pod["volumes"]?.arrayValue ?? []).compactMap { $0["name"]?.stringValue }.filter {
+            $0.hasPrefix(plain)
+        }
+        guard names.count == 1 else { return pod }
+        func renamed(_ list: JSONValue?) -> JSONValue? {
+            list?.arrayValue.map { items in
+                .array(items.map { $0["name"] == .string(names[0]) ? $0.merging(patch: ["name": .string(plain)]) : $0 })
+            }
+        }
+        var pod = pod
+        pod["volumes"] = renamed(pod["volumes"])
+        for field in ["containers", "initContainers"] {
+            pod[field] = pod[field]?.arrayValue.map { containers in
+                .array(containers.map { $0.merging(patch: ["volumeMounts": renamed($0["volumeMounts"]) ?? .null]) })
+            }
+        }
+        return pod
+    }
+
+    static func restartTime(of content: JSONValue) -> JSONValue? {
+        content[path: "spec", "template", "metadata", "annotations", restartAnnotation]
+    }
+
+    static func setting(restartTime time: JSONValue?, in content: JSONValue) -> JSONValue {
+        var content = content
+        content["spec"]?["template"]?["metadata"]?["annotations"]?[restartAnnotation] = time
+        return content
+    }
+}

@@ -1,0 +1,30 @@
+import KubeCore
+
+/// A routine operation that nobody approved. Rates and scale factors count those of the last hour.
+package struct RecentOperation: SchemaObject {
+    package static let maximumKept: Int = 512
+
+    package var operation: RoutineOperation = .restart
+    package var requester: String?
+    package var agent: String?
+    package var namespace: String = ""
+    package var at: Timestamp?
+    package var count: Int = 1
+    package var field: String?
+    package var lowest: Int?
+    package var highest: Int?
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required("operation", \.operation, "Name of the operation."),
+        .optional("requester", \.requester, "User who requested it."),
+        .optional("agent", \.agent, "Agent that requested it."),
+        .required("namespace", \.namespace, "Namespace of the agent."),
+        .optional("at", \.at, "When Interlock admitted it last."),
+        .required("count", \.count, "Number of operations that the entry combines."),
+        .optional("field", \.field, "For Scale: the target and its field."),
+        .optional("lowest", \.lowest, "For Scale: the fewest replicas before it."),
+        .optional("highest", \.highest, "For Scale: the most replicas before it."),
+    ]
+}

@@ -1,0 +1,39 @@
+import Gate
+import InterlockAPI
+import KubeCore
+
+/// The life of a write that the requester of a task makes itself: Pending until the webhook lets it pass, then Waiting until the
+/// API server has stored it.
+enum WriteMachine {
+    /// How long after the admission the requester can make its writes. Their cost is reserved for that long.
+    static let timeout: DurationString = .hours(1)
+
+    /// - Parameter progress: what the target shows.
+    static func next(
+        _ step: StepStatus, of write: RequestedWrite, progress: ObjectWrite.Progress, admittedAt: Timestamp,
+        now: Timestamp
+    ) -> StepStatus {
+        func ended(_ phase: StepPhase, _ message: String? = nil) -> StepStatus {
+            var step = step
+            (step.phase, step.message) = (phase, message)
+            return step
+        }
+        let title = write.target.title
+        if step.phase == .waiting {
+            // No object shows these.
+            let leavesNoTrace = write.verb == .connect || write.target.name.hasSuffix(ObjectWrite.generatedSuffix)
+            if progress != .unchanged || leavesNoTrace { return ended(.done) }
+            let isLate = step.startedAt.map { $0 + WorkloadList.writeTime <= now } ?? true
+            return isLate
+                ? ended(.failed, "the write to \(title) passed Interlock, but the API server did not store it") : step
+        }
+        switch progress {
+        case .written: return ended(.done)
+        case .changed: return ended(.skipped, "\(title) was changed in another way before the write was made")
+        case .unchanged:
+            let isLate = admittedAt + timeout.duration <= now
+            return isLate
+                ? ended(.skipped, "the requester did not write \(title) within \(timeout) of the admission") : step
+        }
+    }
+}

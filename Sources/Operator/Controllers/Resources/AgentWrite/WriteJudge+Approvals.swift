@@ -1,0 +1,146 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Providers
+
+/// A write that needs approval becomes an AgentTask, so that approvers, the console and the journal treat it like any other.
+extension WriteJudge {
+    /// An agent in a loop must not flood the approvers, or the API server with tasks that the controller creates.
+    static let maximumOpenRequests: Int = 20
+    /// For how long a person's denial answers the same write.
+    private static let denialTime: Duration = .seconds(3_600)
+
+    private func openTasks(of write: AgentWrite) -> [AgentTask] {
+        context.cluster.openTasks(of: ObjectKey(namespace: write.namespace, name: write.task.spec.agent))
+            .compactMap { context.cluster.tasks.store[$0]?.value }
+            .filter { $0.spec.isAppliedByRequester && write.isRequester(of: $0) }
+    }
+
+    /// The task that has this write and has not let it pass yet. It comes from the API server: the agent may have heard of its
+    /// admission before the cache did.
+    func openTask(for write: AgentWrite) async throws -> AgentTask? {
+        let requested = write.task.spec.writes[0]
+        let candidates = openTasks(of: write).filter { task in
+            write.step(in: task) != nil || task.spec.writes.contains(requested)
+        }
+        for cached in candidates.sorted(by: { $0.status.admission != nil && $1.status.admission == nil }) {
+            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: cached.key))
+            else { continue }
+            let task = try AgentTask(json: json)
+            guard task.status.phase?.isEnd != true, write.isRequester(of: task) else { continue }
+            let step = write.step(in: task)
+            if task.status.admission == nil
+                || task.status.steps.contains(where: { $0.name == step && $0.phase == .pending })
+            {
+                return task
+            }
+        }
+        return nil
+    }
+
+    /// Lets the write pass as a step of its admitted task; nil if the task is not admitted.
+    func use(_ task: AgentTask, for write: AgentWrite, changes: [TargetChange]) async throws -> WriteVerdict? {
+        guard task.status.phase == .applying, !task.spec.suspend, !task.metadata.isBeingDeleted,
+            let step = write.step(in: task), let index = task.status.steps.firstIndex(where: { $0.name == step })
+        else { return nil }
+        let named = changes.map { change in
+            var change = change
+            change.name = step + change.name.dropFirst(AgentWrite.name.count)
+            return change
+        }
+        var change = pipeline.admission.request(of: task, for: named)
+        // Those of this request, which may have changed since the plan.
+        (change.requester, change.requesterGroups) = (write.review.user, write.review.groups)
+
+        let request = AdmissionRequest(
+            .write, of: task, change: change,
+            basis: .admittedTask(task.status.changing, pipeline.admission.agent(of: task)))
+        var verdict = WriteVerdict(.approved)
+        verdict.task = task.metadata.name
+        verdict.routine = task.status.plan?.changes.first { $0.name == step }?.routine ?? []
+        func held(_ stop: AdmissionStop) -> WriteVerdict {
+            WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
+        }
+        let now = context.now()
+        guard !write.review.isDryRun else {
+            if case .failure(let stop) = pipeline.preview(request, at: now) { return held(stop) }
+            return verdict
+        }
+        var status = task.status
+        status.steps[index].phase = .waiting
+        (status.steps[index].startedAt, status.steps[index].attempts) = (now, 1)
+        // The status is written with the version that had the step pending, so that the write passes once.
+        switch try await pipeline.admit(
+            request, at: now, record: { _ in (status, nil) }, save: { try await context.write($0, of: task) })
+        {
+        case .admitted(_, .written): return verdict
+        case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
+        case .stopped(let stop): return held(stop)
+        }
+    }
+
+    /// Creates the task for a write, unless there is one, and tells the agent how to wait for it.
+    func askForApproval(of write: AgentWrite, _ verdict: WriteVerdict, existing: AgentTask?) async throws
+        -> WriteVerdict
+    {
+        var key = existing?.key ?? write.task.key
+        if existing == nil {
+            var number = 1
+            while let earlier = context.cluster.tasks.store[key]?.value, !isUnanswered(earlier, write) {
+                if let denial = denial(of: earlier, write) { return denial }
+                number += 1
+                key = ObjectKey(namespace: key.namespace, name: "\(write.task.key.name)-\(number)")
+            }
+            guard openTasks(of: write).count < Self.maximumOpenRequests else {
+                return WriteVerdict(
+                    .denied, because: "\(Self.maximumOpenRequests) of your writes are open already",
+                    advice: ["Wait for their approval, or delete their AgentTasks."])
+            }
+            try await create(write.task, named: key.name)
+        }
+        var verdict = verdict
+        verdict.task = key.name
+        verdict.advice += [
+            "The request is AgentTask \(key.name)." + (link(key).map { " Approvers can open \($0)" } ?? "")
+        ]
+        verdict.advice += [
+            "Next, run: interlock wait \(key.name) -n \(key.namespace)",
+            "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It then passes once.",
+        ]
+        return verdict
+    }
+
+    /// Whether the cache shows a task that a request for the same write has only just created, or that a limit has just refused.
+    private func isUnanswered(_ task: AgentTask, _ write: AgentWrite) -> Bool {
+        guard write.isRequester(of: task), task.spec.writes == write.task.spec.writes, let phase = task.status.phase
+        else {
+            return task.status.phase == nil
+        }
+        let isRecent = task.status.session?.lastProgressAt.map { context.now() - $0 < .seconds(60) } ?? false
+        return phase == .planning || (task.status.refusal != nil && isRecent)
+    }
+
+    private func denial(of task: AgentTask, _ write: AgentWrite) -> WriteVerdict? {
+        guard write.isRequester(of: task), task.status.phase == .denied, let at = task.status.session?.lastProgressAt,
+            context.now() - at < Self.denialTime
+        else { return nil }
+        return WriteVerdict(
+            .denied,
+            because: "AgentTask \(task.metadata.name) asked for this write: \(task.status.message ?? "it was denied")",
+            advice: ["Do not repeat it. Tell a person what you need."])
+    }
+
+    private func create(_ task: AgentTask, named name: String) async throws {
+        let manifest: JSONValue = [
+            "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
+            "metadata": ["name": .string(name), "annotations": task.metadata.annotations.json], "spec": task.spec.json,
+        ]
+        do {
+            _ = try await context.client(of: self).create(AgentTask.kind, in: task.metadata.namespace, manifest)
+        } catch let status as Status where status.hasCode(.conflict) {
+            // The name follows from the write, so this is the task of an earlier try.
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import Evidence
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Summaries
+
+extension WriteJudge {
+    /// Puts a verdict into the metrics, the journal, and the statistics of its policy.
+    func record(_ verdict: WriteVerdict, of write: AgentWrite, under policy: CompiledPolicy?) {
+        let now = context.now()
+        if verdict.passes, let key = write.retryKey { passed.add(key, at: now) }
+        if verdict.passes { pipeline.ledgers.requestReading(of: write.request) }
+        context.metrics.count(verdict.outcome, isAudited: verdict.isAudited)
+        var entry = StoppedWrite()
+        (entry.at, entry.user, entry.namespace) = (
+            now.withoutFraction, String(write.review.user.prefix(253)), write.namespace
+        )
+        (entry.summary, entry.reason) = (
+            String(verdict.headline(of: write).prefix(300)), String(verdict.reason.prefix(300))
+        )
+        (entry.outcome, entry.isAudited) = (verdict.outcome, verdict.isAudited)
+        let action = verdict.routine.count == 1 ? verdict.routine[0].rawValue : write.write.verb.rawValue
+        if let policy { log.add(entry, action: action, to: policy.name) }
+
+        guard let journal = context.journal else { return }
+        var acts = ObjectActs(write.target.kind, write.target.metadata, now: now)
+        var details: JSONObject = [
+            "outcome": verdict.outcome.json, "audited": .bool(verdict.isAudited), "action": .string(action),
+        ]
+        details["task"] = verdict.task?.json
+        acts.add(
+            verdict.passes ? ActName.writePassed : ActName.writeRefused, key: write.review.uid, by: write.review.user,
+            message: entry.summary + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
+            policies: policy.map { [$0.name] } ?? [], digest: verdict.summary?.digest, details: details)
+        journal.add(acts.entries)
+        // No later act is compared with these.
+        journal.forget(acts.object.uid)
+    }
+}
+
+extension InterlockMetrics {
+    static let writeHelp = [
+        // counter: outcome
+        "interlock_agent_writes_total": "Direct writes of agents under enforced policies, by verdict.",
+        // counter: outcome
+        "interlock_agent_writes_audited_total":
+            "Direct writes of agents that passed in an audit, by the verdict that they would have had.",
+    ]
+
+    fileprivate func count(_ outcome: WriteOutcome, isAudited: Bool) {
+        increment(
+            isAudited ? "interlock_agent_writes_audited_total" : "interlock_agent_writes_total", label: "outcome",
+            value: outcome.rawValue)
+    }
+}

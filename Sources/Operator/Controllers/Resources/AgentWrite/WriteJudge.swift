@@ -1,0 +1,173 @@
+import Gate
+import InterlockAPI
+import KubeCore
+import Logging
+
+/// Decides on a write that an agent sends to the API server, with the pipeline that admits tasks.
+struct WriteJudge: Sendable {
+    let pipeline: AdmissionPipeline
+    let passed: PassedWrites
+    let log: WriteLog
+    let clock: any Clock<Duration>
+    /// The address of a task's page; nil without a console.
+    let link: @Sendable (ObjectKey) -> String?
+
+    var context: ControllerContext { pipeline.context }
+
+    func answer(_ review: WriteReview) async -> WriteAnswer {
+        if review.isPreview { return WriteAnswer() }
+        if let reason = context.cluster.notReadyReason() { return .undecided(reason) }
+        let write: AgentWrite
+        do {
+            write = AgentWrite(review, try await review.write(through: context.client), in: context.cluster)
+        } catch {
+            return unread(review, because: error)
+        }
+        let policies = context.cluster.policySetNow
+        var verdict: WriteVerdict
+        if let stop = stop(of: write, by: policies) {
+            verdict = stop
+        } else if write.write.isEmpty || write.retryKey.map({ passed.contains($0, at: context.now()) }) == true {
+            return WriteAnswer()
+        } else {
+            let isAudited = policies.audits(write.request.changes[0], of: write.request)
+            do {
+                verdict = try await retrying { try await decide(write, isAudited: isAudited) }
+            } catch {
+                verdict = WriteVerdict(.undecided, because: Self.cause(error))
+            }
+            if verdict.outcome == .undecided { verdict.isAudited = isAudited }
+        }
+        if !review.isDryRun {
+            record(verdict, of: write, under: policies.governing(write.write.target.kind, for: write.request))
+        }
+        return verdict.answer(to: write)
+    }
+
+    /// The answer if the object of a subresource cannot be read.
+    private func unread(_ review: WriteReview, because error: any Error) -> WriteAnswer {
+        if let status = error as? Status, status.hasCode(.notFound, .badRequest) { return WriteAnswer(refusal: status) }
+        return .undecided(Self.cause(error))
+    }
+
+    private static func cause(_ error: any Error) -> String {
+        guard let status = error as? Status, status.hasCode(.forbidden) else { return "\(error)" }
+        return "the controller lacks a permission, which an admin has to grant (\(status.message))"
+    }
+
+    /// What stops every write of the agent, also during an audit.
+    private func stop(of write: AgentWrite, by policies: PolicySet) -> WriteVerdict? {
+        let advice = ["Do not try again, and do not look for another way. Tell a person."]
+        if let policy = policies.halting(write.request) {
+            return WriteVerdict(.denied, because: "GuardPolicy \(policy.name) has halted agents", advice: advice)
+        }
+        guard case .denied(let message)? = write.agent else { return nil }
+        return WriteVerdict(.denied, because: message, advice: advice)
+    }
+
+    /// Caches lag for a moment behind the writes of other admissions.
+    private func retrying(_ decide: () async throws -> WriteVerdict) async throws -> WriteVerdict {
+        for attempt in 0..<8 {
+            do {
+                return try await decide()
+            } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
+                if attempt > 1 { try await clock.sleep(for: .milliseconds(25 << (attempt - 2))) }
+            }
+        }
+        return try await decide()
+    }
+
+    private func decide(_ write: AgentWrite, isAudited: Bool) async throws -> WriteVerdict {
+        if !isAudited, let problem = problem(withAgentOf: write) { return problem }
+        let access = TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil)
+        var request = write.request
+        request.changes = try await access.changes(of: write.write, named: AgentWrite.name, isForApproval: false)
+        if !isAudited, let message = try await protection(of: write) { return WriteVerdict(.denied, because: message) }
+        let earlier = try await openTask(for: write)
+        if let earlier, let verdict = try await use(earlier, for: write, changes: request.changes) { return verdict }
+        if let other = pipeline.ledgers.task(raising: request) {
+            return WriteVerdict(.undecided, because: "AgentTask \(other.name) is changing \(other.workload)")
+        }
+        // Before the admission, whose reservation would count against the write itself.
+        let enforced = isAudited ? enforcedVerdict(on: request, of: write) : nil
+        var verdict = try await admit(request, of: write)
+        if verdict.outcome == .allowed, var enforced {
+            enforced.isAudited = true
+            return enforced
+        }
+        if verdict.outcome == .approvalNeeded || verdict.outcome == .denied {
+            verdict.advice += alternatives(to: request, outcome: verdict.outcome)
+        }
+        guard verdict.outcome == .approvalNeeded, !write.review.isDryRun else { return verdict }
+        if let problem = problem(withAgentOf: write) { return problem }
+        return try await askForApproval(of: write, verdict, existing: earlier)
+    }
+
+    private func problem(withAgentOf write: AgentWrite) -> WriteVerdict? {
+        if case .waiting(let message)? = write.agent { return WriteVerdict(.undecided, because: message) }
+        guard write.agent == nil else { return nil }
+        let place = write.namespace.isEmpty ? "" : " in namespace \(write.namespace)"
+        return WriteVerdict(
+            .denied, because: "no admitted AgentConfig\(place) lists \(write.review.user) in spec.users",
+            advice: ["Ask an admin to add this agent, with: interlock agent onboard"])
+    }
+
+    private func protection(of write: AgentWrite) async throws -> String? {
+        guard write.write.verb == .delete else { return nil }
+        return try await ServerProtection(task: write.task, context: context, admission: pipeline.admission)
+            .refusal(ofDeleting: write.write.target, labels: write.request.changes[0].labels)
+    }
+
+    private func admit(_ change: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict {
+        var plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
+        // The API server has generated the name by now.
+        if write.write.verb == .create { plan.jobs = [AgentWrite.name: write.review.key.name] }
+        let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)
+        let outcome: Result<GateResult?, AdmissionStop>
+        if write.review.isDryRun {
+            outcome = pipeline.preview(request, at: context.now())
+        } else {
+            // The API server stores the write, and only the ledger remembers its admission.
+            switch try await pipeline.admit(request, at: context.now(), record: { ($0, nil) }, save: { _ in .written })
+            {
+            case .admitted(let result, _): outcome = .success(result)
+            case .stopped(let stop): outcome = .failure(stop)
+            }
+        }
+        switch outcome {
+        case .success(let result): return result.map { WriteVerdict($0, of: write) } ?? WriteVerdict(.allowed)
+        case .failure(.refused(let result)): return WriteVerdict(result, of: write)
+        case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
+        }
+    }
+
+    /// A write carries no approvals. They are on its task.
+    private func evidence(of write: AgentWrite) -> ApprovalEvidence {
+        ApprovalEvidence(provenance: pipeline.admission.approvals.provenance(of: write.task, .creator, nil), notes: [])
+    }
+
+    private func gateContext(for request: ChangeRequest) -> GateContext {
+        pipeline.ledgers.gateContext(for: request, at: context.now())
+    }
+
+    /// The verdict if all policies were enforced.
+    private func enforcedVerdict(on request: ChangeRequest, of write: AgentWrite) -> WriteVerdict {
+        var gate = gateContext(for: request)
+        gate = gate.with(gate.policies.enforcingAll)
+        var result = GateResult(
+            request, in: gate, evidence: evidence(of: write), stored: (nil, nil, nil), hidesValues: true)
+        result.explain(request, in: gate)
+        return WriteVerdict(result, of: write)
+    }
+
+    private func alternatives(to request: ChangeRequest, outcome: WriteOutcome) -> [String] {
+        let (allowed, approvable) = Gate.largestScale(of: request, in: gateContext(for: request))
+        var sizes = allowed.map { ["up to \($0) replicas without approval"] } ?? []
+        if outcome == .denied, let approvable, approvable != allowed {
+            sizes.append("up to \(approvable) replicas with approval")
+        }
+        guard sizes.isEmpty else { return ["What would pass: \(sizes.joined(separator: ", or "))."] }
+        return outcome == .denied
+            ? ["No approval can lift this. Make a change that keeps the rule, or tell a person."] : []
+    }
+}

@@ -1,0 +1,81 @@
+import Gate
+import InterlockAPI
+import Summaries
+
+/// What Interlock has decided about a direct write, and the words for the agent.
+///
+/// Models act on the text of an error. So each message says whether anything changed, why, and what to do next.
+struct WriteVerdict: Sendable {
+    var outcome: WriteOutcome
+    /// Why the write is not allowed.
+    var reason: String = ""
+    /// Nil if the write was stopped before it had a plan.
+    var summary: PlanSummary?
+    var routine: [RoutineOperation] = []
+    /// What would pass, and what to do: one sentence each.
+    var advice: [String] = []
+    /// Whether the write passes whatever the outcome.
+    var isAudited: Bool = false
+    /// The approval that the write needs or used.
+    var task: String?
+
+    init(_ outcome: WriteOutcome, because reason: String = "", advice: [String] = []) {
+        (self.outcome, self.reason, self.advice) = (outcome, reason, advice)
+    }
+
+    /// - Parameter result: explained.
+    init(_ result: GateResult, of write: AgentWrite) {
+        let (plan, verdict) = (result.assessment.plan, result.assessment.verdict)
+        let summary = PlanSummary(
+            PlanSummary.Source(
+                namespace: write.namespace, plan: plan, verdict: verdict, approvals: result.approvals,
+                task: write.task.spec,
+                wasAdmitted: false))
+        switch result.admission {
+        case .admitted: self.init(.allowed)
+        case .waiting:
+            let asking = summary.rules.filter { $0.decision == .requireApproval && $0.policy != RuleName.baseline }
+            let reasons = asking.map { "rule \($0.name): \($0.text)" }
+            self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactCause : reasons.joined(separator: "; "))
+            let approvers = Set(result.assessment.requirements.map(\.title)).sorted().inWords
+            advice = ["It needs \(approvers). You cannot approve it yourself."]
+        case .denied:
+            let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
+            self.init(.denied, because: rules.joined(separator: "; "))
+        }
+        self.summary = summary
+        routine = plan.changes.first?.routine ?? []
+    }
+
+    var passes: Bool { isAudited || outcome == .allowed || outcome == .approved }
+
+    /// `Scale Deployment chat from 1 to 8 replicas, 8 → 64 GPUs (+385.28 USD an hour, +281,254.40 a month)`.
+    func headline(of write: AgentWrite) -> String {
+        guard let summary else { return write.task.spec.objective }
+        let cost = summary.cost.flatMap { $0.hourlyDelta == .zero && $0.total == nil ? nil : $0.text }
+        return summary.headline + ((cost ?? summary.unknownCost.map { _ in "cost unknown" }).map { " (\($0))" } ?? "")
+    }
+
+    func answer(to write: AgentWrite) -> WriteAnswer {
+        let headline = headline(of: write)
+        guard !passes else { return WriteAnswer(warnings: warnings(headline, isDryRun: write.review.isDryRun)) }
+        guard outcome != .undecided else { return .undecided(reason) }
+        let state = outcome == .denied ? "denied this write" : "holds this write for approval"
+        let first =
+            write.review.isDryRun
+            ? "Interlock would \(outcome == .denied ? "deny this write" : "hold this write for approval"); a dry run records nothing."
+            : "Interlock \(state), and nothing was changed."
+        return .refused(([first, "Change: \(headline)", "Reason: \(reason)"] + advice).joined(separator: "\n"))
+    }
+
+    private func warnings(_ headline: String, isDryRun: Bool) -> [String] {
+        switch outcome {
+        case .allowed: isDryRun ? ["Interlock would allow this write: \(headline)"] + advice : advice
+        case .approved:
+            ["Interlock: this write \(isDryRun ? "would use" : "uses") the approval of AgentTask \(task ?? "")"]
+        case .approvalNeeded: ["Interlock (not enforced): this write would need approval: \(headline)"]
+        case .denied: ["Interlock (not enforced): this write would be denied: \(reason)"]
+        case .undecided: ["Interlock (not enforced) could not judge this write: \(reason)"]
+        }
+    }
+}

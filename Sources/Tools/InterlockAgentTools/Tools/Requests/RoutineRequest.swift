@@ -1,0 +1,84 @@
+import Gate
+import InterlockAPI
+import InterlockClient
+import JSON
+import KubeCore
+
+/// The arguments of `operate`, as the change of a task.
+struct RoutineRequest {
+    let operation: RoutineOperation
+    let target: ObjectRow
+    let arguments: JSONObject
+
+    func change(at now: Timestamp) throws -> JSONValue {
+        let named: JSONValue = [
+            "apiVersion": .string(target.kind.apiVersion), "kind": .string(target.kind.kind),
+            "name": .string(target.name),
+        ]
+        guard operation != .deletePod else {
+            guard target.kind.kind == "Pod" else { throw unfit }
+            return ["target": named, "operation": "Delete"]
+        }
+        return ["target": named, "spec": try spec(at: now)]
+    }
+
+    var unfit: ClientError { ClientError(.invalid, "\(operation.rawValue) is no operation for a \(target.kind.kind)") }
+
+    private func spec(at now: Timestamp) throws -> JSONValue {
+        switch operation {
+        case .restart:
+            guard target.object[path: "spec", "template"] != nil else { throw unfit }
+            return [
+                "template": [
+                    "metadata": ["annotations": .object([WrittenContent.restartAnnotation: now.withoutFraction.json])]
+                ]
+            ]
+        case .scale:
+            guard let replicas = arguments["replicas"]?.integerValue else {
+                throw ClientError(.invalid, "Scale needs replicas, a whole number")
+            }
+            return ["replicas": .integer(replicas)]
+        case .setImage:
+            guard let image = arguments["image"]?.stringValue, !image.isEmpty else {
+                throw ClientError(.invalid, "SetImage needs image")
+            }
+            return try changingContainer { _ in ["image": .string(image)] }
+        case .setResources: return try changingContainer { ["resources": try resources(of: $0)] }
+        case .pauseRollout, .resumeRollout: return ["paused": .bool(operation == .pauseRollout)]
+        case .suspend, .resume: return ["suspend": .bool(operation == .suspend)]
+        case .deletePod, .undoRollout, .cordon, .uncordon: throw unfit
+        }
+    }
+
+    /// Sets the limit, or the request of a container that has only that. A request that equals its limit moves with it.
+    private func resources(of container: JSONValue) throws -> JSONValue {
+        var resources: JSONValue = [:]
+        for name in ["cpu", "memory"] {
+            guard let amount = arguments[name], !amount.isNull, amount != "" else { continue }
+            let (limit, request) = (
+                container[path: "resources", "limits", name], container[path: "resources", "requests", name]
+            )
+            for field in limit == nil && request != nil
+                ? ["requests"] : limit != nil && limit == request ? ["limits", "requests"] : ["limits"]
+            {
+                resources = resources.merging(patch: .object([field: .object([name: amount])]))
+            }
+        }
+        guard resources != [:] else { throw ClientError(.invalid, "SetResources needs cpu or memory") }
+        return resources
+    }
+
+    private func changingContainer(_ change: (JSONValue) throws -> JSONValue) throws -> JSONValue {
+        let all = target.containers
+        guard !all.isEmpty else { throw unfit }
+        let name =
+            arguments["container"].flatMap { $0.isNull || $0 == "" ? nil : $0 }
+            ?? (all.count == 1 ? all[0]["name"] : nil)
+        guard let name, let container = all.first(where: { $0["name"] == name }) else {
+            let names = all.compactMap { $0["name"]?.stringValue }.joined(separator: ", ")
+            throw ClientError(.invalid, "container must be one of \(printable(names))")
+        }
+        let pod: JSONValue = ["containers": [try change(container).merging(patch: ["name": name])]]
+        return target.podPath.reversed().reduce(pod) { .object([$1: $0]) }
+    }
+}

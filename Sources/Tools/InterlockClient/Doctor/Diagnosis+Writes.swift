@@ -1,0 +1,114 @@
+import InterlockAPI
+import JSON
+import KubeClient
+import KubeCore
+
+/// Whether something judges the writes that agents make themselves.
+extension Diagnosis {
+    /// A role that an agent has.
+    struct AgentGrant {
+        /// `Group ai-agents`.
+        let holder: String
+        let isInAgentGroup: Bool
+        /// `RoleBinding ml/agent-edits`.
+        let binding: String
+        let isClusterWide: Bool
+        let rules: [JSONValue]
+
+        private static let writing: Set<JSONValue> = ["*", "create", "update", "patch", "delete", "deletecollection"]
+        private static let unjudged: Set<JSONValue> = [
+            .string(InterlockGroup.name), "authentication.k8s.io", "authorization.k8s.io", "events.k8s.io",
+        ]
+
+        var writes: Bool {
+            rules.contains { rule in
+                !Self.writing.isDisjoint(with: rule["verbs"]?.arrayValue ?? []) && rule["resources"] != ["events"]
+                    && !Self.unjudged.isSuperset(of: rule["apiGroups"]?.arrayValue ?? [])
+            }
+        }
+
+        /// With the secret of the webhook, an agent could forge reviews. As another user, it is no agent.
+        var escapes: Bool {
+            func has(_ rule: JSONValue, _ field: String, _ values: JSONValue...) -> Bool {
+                rule[field]?.arrayValue?.contains { $0 == "*" || values.contains($0) } == true
+            }
+            return rules.contains { rule in
+                (has(rule, "verbs", "impersonate") && has(rule, "resources", "users", "groups", "serviceaccounts"))
+                    || (isClusterWide && has(rule, "apiGroups", .string(WriteWebhook.kind.group))
+                        && has(rule, "resources", .string(WriteWebhook.kind.plural)))
+            }
+        }
+    }
+
+    /// Whether a configuration sends the writes of these groups to the controller, and fails closed.
+    static func isGuarding(_ configuration: JSONValue?, groups: [String]) -> Bool {
+        let webhooks = configuration?["webhooks"]?.arrayValue ?? []
+        return WriteWebhook.secret(in: configuration) != nil && webhooks.contains { $0["failurePolicy"] == "Fail" }
+            && webhooks.allSatisfy {
+                $0["matchConditions"]?[0]?["expression"] == WebhookManifests.condition(for: groups)
+            }
+    }
+
+    /// - Parameter answer: to a dry run as an agent: nil if the controller judged it, or else why it did not.
+    static func writes(_ configuration: JSONValue?, groups: [String], grants: [AgentGrant], answer: String?)
+        -> [DoctorFinding]
+    {
+        let install = "interlock install --apply --guard-writes, or guardWrites in the chart"
+        let writing = grants.filter(\.writes)
+        func unjudged(_ grant: AgentGrant) -> String {
+            "\(grant.holder) can write objects through \(grant.binding), and nothing judges these writes: no limit, approval or halt applies"
+        }
+        var findings = writing.filter { !$0.isInAgentGroup }.prefix(5).map {
+            DoctorFinding.warning(
+                unjudged($0), remedy: "add the group of its namespace to the agent groups, with \(install)")
+        }
+        guard configuration != nil else {
+            findings += writing.filter(\.isInAgentGroup).prefix(5).map {
+                .warning(unjudged($0), remedy: "remove the binding, or use \(install)")
+            }
+            return findings.isEmpty ? [.ok("no role lets agents write objects themselves")] : findings
+        }
+        if !isGuarding(configuration, groups: groups) {
+            findings.insert(
+                .problem(
+                    "\(WriteWebhook.name) is not for the agent groups, or does not fail closed",
+                    remedy: "run \(install)"), at: 0)
+        } else if let answer {
+            findings.insert(
+                .problem(
+                    "agents cannot write: \(answer)",
+                    remedy: "check that the controller runs, and that the API server reaches its port 9443"), at: 0)
+        } else {
+            findings.insert(.ok("the controller judges the writes of agents"), at: 0)
+        }
+        return findings
+            + grants.filter(\.escapes).prefix(5).map {
+                .warning(
+                    "\($0.holder) can impersonate users or access webhook configurations through \($0.binding), and so could evade the webhook",
+                    remedy: "give the agent a role without these rights, such as view")
+            }
+    }
+}
+
+extension Doctor {
+    /// Nil if the controller answers a dry run of this user as an agent; otherwise the error.
+    func probeWrites(in namespace: String, as group: String) async throws -> String? {
+        let caller = try await session.caller()
+        var connection = session.client.configuration
+        connection.impersonation = Impersonation(user: caller.user, groups: caller.groups + [group])
+        (connection.onWarning, connection.retry.attempts) = (nil, 1)
+        let probe: JSONValue = [
+            "apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": ["generateName": "doctor-", "annotations": .object([TaskOrigin.previewAnnotation: "true"])],
+        ]
+        return try await ClusterSession.connected(by: connection) { agent in
+            do throws(APIError) {
+                _ = try await agent.client.create(.configMap, namespace: namespace, object: probe, dryRun: true)
+                return nil
+            } catch {
+                guard let status = error.status, status.code >= 500 else { throw error }
+                return status.message
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+import ArgumentParser
+import Gate
+import InterlockAPI
+import InterlockCheck
+import InterlockClient
+import InterlockReports
+import JSON
+import KubeCore
+
+struct SubmitCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "submit",
+        abstract: "Request one approval for a set of manifests.",
+        discussion: """
+            Finds out with dry runs what applying the manifests would change, and creates one AgentTask for all of it. After \
+            the admission, apply the same manifests with your own tool within an hour. Each write then passes once, so a Helm \
+            upgrade does not stop halfway. The exit codes are those of interlock wait.
+
+              helm template chat ./chart -f values.yaml | interlock submit -f - -n shop -m "Release 2.1" --wait 30m
+              helm upgrade chat ./chart -f values.yaml -n shop
+              interlock submit -f manifests/ -n shop -m "Add a cache" --wait 30m --apply
+            """)
+
+    @Option(
+        name: [.customShort("f"), .customLong("filename")],
+        help: ArgumentHelp("File or folder with manifests, or - for standard input. Repeatable.", valueName: "path"),
+        completion: .file())
+    var files: [String] = []
+
+    @Option(
+        name: [.customShort("m"), .long],
+        help: ArgumentHelp("Purpose of the change, for the approvers.", valueName: "text"))
+    var message: String = "Apply manifests"
+
+    @Option(
+        help: ArgumentHelp(
+            "The manifests that were applied last, as helm get manifest prints them.",
+            discussion: "Objects and fields that only they contain are planned as removed.", valueName: "path"),
+        completion: .file())
+    var previous: String?
+
+    @Option(help: ArgumentHelp("The AgentConfig of the agent. Default: the one that lists you.", valueName: "name"))
+    var agent: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Field manager of the tool that applies the manifests.",
+            discussion: "Default: helm for the output of helm template, and otherwise kubectl.", valueName: "name"))
+    var fieldManager: String?
+
+    @Option(help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"))
+    var wait: DurationArgument?
+
+    @Flag(help: "After the admission, apply the manifests with server-side apply, as you.")
+    var apply: Bool = false
+
+    @Flag(
+        help: ArgumentHelp(
+            "Let the controller apply the manifests, for agents that may not write the objects.",
+            discussion: "It writes only spec, or the data of a ConfigMap: no labels and no annotations."))
+    var viaController: Bool = false
+
+    @OptionGroup var connection: ConnectionOptions
+    @OptionGroup var output: OutputOptions
+
+    func validate() throws {
+        if files.isEmpty { throw ValidationError("name the manifests with -f") }
+        if message.isEmpty || message.count > 1_024 {
+            throw ValidationError("--message must have 1 to 1024 characters")
+        }
+        if viaController, apply || previous != nil {
+            throw ValidationError("--via-controller takes neither --apply nor --previous")
+        }
+    }
+
+    func run() async throws {
+        let (manifests, earlier) = (try Self.read(files), try Self.read(previous.map { [$0] } ?? []))
+        guard !manifests.objects.isEmpty else { throw CommandExit.error("the files contain no object") }
+        let manager = fieldManager ?? (manifests.isFromHelm ? "helm" : "kubectl")
+        try await connection.withSession { session in
+            var spec = AgentTaskSpec()
+            (spec.objective, spec.justification) = (message, "Submitted as manifests.")
+            spec.agent = if let agent { agent } else { try await session.ownAgent() }
+            guard !viaController else {
+                spec.changes = try ClusterSession.changes(for: manifests)
+                return try await follow(try await session.submit(spec), in: session)
+            }
+            let writes = try await predict(manifests, after: earlier, as: manager, in: session)
+            guard !writes.isEmpty else {
+                return output.output == .text
+                    ? output.terminal.line("Nothing changes.") : output.write(["state": "Unchanged"])
+            }
+            try await follow(try await session.submit(writes, as: spec), in: session)
+            if apply { try await session.apply(writes, from: manifests, as: manager) { output.messages.line($0) } }
+        }
+    }
+
+    private func predict(
+        _ manifests: SubmittedManifests, after earlier: SubmittedManifests, as manager: String,
+        in session: ClusterSession
+    ) async throws -> [ObjectWrite] {
+        var progress = ProgressLine(.standardError(environment: ConnectionOptions.environment))
+        defer { progress.end() }
+        do {
+            return try await session.writes(for: manifests, after: earlier, as: manager) { progress.show($0) }
+        } catch  where ClientError(error).kind == .forbidden {
+            throw CommandExit.error(
+                "\(ClientError(error).message); if you have no role for the objects, use --via-controller")
+        }
+    }
+
+    /// Shows the plan as soon as there is one, and then waits as long as the user wants to.
+    private func follow(_ name: String, in session: ClusterSession) async throws {
+        let task = GuardedReference(kind: AgentTask.kind, name: name)
+        var object = try await output.whileShowing("waiting for the plan") {
+            try await session.awaitState(of: task, limit: .seconds(30)) {
+                RequestState($0) != .undecided || $0.isHeldByRule
+            }
+        }
+        output.messages.lines(RequestReport(object).planLines)
+        if let wait, !RequestState(object).isDecided {
+            output.messages.lines(Array(RequestReport(object).lines.prefix(1)))
+            object = try await output.whileShowing("waiting for a decision on \(name)") {
+                try await session.awaitState(of: task, limit: wait.duration) { RequestState($0).isDecided }
+            }
+        }
+        try output.finish(with: RequestReport(object))
+    }
+
+    private static func read(_ paths: [String]) throws -> SubmittedManifests {
+        var manifests = SubmittedManifests()
+        for text in paths.isEmpty ? [] : try InputFiles.texts(of: paths) {
+            try manifests.add(text.bytes, from: text.name)
+        }
+        return manifests
+    }
+}

@@ -1,0 +1,50 @@
+import ArgumentParser
+import InterlockClient
+import InterlockReports
+import KubeCore
+
+struct WaitCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "wait",
+        abstract: "Wait until a request is admitted or denied.",
+        discussion: """
+            Exit codes: 0 if the request is admitted, 2 if it still needs approval at the timeout, 3 if it is denied, and 1 if \
+            it has failed or has no verdict.
+
+              interlock wait update-chat-1f0c9a2e -n shop
+              interlock wait more-gpus -n shop --until-done --timeout 1h
+            """)
+
+    @OptionGroup var target: ObjectArguments
+
+    @Option(help: ArgumentHelp("How long to wait, such as 90s or 2h.", valueName: "duration"))
+    var timeout: DurationArgument = DurationArgument(.minutes(10))
+
+    @Flag(help: "After the admission, also wait until the changes are made and checked.")
+    var untilDone: Bool = false
+
+    @OptionGroup var connection: ConnectionOptions
+    @OptionGroup var output: OutputOptions
+
+    func run() async throws {
+        try await connection.withObject(try target.address().withoutGuessing) { [untilDone] session, reference in
+            let object = try await output.whileShowing("waiting for a decision on \(printable(reference.name))") {
+                try await session.awaitState(of: reference, limit: timeout.duration) {
+                    RequestState($0).isDecided && !(untilDone && RequestState($0) == .admitted)
+                }
+            }
+            try output.finish(with: RequestReport(object))
+            if untilDone, RequestState(object) == .admitted {
+                throw CommandExit.error("it is not done within the timeout")
+            }
+        }
+    }
+}
+
+extension OutputOptions {
+    /// Prints how a request stands, and ends the command unless it is admitted.
+    func finish(with report: RequestReport) throws {
+        if output == .text { terminal.lines(report.lines) } else { write(report.json) }
+        if let status = report.status { throw CommandExit(code: status, message: nil) }
+    }
+}
