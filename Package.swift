@@ -206,9 +206,10 @@ let package = Package(
         Layer.tools.library(
             "InterlockAgentTools",
             [
-                "Controllers", "Cryptography", "DevCluster", "Differences", "Gate", "HTTP", "HTTPServer",
+                "ClusterAccess", "Controllers", "Cryptography", "DevCluster", "Differences", "Gate", "HTTP",
+                "HTTPServer",
                 "InterlockAPI",
-                "InterlockCheck", "InterlockClient", "InterlockReports", "JSON", "KubeClient", "KubeCore",
+                "InterlockCheck", "InterlockClient", "InterlockReports", "JSON", "KubeCEL", "KubeClient", "KubeCore",
                 "KubeRuntime", "MCP", "Previews", "Summaries", "Text", system,
             ], settings: quickly),
         Layer.tools.library(
@@ -242,7 +243,7 @@ let package = Package(
                 "InterlockAPI", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs",
                 "Providers", "SSHSignature",
                 arguments, log,
-            ], path: "Benchmarks", exclude: ["Twin", "record.py"], swiftSettings: quickly),
+            ], path: "Benchmarks", exclude: ["Twin", "record.py", "writes.py"], swiftSettings: quickly),
         .executableTarget(
             name: "bench-twin", dependencies: ["InterlockAPI", "JSON", "KubeClient", "KubeCore", "KubeRuntime", log],
             path: "Benchmarks/Twin", swiftSettings: quickly),
@@ -326,8 +327,9 @@ let package = Package(
             [
                 "Controllers", "Cryptography", "DevCluster", "Differences", "Evidence", "Gate", "interlock",
                 "InterlockAPI",
-                "InterlockCheck", "InterlockClient", "InterlockReports", "InterlockTestKit", "JSON", "KubeClient",
-                "KubeCore", "KubeRuntime", "Programs", "Providers", "RepositoryRoot", "Seeds", "SSHSignature", "Text",
+                "HTTP", "InterlockCheck", "InterlockClient", "InterlockDemo", "InterlockReports", "InterlockTestKit",
+                "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Providers", "RepositoryRoot", "Seeds",
+                "SSHSignature", "Text",
                 "ToolFixtures", "YAML", arguments,
             ]),
         Layer.tools.tests(

@@ -64,13 +64,15 @@ extension DecodedChange {
                 others.contains("/deleteOptions/propagationPolicy") ? ", and leave its dependents running" : gpus
             return ("Delete", forced + orphans)
         }
+        if ProtectedKinds.hasSecrets(change.kind) { return (before == nil ? "Create" : "Change", "") }
         if change.direct?.verb == .connect {
             let way = others.first.flatMap { FieldPath($0).steps.first } ?? ""
             return way == "exec" ? ("Run a command in", "") : ("Connect to", way.isPlainName ? " with \(way)" : "")
         }
         if let operation, operation != .scale {
             return (
-                operation.verb, (operation == .setImage || operation == .undoRollout ? fields(after: ": ") : "") + gpus
+                operation.verb,
+                ([.setImage, .setResources, .undoRollout].contains(operation) ? fields(after: ": ") : "") + gpus
             )
         }
         if change.operation == .run { return ("Run", (job.map { " with \($0.summary)" } ?? "") + risks) }

@@ -40,15 +40,17 @@ extension AgentTools {
     }
 
     /// Creates the task unless an earlier call did, and waits a moment for the first answer.
-    func request(_ call: MCPTool.Call) async throws -> TaskState {
+    ///
+    /// - Parameter takesKey: false if only an open task may answer for this call, because it has no key to ask again with.
+    func request(_ call: MCPTool.Call, takesKey: Bool = true) async throws -> TaskState {
         let end = ContinuousClock.now + .seconds(WaitingTime.usual)
         for argument in ["objective", "justification"] { _ = try ToolArguments.text(argument, in: call) }
         let requested = try RequestedTask(call, agent: agent, namespace: session.namespace)
         let identity = try RequestIdentity(
             key: call.arguments[RequestIdentity.argument], spec: try requested.spec, user: try await caller().user)
-        let (task, isRepeated) = try await createOnce(requested, identity)
+        let (task, isRepeated) = try await createOnce(requested, identity, repeatsEnded: takesKey)
         var state = TaskState(task: await planned(task, until: end), isRepeated: isRepeated)
-        if isRepeated, identity.key == nil {
+        if isRepeated, takesKey, identity.key == nil {
             state.note = "you asked for the same before, and this is that task; to ask again, give a new key"
         }
         if state.task.isObserved, state.task.status.refusal != nil {
@@ -66,14 +68,17 @@ extension AgentTools {
     }
 
     private func createOnce(
-        _ requested: RequestedTask, _ identity: RequestIdentity
+        _ requested: RequestedTask, _ identity: RequestIdentity, repeatsEnded: Bool
     ) async throws -> (task: AgentTask, isRepeated: Bool) {
         var latest: AgentTask?
         if identity.key == nil {
             latest = try await objects(AgentTask.self, labelled: identity.selector)
                 .filter { $0.isRequested(by: identity.user) }
                 .max { ($0.metadata.creationTimestamp ?? "") < ($1.metadata.creationTimestamp ?? "") }
-            if let latest, RequestIdentity.isRepetition(of: latest, now: .systemNow()) { return (latest, true) }
+            if let latest, repeatsEnded || !latest.hasEnded, RequestIdentity.isRepetition(of: latest, now: .systemNow())
+            {
+                return (latest, true)
+            }
         }
         let name = identity.name(after: latest)
         do {

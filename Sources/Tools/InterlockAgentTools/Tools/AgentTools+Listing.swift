@@ -7,12 +7,6 @@ import KubeClient
 import KubeCore
 
 extension AgentTools {
-    /// The groups of the kinds that agents name without one.
-    private static let groups: [String: String] = [
-        "Deployment": "apps", "StatefulSet": "apps", "DaemonSet": "apps", "ReplicaSet": "apps", "Job": "batch",
-        "CronJob": "batch",
-        "HorizontalPodAutoscaler": "autoscaling", "Ingress": "networking.k8s.io",
-    ]
 
     /// The objects of one kind, or of the pools and of all kinds that the agent's policies name.
     func rows(ofKind name: String?, withPools: Bool = true) async throws -> ObjectRow.List {
@@ -52,11 +46,7 @@ extension AgentTools {
 
     /// - Parameter name: such as `Deployment` or `RayCluster.ray.io`, in any letter case.
     func resourceKind(named name: String) async throws -> ResourceKind {
-        let common = (Array(Self.groups.keys) + ["Pod", "Node", "Service", "ConfigMap", "GPUNodePool"])
-            .first { [$0.lowercased(), $0.lowercased() + "s"].contains(name.lowercased()) }
-        var kind = common.flatMap { name in
-            Self.groups[name].map { TargetKind(group: $0, name: name) } ?? TargetKind(rawValue: name)
-        }
+        var kind = CommonKinds.kind(named: name)
         if kind == nil {
             kind = try await openKinds().first {
                 [$0.name.lowercased(), $0.rawValue.lowercased()].contains(name.lowercased())

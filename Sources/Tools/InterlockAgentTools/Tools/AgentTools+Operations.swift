@@ -35,6 +35,7 @@ extension AgentTools {
         }
         let target = try await target(of: call)
         let request = RoutineRequest(operation: operation, target: target, arguments: call.arguments)
+        try request.confirm()
         var spec = AgentTaskSpec()
         spec.agent = if let agent { agent } else { try await session.ownAgent() }
         spec.objective = "\(operation.rawValue) \(target.kind.kind) \(target.name)"
@@ -45,6 +46,12 @@ extension AgentTools {
             }
             return .requested(try await write(request, as: spec))
         }
+        // A task would wait for the task whose rollout it is meant to pause.
+        if [.pauseRollout, .resumeRollout].contains(operation), isDryRun != true,
+            try await session.mayTry("patch", target.kind, ObjectKey(namespace: session.namespace, name: target.name))
+        {
+            return .requested(try await write(request, as: spec))
+        }
         var arguments: JSONObject = [
             "agent": .string(spec.agent), "objective": .string(spec.objective),
             "justification": .string(spec.justification),
@@ -52,7 +59,8 @@ extension AgentTools {
         ]
         arguments["lease"] = call.arguments["lease"].flatMap { $0.isNull || $0 == "" ? nil : $0 }
         let task = MCPTool.Call(arguments: arguments, traceParent: call.traceParent)
-        return isDryRun == true ? .checked(try await check(task)) : .requested(try await self.request(task))
+        return isDryRun == true
+            ? .checked(try await check(task)) : .requested(try await self.request(task, takesKey: false))
     }
 
     /// A misspelled name must not become the creation of an object.
@@ -104,10 +112,9 @@ extension AgentTools {
     private func newField(for request: RoutineRequest) async throws -> (name: String, value: JSONValue?) {
         let target = request.target
         guard request.operation == .undoRollout else {
-            guard target.kind.kind == "Node" else { throw request.unfit }
-            return ("unschedulable", request.operation == .cordon ? true : nil)
+            let isOn = [.cordon, .pauseRollout].contains(request.operation)
+            return (target.kind.kind == "Node" ? "unschedulable" : "paused", isOn ? true : nil)
         }
-        guard target.kind.group == "apps" else { throw request.unfit }
         let revisions = try await session.client.listAll(
             WorkloadRevisions.kind(for: target.kind.kind), namespace: session.namespace
         ).objects

@@ -14,7 +14,9 @@ extension AgentTools {
     private func task(_ json: JSONValue?, named name: String) throws -> AgentTask {
         guard let json else {
             throw ClientError(
-                .notFound, "there is no task \(name) in namespace \(session.namespace); list_changes has yours")
+                .notFound,
+                "there is no task \(name) in namespace \(session.namespace); use the name that operate or request_change returned"
+            )
         }
         return try AgentTask(json: json)
     }

@@ -65,7 +65,9 @@ struct ToolArguments: Sendable {
             ],
         ], required: ["name", "lease", "justification"])
 
-    private static let name: JSONValue = ["type": "string", "description": "The name that request_change returned."]
+    private static let name: JSONValue = [
+        "type": "string", "description": "The name that operate or request_change returned.",
+    ]
 
     static func name(in call: MCPTool.Call) throws(ClientError) -> String {
         guard let name = call.arguments["name"]?.stringValue, name.wholeMatch(of: /[a-z0-9][-a-z0-9.]{0,252}/) != nil

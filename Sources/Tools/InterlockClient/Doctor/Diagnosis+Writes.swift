@@ -92,7 +92,7 @@ extension Diagnosis {
 
 extension Doctor {
     /// Nil if the controller answers a dry run of this user as an agent; otherwise the error.
-    func probeWrites(in namespace: String, as group: String) async throws -> String? {
+    func probeWrites(as group: String) async throws -> String? {
         let caller = try await session.caller()
         var connection = session.client.configuration
         connection.impersonation = Impersonation(user: caller.user, groups: caller.groups + [group])
@@ -103,7 +103,8 @@ extension Doctor {
         ]
         return try await ClusterSession.connected(by: connection) { agent in
             do throws(APIError) {
-                _ = try await agent.client.create(.configMap, namespace: namespace, object: probe, dryRun: true)
+                // In the controller's namespace, an admission policy would refuse it before the webhook.
+                _ = try await agent.client.create(.configMap, namespace: "default", object: probe, dryRun: true)
                 return nil
             } catch {
                 guard let status = error.status, status.code >= 500 else { throw error }

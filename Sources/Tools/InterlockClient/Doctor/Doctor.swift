@@ -46,7 +46,7 @@ package struct Doctor: Sendable {
             roles = RoleDiagnosis(bindings: bindings, agentGroups: try await session.agentGroups(in: namespace))
             return roles?.findings ?? []
         }
-        if let roles { try await check("writes") { try await writes(in: namespace, roles) } }
+        if let roles { try await check("writes") { try await writes(roles) } }
         try await check("people") {
             Diagnosis.people(
                 caller: try await session.caller().user, approvers: roles?.approvingUsers ?? [],
@@ -106,14 +106,14 @@ package struct Doctor: Sendable {
             + Diagnosis.limits(of: try await list(GPUNodePool.kind), binding: binding, configuration: configuration)
     }
 
-    private func writes(in namespace: String, _ roles: RoleDiagnosis) async throws -> [DoctorFinding] {
+    private func writes(_ roles: RoleDiagnosis) async throws -> [DoctorFinding] {
         let configuration = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
         let users = try await list(AgentConfig.kind).flatMap { $0[path: "spec", "users"]?.arrayValue ?? [] }
         let grants = roles.agentGrants(
             roles: try await list(ManifestKind.role) + list(ManifestKind.clusterRole),
             users: users.compactMap(\.stringValue))
         let answer =
-            configuration == nil ? nil : try await probeWrites(in: namespace, as: roles.agentGroups.first ?? "")
+            configuration == nil ? nil : try await probeWrites(as: roles.agentGroups.first ?? "")
         return Diagnosis.writes(configuration, groups: roles.agentGroups, grants: grants, answer: answer)
     }
 

@@ -107,7 +107,7 @@ struct RoleDiagnosis {
         guard let group = subject.accountNamespace.map({ "system:serviceaccounts:\($0)" }) else {
             return .warning(
                 "\(title), and is limited as an agent only as a member of \(agentGroups.joined(separator: " or "))",
-                remedy: "bind the role to that group instead, or add a group to --agent-group or agentGroups")
+                remedy: "check that the user is a member, or add a group to --agent-group or agentGroups")
         }
         return .problem(
             "\(title) but is no agent, so only its roles limit it",

@@ -19,8 +19,9 @@ extension ClusterSession {
     ///
     /// - Parameter folder: gets the certificate, for the controller's `--webhook-dir`.
     package func guardEmbeddedWrites(certificateIn folder: String, port: Int) async throws {
-        let hosts = ["127.0.0.1", "interlock-webhook.\(Manifests.defaultNamespace).svc"]
-        let made = try ServerCertificates(named: "interlock-webhook", hosts: hosts, days: 3_650)
+        let hosts = ["interlock-webhook.\(Manifests.defaultNamespace).svc"]
+        let made = try ServerCertificates(
+            named: "interlock-webhook", hosts: hosts, addresses: ["127.0.0.1"], days: 3_650)
         try FileManager.default.createDirectory(
             atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         for (name, text) in ["tls.key": made.key, "ca.crt": made.authority, "tls.crt": made.certificate] {

@@ -62,7 +62,10 @@ package struct AnswerReport {
             }
             let approvals = now.plan?.digest == digest ? now.summary?.approvals : nil
             let count = approvals.flatMap { $0.quorum > 0 ? "\($0.have) of \($0.quorum), admitted" : nil }
-            return [terminal.styled("\(count ?? "Admitted"): the change starts now.", .green), "Follow it with \(why)"]
+            let next =
+                now.task?.isAppliedByRequester == true
+                ? "the requester can make the change now" : "the change starts now"
+            return [terminal.styled("\(count ?? "Admitted"): \(next).", .green), "Follow it with \(why)"]
         }
         if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {
             return terminal.paragraph(text + ".")

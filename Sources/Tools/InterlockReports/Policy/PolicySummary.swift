@@ -39,6 +39,7 @@ package struct PolicySummary {
         section("requires approval", unenforced: "would require approval", approvals)
         section("leaves to the baseline approval", baseline)
         section("needs no approval for", waivers)
+        section("allows as routine", unenforced: "would allow as routine", routine)
         section("grants existing NodePools, whatever it matches and enforces", grants)
         section("makes agents wait", unenforced: "would make agents wait", waits)
         section("refuses a task without a plan", unenforced: "would refuse a task without a plan", refusals)

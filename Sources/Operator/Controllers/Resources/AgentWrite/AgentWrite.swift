@@ -48,7 +48,7 @@ struct AgentWrite: Sendable {
         var spec = AgentTaskSpec()
         spec.agent = agent
         spec.objective = "\(write.verb == .connect ? "Connect to" : write.verb.rawValue) \(write.target.title)"
-        spec.justification = "The agent sent this write to the API server itself, which takes no justification."
+        spec.justification = "None: a direct write has no justification."
         spec.writes = [write.requested(named: name)]
         spec.deadline = .hours(24)
         let digest = ContentDigest.sha256([.string(review.user), spec.writes.json]).suffix(8)
@@ -82,7 +82,9 @@ struct AgentWrite: Sendable {
         let version =
             stored[path: "metadata", "generation"]
             ?? (stored["status"] == nil ? stored[path: "metadata", "resourceVersion"] : nil)
-        return ContentDigest.sha256([.string(task.metadata.name), task.spec.writes.json, version ?? .null])
+        return ContentDigest.sha256([
+            .string(review.user), review.groups.json, .string(namespace), task.spec.writes.json, version ?? .null,
+        ])
     }
 
     /// Whether a task is by the same user.

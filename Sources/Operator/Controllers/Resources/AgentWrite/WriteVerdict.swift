@@ -36,9 +36,12 @@ struct WriteVerdict: Sendable {
         case .waiting:
             let asking = summary.rules.filter { $0.decision == .requireApproval && $0.policy != RuleName.baseline }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
-            self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactCause : reasons.joined(separator: "; "))
+            let impact = "the impact is \(summary.impact.rawValue), because \(summary.impactCause)"
+            self.init(.approvalNeeded, because: reasons.isEmpty ? impact : reasons.joined(separator: "; "))
             let approvers = Set(result.assessment.requirements.map(\.title)).sorted().inWords
-            advice = ["It needs \(approvers). You cannot approve it yourself."]
+            advice = [
+                "It needs \(approvers.replacing("anybody but the requester", with: "a person with the approver role")). You cannot approve it."
+            ]
         case .denied:
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
             self.init(.denied, because: rules.joined(separator: "; "))

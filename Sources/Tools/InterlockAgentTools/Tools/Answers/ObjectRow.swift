@@ -20,6 +20,10 @@ struct ObjectRow: Sendable {
         where object[path: "spec", field] == true {
             return word
         }
+        if kind.group == InterlockGroup.name {
+            let conditions = object[path: "status", "conditions"]?.arrayValue
+            return conditions?.first { $0["type"] == .string(ConditionType.ready) }?["reason"]?.stringValue
+        }
         let waiting = object[path: "status", "containerStatuses"]?.arrayValue?.compactMap {
             $0[path: "state", "waiting", "reason"]
         }

@@ -34,6 +34,7 @@ extension ChangeTarget {
     init(arguments: JSONObject) throws {
         var members = arguments
         members.removeAll { $0.value.isNull || $0.value == "" }
+        members = CommonKinds.completed(members)
         let change: JSONValue = ["name": "read", "operation": "Delete", "target": .object(members)]
         let task: JSONValue = [
             "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),

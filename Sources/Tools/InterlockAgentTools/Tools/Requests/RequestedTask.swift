@@ -41,6 +41,8 @@ package struct RequestedTask {
     private static func completed(_ change: JSONValue, number: Int) -> JSONValue {
         guard var members = change.objectValue else { return change }
         members["name"] = members["name"] ?? .string("change-\(number)")
+        members["target"] =
+            members["target"]?.objectValue.map { .object(CommonKinds.completed($0)) } ?? members["target"]
         if change[path: "target", "kind"] == "Job" { members["operation"] = members["operation"] ?? "Run" }
         return .object(members)
     }

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
+import KubeCEL
 import KubeCore
 
 /// The arguments of `operate`, as the change of a task.
@@ -15,27 +16,51 @@ struct RoutineRequest {
             "apiVersion": .string(target.kind.apiVersion), "kind": .string(target.kind.kind),
             "name": .string(target.name),
         ]
-        guard operation != .deletePod else {
-            guard target.kind.kind == "Pod" else { throw unfit }
-            return ["target": named, "operation": "Delete"]
-        }
+        guard operation != .deletePod else { return ["target": named, "operation": "Delete"] }
         return ["target": named, "spec": try spec(at: now)]
     }
 
-    var unfit: ClientError { ClientError(.invalid, "\(operation.rawValue) is no operation for a \(target.kind.kind)") }
+    /// Throws unless the operation exists for the target.
+    func confirm() throws {
+        guard fits(operation) else { throw unfit }
+        guard target.kind.kind == GPUNodePool.kind.kind || [nil, .null, ""].contains(arguments["lease"]) else {
+            throw ClientError(.invalid, "only a GPUNodePool takes a lease")
+        }
+    }
+
+    private func fits(_ operation: RoutineOperation) -> Bool {
+        let kind = target.kind.kind
+        switch operation {
+        case .restart, .undoRollout: return ["Deployment", "StatefulSet", "DaemonSet"].contains(kind)
+        case .scale: return kind == GPUNodePool.kind.kind || target.object[path: "spec", "replicas"] != nil
+        case .setImage, .setResources: return !target.containers.isEmpty
+        case .deletePod: return kind == "Pod"
+        case .pauseRollout, .resumeRollout: return kind == "Deployment"
+        case .suspend, .resume: return kind == "CronJob" || target.object[path: "spec", "suspend"] != nil
+        case .cordon, .uncordon: return kind == "Node"
+        }
+    }
+
+    private var unfit: ClientError {
+        let others = RoutineOperation.allCases.filter(fits).map(\.rawValue).joined(separator: ", ")
+        return ClientError(
+            .invalid,
+            "\(operation.rawValue) is no operation for a \(target.kind.kind); use \(others.isEmpty ? "request_change" : others)"
+        )
+    }
 
     private func spec(at now: Timestamp) throws -> JSONValue {
         switch operation {
         case .restart:
-            guard target.object[path: "spec", "template"] != nil else { throw unfit }
+
             return [
                 "template": [
                     "metadata": ["annotations": .object([WrittenContent.restartAnnotation: now.withoutFraction.json])]
                 ]
             ]
         case .scale:
-            guard let replicas = arguments["replicas"]?.integerValue else {
-                throw ClientError(.invalid, "Scale needs replicas, a whole number")
+            guard let replicas = arguments["replicas"]?.integerValue, replicas >= 0 else {
+                throw ClientError(.invalid, "Scale needs replicas, a whole number of at least 0")
             }
             return ["replicas": .integer(replicas)]
         case .setImage:
@@ -55,6 +80,9 @@ struct RoutineRequest {
         var resources: JSONValue = [:]
         for name in ["cpu", "memory"] {
             guard let amount = arguments[name], !amount.isNull, amount != "" else { continue }
+            do { _ = try Quantity(parsing: amount.stringValue ?? amount.text()) } catch {
+                throw ClientError(.invalid, "\(name) must be a quantity, such as \(name == "cpu" ? "500m" : "1Gi")")
+            }
             let (limit, request) = (
                 container[path: "resources", "limits", name], container[path: "resources", "requests", name]
             )
@@ -70,7 +98,7 @@ struct RoutineRequest {
 
     private func changingContainer(_ change: (JSONValue) throws -> JSONValue) throws -> JSONValue {
         let all = target.containers
-        guard !all.isEmpty else { throw unfit }
+
         let name =
             arguments["container"].flatMap { $0.isNull || $0 == "" ? nil : $0 }
             ?? (all.count == 1 ? all[0]["name"] : nil)

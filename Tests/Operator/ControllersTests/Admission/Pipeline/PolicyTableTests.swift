@@ -11,6 +11,9 @@ import Testing
 struct PolicyTableTests {
     private typealias Row = [AdmissionSubject: Decided]
 
+    /// A direct write needs the webhook, and cannot change a pool. DirectWriteTests has its row.
+    private static let subjects = AdmissionSubject.allCases.filter { $0 != .write }
+
     private static func row(task: Decided, edit: Decided, deletion: Decided, lease: Decided, rollback: Decided) -> Row {
         [.task: task, .edit: edit, .deletion: deletion, .lease: lease, .rollback: rollback]
     }
@@ -39,7 +42,7 @@ struct PolicyTableTests {
     func isComplete() {
         let fields = Set(GuardPolicySpec.fields.map(\.name))
         #expect(fields.subtracting(PolicyFeature.otherFields) == Set(Self.table.keys.map(\.rawValue)))
-        #expect(Self.table.values.allSatisfy { Set($0.keys) == Set(AdmissionSubject.allCases) })
+        #expect(Self.table.values.allSatisfy { Set($0.keys) == Set(Self.subjects) })
     }
 
     @Test(
@@ -55,13 +58,13 @@ struct PolicyTableTests {
                 try await ObjectScenario(scenario: scenario, clock: leases.clock).addFacts()
                 // Without approval rules, the baseline would ask for a person where the policy under test does not match.
                 try await scenario.cluster.apply(GuardPolicy.make("no-approvals") { _ in })
-                for subject in AdmissionSubject.allCases { try await prepare(subject, in: scenario) }
+                for subject in Self.subjects { try await prepare(subject, in: scenario) }
                 let policy = GuardPolicy.make("guard") { feature.apply(to: &$0, at: leases.clock.time) }
                 try await scenario.cluster.apply(policy)
                 try await scenario.cluster.expect(GuardPolicy.self, policy.key, to: "be in force") {
                     $0.status.observedGeneration == $0.metadata.generation
                 }
-                for subject in AdmissionSubject.allCases {
+                for subject in Self.subjects {
                     let decided = try await request(subject, in: leases)
                     #expect(decided == Self.table[feature]?[subject], "\(subject)")
                     let wanted: Int? = subject == .deletion ? nil : 4
@@ -124,6 +127,7 @@ struct PolicyTableTests {
         case .rollback: try await leases.clock.advance(by: .seconds(3_700))
         case .edit: try await scenario.cluster.edit(GPUNodePool.self, key, ["spec": ["replicas": 4]])
         case .deletion: try await scenario.delete(GPUNodePool.self, key)
+        case .write: Issue.record("no write changes a pool")
         }
         return [.edit, .deletion].contains(subject)
             ? try await scenario.decision(onPool: key) : try await scenario.decision(onTask: key)

@@ -25,7 +25,10 @@ enum WriteMachine {
             if progress != .unchanged || leavesNoTrace { return ended(.done) }
             let isLate = step.startedAt.map { $0 + WorkloadList.writeTime <= now } ?? true
             return isLate
-                ? ended(.failed, "the write to \(title) passed Interlock, but the API server did not store it") : step
+                ? ended(
+                    .failed,
+                    "the write passed Interlock, but \(title) does not show it: it was not stored, or it was changed back"
+                ) : step
         }
         switch progress {
         case .written: return ended(.done)

@@ -1,0 +1,101 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@Suite("Direct writes: what is judged, and what an approval covers")
+struct ObjectWriteTests {
+    private typealias World = WriteWorld
+
+    @Test("the task of a write has the same plan as the write")
+    func requested() throws {
+        let old = World.web(container: ["env": [["name": "A", "value": "private"], ["name": "B", "value": "2"]]])
+        let new = World.web(
+            replicas: 4, container: ["env": [["name": "C", "value": "3"], ["name": "A", "value": "private"]]])
+        let write = ObjectWrite(from: old, to: new)
+        let requested = write.requested(named: "write")
+        #expect(try ObjectWrite(requested, on: old) == write)
+        #expect(!requested.json.text().contains("private"))
+        #expect(throws: ObjectWrite.Problem.self) { try ObjectWrite(requested, on: World.web()) }
+        #expect(throws: ObjectWrite.Problem.self) {
+            try ObjectWrite(requested, on: old.merging(patch: ["metadata": ["uid": "new"]]))
+        }
+    }
+
+    @Test("a patch cannot copy a value that its requester may not read")
+    func copying() throws {
+        var requested = World.restart().requested(named: "write")
+        requested.patch = [["op": "copy", "from": "/spec/template", "path": "/spec/other"]]
+        #expect(throws: ObjectWrite.Problem.self) { try ObjectWrite(requested, on: World.web()) }
+    }
+
+    @Test("a plan covers the repeated command, and no other write")
+    func planned() throws {
+        let world = try World()
+        let restart = try #require(world.assess(World.restart(at: "noon")).plan.changes.first)
+        #expect(World.restart(at: "later").isPlanned(as: restart))
+        let scale = try #require(world.assess(World.scale(from: 3, to: 30)).plan.changes.first)
+        #expect(World.scale(from: 3, to: 30).isPlanned(as: scale))
+        for other in [
+            World.scale(from: 3, to: 31), World.scale(from: 4, to: 30), ObjectWrite(deleting: World.web()),
+            ObjectWrite(
+                from: World.web(), to: World.web(replicas: 30, ["metadata": ["finalizers": ["example.com/stay"]]])),
+        ] { #expect(!other.isPlanned(as: scale)) }
+        let pod = World.object("Pod", ["spec": [:]])
+        func exec(_ command: JSONValue) -> ObjectWrite {
+            ObjectWrite(connectingTo: pod, subresource: "exec", options: ["command": [command]])
+        }
+        let assessment = world.assess(exec("ls"))
+        #expect(assessment.verdict.decision == .requireApproval)
+        let list = try #require(assessment.plan.changes.first)
+        #expect(exec("ls").isPlanned(as: list) && !exec("sh").isPlanned(as: list))
+    }
+
+    @Test("a write to a Secret is denied, and its content is nowhere in the plan or the request")
+    func secret() throws {
+        let write = ObjectWrite(
+            from: World.object("Secret", ["data": ["key": "b2xk"]]),
+            to: World.object("Secret", ["data": ["key": "bmV3"]]))
+        let assessment = try World().assess(write)
+        #expect(assessment.verdict.decision == .deny)
+        let shown = assessment.plan.json.text() + write.requested(named: "write").json.text()
+        #expect(!shown.contains("b2xk") && !shown.contains("bmV3"))
+    }
+
+    @Test("a kind that no policy names is denied, and passes during an audit")
+    func closed() throws {
+        let write = ObjectWrite(from: nil, to: World.object("Service", ["spec": ["type": "LoadBalancer"]]))
+        #expect(try World().assess(write).verdict.decision == .deny)
+        #expect(try World("enforcement: Audit").assess(write).verdict.decision <= .warn)
+    }
+
+    @Test("the reservation of a write that is never stored is released")
+    func reservation() throws {
+        var world = try World("bounds: {maxGPUs: 100}")
+        #expect(world.make(World.scale(from: 3, to: 4, gpus: 2)) == .allow)
+        func read() throws -> Int? {
+            let (context, live) = (world.context, World.scale(from: 3, to: 3, gpus: 2).change(named: "live"))
+            world.list.follow(
+                try #require(world.list.entries.last), WorkloadList.Reading(live: live, isHeld: false), in: context)
+            return world.list.entries.last?.gpus
+        }
+        #expect(try read() == 8)
+        world.now = world.now + WorkloadList.writeTime + .seconds(1)
+        #expect(try read() == 6)
+    }
+
+    @Test("statistics stay within their limits, and keep the totals")
+    func statistics() {
+        var all = WriteStatistics()
+        let total = WriteStatistics.maximumCounts + 100
+        for number in 0..<total {
+            var write = StoppedWrite()
+            (write.at, write.user, write.outcome) = (Fixture.now + .seconds(number * 3_600), "agent-\(number)", .denied)
+            all = all.adding(WriteStatistics(of: write, action: "Scale"))
+        }
+        #expect(all.counts.count <= WriteStatistics.maximumCounts && all.recent.count == WriteStatistics.maximumRecent)
+        #expect(all.counts.reduce(0) { $0 + $1.count } == total)
+        #expect(all.recent.first?.user == "agent-\(total - 1)")
+    }
+}
