@@ -176,6 +176,35 @@ Objects:
   source: [RuleLimits.swift, 'perPolicy: UInt64 = ']
   past: the remaining ones fail
 
+Direct writes:
+- what: open requests of one agent
+  source: [WriteJudge+Approvals.swift, 'maximumOpenRequests: Int = ']
+  past: further writes that need approval are denied
+- what: changed objects in one `interlock submit`
+  source: [RequestedWrite.swift, 'maximumInTask: Int = ']
+  past: error
+- what: time in which a person's denial answers the same write
+  source: [WriteJudge+Approvals.swift, 'denialTime: Duration = .seconds(']
+  unit: seconds
+  past: the write creates a new request
+- what: reservation for a write that the API server has not stored
+  source: [WorkloadList.swift, 'writeTime: Duration = .seconds(']
+  unit: seconds
+  past: it is released
+- what: history in a policy's `status.writes`
+  source: [WriteStatistics+Counting.swift, 'daysKept: Int = ']
+  unit: days
+  past: older counts are dropped
+- what: counts in `status.writes`
+  source: [GuardPolicy/WriteStatistics.swift, 'maximumCounts: Int = ']
+  past: the oldest days keep only their totals
+- what: writes that were not allowed, in `status.writes`
+  source: [GuardPolicy/WriteStatistics.swift, 'maximumRecent: Int = ']
+  past: the oldest are dropped
+- what: recent routine operations that count towards rates and scale factors
+  source: [SpendLedger/RecentOperation.swift, 'maximumKept: Int = ']
+  past: the oldest are forgotten, beginning with `Scale`
+
 Commands and the controller:
 - what: namespaces that `-A` and the console try, for a user who may not list the whole cluster
   source: [ClusterSession+Namespaces.swift, 'maximumAsked = ']
