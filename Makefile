@@ -50,6 +50,10 @@ bench: bootstrap ## Measure the parts, and the controller on Kubernetes: make be
 bench-peer: bootstrap ## Measure beside a controller on client-go, on one real API server (KUBE_TEST_API and PEER)
 	Scripts/bench-peer $(ARGS)
 
+bench-writes: bootstrap-tests ## Measure an agent's write against a person's, with the controller in pods
+	swift build --disable-default-traits --configuration release --product interlock
+	INTERLOCK=.build/release/interlock Scripts/e2e --benchmark
+
 soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000, or ARGS='--seeds 50 --from 200 --rate 400'
 	Scripts/soak $(ARGS)
 
@@ -73,4 +77,4 @@ bootstrap: ## Install the system packages that are missing (apt or dnf)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer bench-writes soak fuzz package image bootstrap bootstrap-tests clean

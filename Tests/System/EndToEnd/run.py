@@ -6,6 +6,7 @@ import textwrap
 import time
 import traceback
 
+import agents
 import operation
 import story
 from cluster import Cluster, Failure
@@ -46,6 +47,25 @@ GROUPS = [
         )
     ],
     [("helm upgrade with another agent group ends by itself, and a waiting task goes on", operation.upgrade_groups)],
+    [
+        ("direct writes: the output of interlock agent onboard applies", agents.onboard),
+        ("direct writes: doctor warns while nothing judges them, and there is no kubeconfig", agents.unguarded),
+        ("direct writes: helm upgrade with guardWrites, and doctor finds no fault", agents.guard),
+        ("direct writes: in Audit mode all pass, and the command and the console count them", agents.audit),
+        ("direct writes: the starter policy is enforced", agents.enforce),
+        ("direct writes: 11 everyday operations need no person", agents.everyday),
+        ("direct writes: an undo and an eviction need no person", agents.undo_and_evict),
+        ("direct writes: exec needs an approval, and passes once", agents.execute),
+        ("direct writes: a dry run returns the verdict, and records nothing", agents.dry_run),
+        ("direct writes: a scale-up waits with its cost, and the agent cannot approve it", agents.scale_up_waits),
+        ("direct writes: after an approval in the console, it passes once", agents.scale_up_passes_once),
+        ("direct writes: a denial names the rule and what would pass", agents.denial),
+        ("direct writes: a Helm upgrade needs one approval, by interlock submit", agents.helm_upgrade),
+        ("direct writes: of 20 concurrent writes, the 7 that fit the budget pass", agents.race),
+        ("direct writes: a halt stops the agent, and no person", agents.halt),
+        ("direct writes: without controllers the agent is refused, and a person works", agents.outage),
+        ("direct writes: the follower and the leader give the same verdicts", agents.both_replicas),
+    ],
     [
         ("all controllers stop", operation.stop_controllers),
         ("without controllers, nobody can write another requester's name", operation.no_other_requester),
