@@ -129,7 +129,8 @@ let package = Package(
                 "SSHSignature", "Text", "TimeZones", "YAML", hashTree,
             ]),
         Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
-        Layer.domain.library("Differences", ["Gate", "InterlockAPI", "JSON", "Text", "YAML"], settings: quickly),
+        Layer.domain.library(
+            "Differences", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text", "YAML"], settings: quickly),
         Layer.domain.library(
             "Previews", ["Differences", "Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries"], settings: quickly),
         Layer.domain.library("Machines", ["CDataFiles", "InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
@@ -232,7 +233,8 @@ let package = Package(
                 "InterlockAgentTools",
                 "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockDemo",
                 "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
-                "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", arguments, lifecycle, log,
+                "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", "YAML", arguments, lifecycle,
+                log,
                 metrics,
             ], path: "Sources/Tools/interlock", swiftSettings: quickly),
 

@@ -395,7 +395,7 @@ chart_network() {
 }
 
 chart_without_defaults() {
-    local values=(--namespace interlock-system --kube-version 1.34.0 --values "$(all_parts)" --set webhook.enabled=false,guardWrites=false)
+    local values=(--namespace interlock-system --kube-version 1.34.0 --values "$(all_parts)" --set webhook.enabled=false --set guardWrites=false)
     cp -r "$work/chart" "$work/bare"
     : >"$work/bare/values.yaml"
     helm template interlock "$work/bare" --kube-version 1.34.0 >/dev/null

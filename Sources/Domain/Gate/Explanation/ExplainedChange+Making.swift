@@ -52,6 +52,9 @@ extension DecodedChange {
     }
 
     private func objectSentence(from before: JSONValue?, to after: JSONValue?) -> Sentence {
+        if change.direct != nil, change.kind != .node, ProtectedKinds.reason(change.kind) != nil {
+            return (after == nil ? "Delete" : before == nil ? "Create" : "Change", "")
+        }
         let gpus = workload?.summary.map { ", \($0)" } ?? ""
         let operation = routine?.onlyOperation(of: self)
         let others = change.direct?.otherFields.map(\.path) ?? []
@@ -64,7 +67,7 @@ extension DecodedChange {
                 others.contains("/deleteOptions/propagationPolicy") ? ", and leave its dependents running" : gpus
             return ("Delete", forced + orphans)
         }
-        if ProtectedKinds.hasSecrets(change.kind) { return (before == nil ? "Create" : "Change", "") }
+
         if change.direct?.verb == .connect {
             let way = others.first.flatMap { FieldPath($0).steps.first } ?? ""
             return way == "exec" ? ("Run a command in", "") : ("Connect to", way.isPlainName ? " with \(way)" : "")
@@ -76,7 +79,8 @@ extension DecodedChange {
             )
         }
         if change.operation == .run { return ("Run", (job.map { " with \($0.summary)" } ?? "") + risks) }
-        guard let before else { return ("Create", gpus + fields(after: ": ")) }
+        // The fields of a direct creation include all defaults of the API server.
+        guard let before else { return ("Create", gpus + (change.direct == nil ? fields(after: ": ") : "")) }
         guard let old = before["replicas"]?.integerValue, let new = after["replicas"]?.integerValue, old != new else {
             return ("Change", fields(after: ": ") + gpus)
         }

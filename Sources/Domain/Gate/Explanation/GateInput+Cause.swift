@@ -60,6 +60,9 @@ extension DecodedChange {
         case .behaviour:
             return "changes the prompt, features or flags of an agent that is \(agent?.riskClass.rawValue ?? "")"
         case .steepWorkload:
+            if let size = workload?.after, size.gpusOutside == 0, size.unknownOutside == nil, change.operation != .run {
+                return "at least doubles the pods on GPU machines outside of pools, or adds 4 or more of them"
+            }
             if earlierPods > 0, workload?.isSteep(after: 0) == false {
                 return
                     "adds 4 or more pods with GPUs outside of pools, with those that its requester has recently added"

@@ -2,6 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCEL
 import KubeCore
+import Text
 
 /// The routine operations of one change, checked against the policies that allow them.
 ///
@@ -100,7 +101,8 @@ struct RoutineReview: Sendable {
             let sizes = [old] + earlier.flatMap { [$0.lowest, $0.highest].compactMap(\.self) }
             let start = (new > old ? sizes.min() : sizes.max()) ?? old
             let (small, large) = (max(1, min(start, new)), max(start, new))
-            let scaling = "scales from \(start) to \(new) replicas" + (start == old ? "" : " within an hour")
+            let scaling =
+                "scales from \(start) to \(NumberText.count(new, "replica"))" + (start == old ? "" : " within an hour")
             let factors = rules.compactMap { rule in rule.bounds.maxFactor.map { (policy: rule.policy, factor: $0) } }
             var found = factors.filter { Double(large) > Double(small) * $0.factor.approximate }.map {
                 "\(scaling), by more than the factor of \($0.factor.approximate.factorText) that policy \($0.policy) allows"

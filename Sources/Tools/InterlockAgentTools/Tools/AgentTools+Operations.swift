@@ -73,11 +73,14 @@ extension AgentTools {
                 .forbidden,
                 "you may not list objects of kind \(forbidden); a cluster admin can give you a role for that")
         }
-        let similar = Spelling.closest(to: name, among: list.rows.map(\.name)).map { "; did you mean \($0)?" }
+        var hint = Spelling.closest(to: name, among: list.rows.map(\.name)).map { "did you mean \($0)?" }
+        if let other = try await rows(ofKind: nil).rows.first(where: { $0.name == name }) {
+            hint = "did you mean the kind \(other.kind.kind)?"
+        }
         throw ClientError(
             .notFound,
             printable(
-                "there is no \(kind.prefix(80)) \(name.prefix(253))\(similar ?? "; list_objects shows what there is")"))
+                "there is no \(kind.prefix(80)) \(name.prefix(253)); \(hint ?? "list_objects shows what there is")"))
     }
 
     /// For what the controller cannot write: it never changes a node, and cannot remove the fields that an undo removes. So the

@@ -134,7 +134,7 @@ package struct AgentOnboarding: Sendable {
         [
             role(
                 "helm",
-                "Helm keeps its history in Secrets, so the agent can read all Secrets of the namespace. It cannot change others.",
+                "For the history of Helm. The agent can read all Secrets of the namespace, and change them until the policy is enforced.",
                 rules: """
                     - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update, patch, delete]}
                     - {apiGroups: [""], resources: [serviceaccounts], verbs: [patch]}

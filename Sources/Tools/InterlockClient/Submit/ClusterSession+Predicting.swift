@@ -29,7 +29,9 @@ extension ClusterSession {
                 kind, namespace: key.namespace, name: key.name, object: Self.asPreview(manifest), fieldManager: manager,
                 force: true, dryRun: true)
             if live != nil,
-                let pruned = earlier.map({ result.removingFields(of: $0.withoutIdentity, missingIn: manifest) }),
+                let pruned = earlier.map({
+                    result.removingFields(of: $0.withoutIdentity, missingIn: manifest.withAnnotations)
+                }),
                 pruned != result
             {
                 // The API server sets the defaults of the removed fields again.

@@ -56,6 +56,9 @@ extension JSONValue {
             && Set(namespaces).count <= 1
     }
 
+    /// A manifest as kubectl applies it: with its own annotation, so that it never removes the annotations of others.
+    var withAnnotations: JSONValue { merging(patch: ["metadata": ["annotations": [:]]]) }
+
     /// This object without what an earlier manifest had and the new one lacks, as a client-side apply removes it.
     func removingFields(of earlier: JSONValue, missingIn new: JSONValue) -> JSONValue {
         if var members = objectValue, let earlier = earlier.objectValue {

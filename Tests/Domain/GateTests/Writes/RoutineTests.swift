@@ -131,6 +131,25 @@ struct RoutineTests {
         #expect(decision(World.web(pod: ["imagePullSecrets": [["name": "other"]]])) == .requireApproval)
     }
 
+    @Test("a Job with a listed pull secret and runtime class, and a preferred spread, needs no approval")
+    func job() throws {
+        let pod: JSONValue = [
+            "containers": [["name": "main", "image": "tool"]], "imagePullSecrets": [["name": "registry"]],
+            "runtimeClassName": "nvidia",
+            "topologySpreadConstraints": [
+                ["maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "ScheduleAnyway"]
+            ],
+        ]
+        let write = ObjectWrite(
+            from: nil,
+            to: World.object("Job", in: "batch/v1", ["spec": ["activeDeadlineSeconds": 60, "template": ["spec": pod]]]))
+        #expect(try World().assess(write).verdict.decision == .requireApproval)
+        let world = try World(
+            "harmlessValues: [{field: ImagePullSecret, values: [registry]}, {field: RuntimeClassName, values: [nvidia]}]"
+        )
+        #expect(world.assess(write).verdict.decision == .allow)
+    }
+
     @Test("a node has no GPUs that a limit would count, and cordons have a rate")
     func cordon() throws {
         var world = try World("{routine: [{operation: Cordon, maxPerHour: 1}], bounds: {maxGPUs: 10}}")

@@ -12,7 +12,7 @@ struct WriteWorld {
 
     /// - Parameter spec: YAML, besides `match`.
     init(_ spec: String = "{}") throws {
-        let match: JSONValue = ["match": ["kinds": ["Deployment.apps", "CronJob.batch", "Pod", "Node", "ConfigMap"]]]
+        let match: JSONValue = ["match": ["kinds": ["Deployment.apps", "Job.batch", "Pod", "Node", "ConfigMap"]]]
         let written = try YAMLParser.documents(in: spec, source: "spec")[0].value
         let policy = GuardPolicy(
             metadata: ObjectMeta(name: "guard"), spec: try GuardPolicySpec(json: match.merging(patch: written)))

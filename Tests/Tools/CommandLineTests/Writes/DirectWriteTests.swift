@@ -62,7 +62,7 @@ struct DirectWriteTests {
         // With chat, twenty pods of 12.29 USD cost 344.12. Seven more fit.
         let policy: JSONValue = [
             "budget": ["currency": "USD", "maxHourly": "431"],
-            "approvals": [["name": "rare", "when": "cost.hourlyDelta > 500.0"]],
+            "approvals": [["name": "rare", "when": "cost.hourlyDelta > 500.0", "from": ["users": ["alice"]]]],
         ]
         try await GuardedShop.run(policy: policy) { shop, _ in
             let chat = try await shop.admin.client.get(GuardedShop.deployments, namespace: "shop", name: "chat")
@@ -124,7 +124,8 @@ struct DirectWriteTests {
     func features() async throws {
         let never: JSONValue = ["validations": [["name": "never", "expression": "false"]]]
         let rows: [(spec: JSONValue, passes: Bool)] = [
-            (["rules": never], false), (["approvals": [["name": "always", "when": "true"]]], false),
+            (["rules": never], false),
+            (["approvals": [["name": "always", "when": "true", "from": ["users": ["alice"]]]]], false),
             (["freeze": [["name": "always", "start": "2020-01-01T00:00:00Z", "end": "2120-01-01T00:00:00Z"]]], false),
             (["evidence": "Required"], false), (["telemetry": ["required": true]], false),
             (["rules": never, "enforcement": "Audit"], true),
@@ -181,6 +182,14 @@ struct DirectWriteTests {
                 )
                 .replacing("replicas: 1", with: "replicas: 4").replacing("example.com/web", with: "example.com/shop")
                 + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {a: b}}\n"
+            // As after kubectl apply, and an annotation by somebody else.
+            let annotations: JSONValue = [
+                "kubectl.kubernetes.io/last-applied-configuration": #"{"metadata":{"annotations":{}}}"#,
+                "owner": "shop",
+            ]
+            _ = try await shop.admin.client.mergePatch(
+                GuardedShop.deployments, namespace: "shop", name: "web",
+                patch: ["metadata": ["annotations": annotations]])
             for _ in 0..<2 {
                 #expect(try await shop.interlock("submit", "-f", "-", as: "agent-bot", input: manifests).code == 2)
             }
@@ -231,6 +240,7 @@ struct DirectWriteTests {
             #expect(try await result("tools/call", ["name": "list_pools"])["isError"] != true)
             for wrong: JSONValue in [
                 ["operation": "Scale", "replicas": -1], ["operation": "Suspend"],
+                ["operation": "SetImage", "image": "1.1"],
                 ["operation": "SetResources", "memory": "1GB"],
             ] {
                 let arguments = wrong.merging(patch: ["kind": "Deployment", "name": "web", "reason": "load"])

@@ -88,7 +88,8 @@ struct GuardedShop: Sendable {
                 Self.deployments, namespace: "shop", name: name, patch: patch, dryRun: dryRun)
             return nil
         } catch {
-            return try #require(error.status)
+            guard let status = error.status else { throw error }
+            return status
         }
     }
 

@@ -85,6 +85,12 @@ struct WriteJudge: Sendable {
         if !isAudited, let message = try await protection(of: write) { return WriteVerdict(.denied, because: message) }
         let earlier = try await openTask(for: write)
         if let earlier, let verdict = try await use(earlier, for: write, changes: request.changes) { return verdict }
+        let telemetry = context.cluster.telemetryRules(ofAgent: write.task.spec.agent, in: write.namespace)
+        if let policy = telemetry.first(where: \.rule.isRequired)?.policy {
+            return WriteVerdict(
+                .denied, because: "GuardPolicy \(policy) requires telemetry, and a direct write has no trace",
+                advice: ["Request the change with an AgentTask."])
+        }
         if let other = pipeline.ledgers.task(raising: request) {
             return WriteVerdict(.undecided, because: "AgentTask \(other.name) is changing \(other.workload)")
         }

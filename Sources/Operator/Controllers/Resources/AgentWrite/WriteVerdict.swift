@@ -75,7 +75,7 @@ struct WriteVerdict: Sendable {
         switch outcome {
         case .allowed: isDryRun ? ["Interlock would allow this write: \(headline)"] + advice : advice
         case .approved:
-            ["Interlock: this write \(isDryRun ? "would use" : "uses") the approval of AgentTask \(task ?? "")"]
+            ["Interlock: this write \(isDryRun ? "would pass" : "passes") once, as admitted in AgentTask \(task ?? "")"]
         case .approvalNeeded: ["Interlock (not enforced): this write would need approval: \(headline)"]
         case .denied: ["Interlock (not enforced): this write would be denied: \(reason)"]
         case .undecided: ["Interlock (not enforced) could not judge this write: \(reason)"]

@@ -67,6 +67,11 @@ struct RoutineRequest {
             guard let image = arguments["image"]?.stringValue, !image.isEmpty else {
                 throw ClientError(.invalid, "SetImage needs image")
             }
+            guard
+                image.contains(where: { ":/".contains($0) }) || image.drop(while: { $0 == "v" }).first?.isNumber != true
+            else {
+                throw ClientError(.invalid, "image must be the whole image with its repository, and not only a tag")
+            }
             return try changingContainer { _ in ["image": .string(image)] }
         case .setResources: return try changingContainer { ["resources": try resources(of: $0)] }
         case .pauseRollout, .resumeRollout: return ["paused": .bool(operation == .pauseRollout)]

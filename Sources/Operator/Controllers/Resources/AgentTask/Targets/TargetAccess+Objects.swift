@@ -99,7 +99,11 @@ extension TargetAccess {
             return .planned(
                 change, live: live, after: live == nil ? after.withoutInventedValues(change.target.kind) : after,
                 owners: owners)
-        case .rejected(let message): return .denied(message)
+        case .rejected(let message):
+            // The usual cause is a misspelled name.
+            return .denied(
+                live == nil && change.operation == .apply
+                    ? "\(title) does not exist, and cannot be created: \(message)" : message)
         case .outdated: return .waiting("\(title) changed while it was read")
         case .conflict(let conflict): return .waiting(conflict.message(target: title))
         }
