@@ -115,3 +115,19 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]
+---
+# Without the verb update, the admission policy interlock-halters lets it write only policies that do nothing but halt.
+# For: people on call
+# Bind: in the whole cluster
+# Allows: `halt`, `resume`
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: interlock-halter
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [interlock.dev]
+  resources: [guardpolicies]
+  verbs: [get, list, watch, create, patch, delete, halt]

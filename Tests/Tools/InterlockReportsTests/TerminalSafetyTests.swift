@@ -100,7 +100,7 @@ struct TerminalSafetyTests {
         var situation = HaltSituation(caller: Caller(user: text), policy: infested)
         situation.others = [text]
         let report = HaltReport(terminal: RecordedOutput().terminal)
-        var lines = report.halting(situation, name: text) + report.resuming(situation, infested)
+        var lines = report.halting(situation, name: text) + report.resuming(situation, HaltState(infested))
         lines += report.status([HaltState(infested)], isEnforcedByServer: nil)
         lines += documentLines(HaltState(infested).json)
         for line in lines { #expect(Infested.drivers(in: line).isEmpty, "\(line.debugDescription)") }

@@ -67,8 +67,9 @@ spec:
   - name: isOfKind
     expression: |-
       size(variables.match.?kinds.orValue([])) == 0 || 'Job.batch' in variables.match.kinds
-      || object.spec.?changes.orValue([]).exists(c, (c.target.?apiVersion.orValue('').contains('/')
-        ? c.target.kind + '.' + c.target.apiVersion.split('/')[0] : c.target.kind) in variables.match.kinds)
+      || (object.spec.?changes.orValue([]).map(c, c.target) + object.spec.?writes.orValue([]).map(w, w.target)).exists(t,
+        (t.?apiVersion.orValue('').contains('/')
+        ? t.kind + '.' + t.apiVersion.split('/')[0] : t.kind) in variables.match.kinds)
   validations:
   - expression: |-
       !params.spec.?halt.orValue(false) || !variables.isOfNamespace || !variables.isOfAgent || !variables.isOfUser
@@ -91,4 +92,59 @@ spec:
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# A halt that a person starts is a GuardPolicy of its own, so that no sync ends it. The role interlock-halter can write GuardPolicies,
+# because this policy limits it to those. The verb halt is Interlock's own, and marks the holders of that role.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-halters
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: [interlock.dev]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: [guardpolicies]
+      scope: "*"
+  variables:
+  - name: versions
+    expression: "[object, oldObject].filter(o, o != null)"
+  # The match of a policy opens its kinds to agents, unless the policy is halted.
+  - name: opensNothing
+    expression: |-
+      object == null || object.spec.?halt.orValue(false) || !has(object.spec.match) || size(dyn(object.spec.match)) == 0
+  - name: isOnlyHalt
+    expression: |-
+      variables.versions.all(o, o.metadata.name.matches('^interlock-halt(-|$)')
+        && o.spec.?enforcement.orValue('Enforce') == 'Enforce' && o.spec.?shadowChanges.orValue('Report') == 'Report'
+        && dyn(o.spec).all(k, k in ['halt', 'match', 'matchConditions', 'enforcement', 'shadowChanges']))
+  validations:
+  - expression: |-
+      (variables.isOnlyHalt && variables.opensNothing)
+      || !authorizer.group('interlock.dev').resource('guardpolicies').check('halt').allowed()
+      || authorizer.group('interlock.dev').resource('guardpolicies').name(variables.versions[0].metadata.name).check('update').allowed()
+    message: the role interlock-halter can only start and end halts; other changes need the verb update on guardpolicies
+    reason: Forbidden
+  - expression: "variables.opensNothing || !('interlock.dev/halt-of' in object.metadata.?annotations.orValue({}))"
+    message: this policy is the halt of another one; end it with interlock resume, or delete it
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-halters
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-halters
   validationActions: [Deny]

@@ -33,6 +33,8 @@ public enum InterlockKey {
     public static let haltReason = "interlock.dev/halt-reason"
     /// On a GuardPolicy: who halted it, as this person wrote it.
     public static let haltedBy = "interlock.dev/halted-by"
+    /// On a policy that `interlock halt` has created: the policy whose changes it halts.
+    package static let haltOf: String = "interlock.dev/halt-of"
     /// On a GuardPolicy: when it was halted.
     public static let haltedAt = "interlock.dev/halted-at"
     /// On ConfigMaps in the controller's namespace: policies can use their `allowed_signers` files.

@@ -9,19 +9,29 @@ package struct HaltSituation: Sendable {
     var caller: Caller
     /// Nil if the policy does not exist yet.
     package var policy: GuardPolicy?
+    /// Its `HaltPolicy`, if that exists.
+    var keeper: GuardPolicy?
+    /// Whether a halt needs a `HaltPolicy`, because a sync could end it.
+    package var needsKeeper: Bool = false
+    /// Whether the next sync would start the halt again.
+    package var isHaltApplied: Bool = false
     /// The number of admitted tasks that are not complete; nil if the caller may not read tasks, or they are too many.
     package var applying: Int?
     /// The names of other halted policies.
     package var others: [String] = []
     /// Whether the API server rejects requests of agents during a halt; nil if the caller may not read that.
     package var isEnforcedByServer: Bool?
+
+    /// Nil unless the policy is halted.
+    package var halt: HaltState? { HaltState.all(of: [policy, keeper].compactMap(\.self)).first(where: \.isHalted) }
 }
 
 extension ClusterSession {
-    package func haltStates() async throws -> [HaltState] {
-        let list = try await client.listAll(GuardPolicy.kind)
-        return try list.objects.map { HaltState(try Self.policy($0)) }
+    package func guardPolicies() async throws -> [GuardPolicy] {
+        try await client.listAll(GuardPolicy.kind).objects.map(Self.policy)
     }
+
+    package func haltStates() async throws -> [HaltState] { HaltState.all(of: try await guardPolicies()) }
 
     private static func policy(_ json: JSONValue) throws -> GuardPolicy {
         do throws(DecodingFailure) {
@@ -33,16 +43,24 @@ extension ClusterSession {
     }
 
     package func haltSituation(_ name: String?) async throws -> HaltSituation {
-        let wanted = name ?? HaltState.defaultPolicy
+        let all = try await guardPolicies()
+        // Refusals name the policy that keeps a halt.
+        let wanted =
+            all.first { $0.metadata.name == name }.flatMap(HaltPolicy.subject) ?? name ?? HaltState.defaultPolicy
         var situation = HaltSituation(caller: try await caller())
+        situation.keeper = all.first { HaltPolicy.subject(of: $0) == wanted }
         if let json = try await find(GuardPolicy.kind, namespace: nil, name: wanted) {
             situation.policy = try Self.policy(json)
-        } else if name != nil {
-            let similar = Spelling.closest(to: wanted, among: try await haltStates().map(\.policy))
+            situation.needsKeeper =
+                situation.policy?.spec.enforcement == .enforce
+                && (wanted != HaltState.defaultPolicy || HaltPolicy.isApplied(json))
+            situation.isHaltApplied = HaltPolicy.isHaltApplied(json)
+        } else if name != nil, situation.halt == nil {
+            let similar = Spelling.closest(to: wanted, among: HaltState.all(of: all).map(\.policy))
             let advice = similar.map { "did you mean \($0)?" } ?? "\(Invocation.command("list policies")) lists them"
             throw ClientError(.notFound, printable("there is no GuardPolicy \(wanted); \(advice)"))
         }
-        situation.others = try await haltStates().filter { $0.isHalted && $0.policy != wanted }.map(\.policy)
+        situation.others = HaltState.all(of: all).filter { $0.isHalted && $0.policy != wanted }.map(\.policy)
         situation.applying = try await applyingTasks()
         situation.isEnforcedByServer = try await isHaltEnforcedByServer()
         return situation
@@ -76,43 +94,5 @@ extension ClusterSession {
             guard error.isForbidden || error.isNotFound else { throw error }
             return error.isNotFound ? false : nil
         }
-    }
-
-    /// Starts or ends a halt, and creates the default policy if it does not exist.
-    package func setHalt(_ halt: Bool, _ situation: HaltSituation, name: String?, reason: String?) async throws
-        -> HaltState
-    {
-        let wanted = name ?? HaltState.defaultPolicy
-        let now = Timestamp.systemNow()
-        let written: JSONValue
-        do throws(APIError) {
-            if let policy = situation.policy {
-                written = try await client.mergePatch(
-                    GuardPolicy.kind, name: wanted,
-                    patch: HaltPatch.patch(
-                        halt: halt, reason: reason, by: situation.caller, at: now,
-                        // A halt must not fail because of another write. A resume must be for the policy that was shown.
-                        version: halt ? nil : policy.metadata.resourceVersion))
-            } else {
-                written = try await client.create(
-                    GuardPolicy.kind, object: HaltPatch.newPolicy(reason: reason, by: situation.caller, at: now))
-            }
-        } catch {
-            if !halt, error.isConflict {
-                throw ClientError(
-                    .conflict, "GuardPolicy \(printable(wanted)) has changed since it was shown; run the command again")
-            }
-            throw ClientError(
-                ClientError.Kind(of: error),
-                APIErrorMessage.message(
-                    error, action: "\(halt ? "halt" : "resume") GuardPolicy \(wanted)", kind: GuardPolicy.kind,
-                    key: ObjectKey(name: wanted), caller: situation.caller, role: nil))
-        }
-        let result = HaltState(try Self.policy(written))
-        guard result.isHalted == halt else {
-            throw ClientError(
-                .conflict, "the API server stored halt: \(result.isHalted) on GuardPolicy \(printable(wanted))")
-        }
-        return result
     }
 }

@@ -4,7 +4,7 @@ import KubeCore
 
 /// Whether a policy is halted, and why.
 package struct HaltState: Sendable {
-    package let policy: String
+    package private(set) var policy: String
     package let isHalted: Bool
     package let enforcement: Enforcement
     let match: PolicyMatch
@@ -12,6 +12,8 @@ package struct HaltState: Sendable {
     package let reason: String?
     package let by: String?
     package let at: Timestamp?
+    /// Whether a `HaltPolicy` keeps the halt.
+    package private(set) var isKept: Bool = false
 
     /// The policy that `interlock halt` creates without a name. It matches everything.
     package static let defaultPolicy = "interlock-halt"
@@ -25,6 +27,19 @@ package struct HaltState: Sendable {
         reason = annotations[InterlockKey.haltReason]
         by = annotations[InterlockKey.haltedBy]
         at = Timestamp(parsing: annotations[InterlockKey.haltedAt] ?? "")
+    }
+
+    /// One state for each policy. A `HaltPolicy` appears under the name of the policy that it halts.
+    package static func all(of policies: [GuardPolicy]) -> [HaltState] {
+        var states = policies.filter { HaltPolicy.subject(of: $0) == nil }.map(HaltState.init)
+        for policy in policies where policy.spec.halt {
+            guard let subject = HaltPolicy.subject(of: policy) else { continue }
+            var state = HaltState(policy)
+            (state.policy, state.isKept) = (subject, true)
+            states.removeAll { $0.policy == subject }
+            states.append(state)
+        }
+        return states.sorted { $0.policy < $1.policy }
     }
 
     /// What the policy matches, in words.

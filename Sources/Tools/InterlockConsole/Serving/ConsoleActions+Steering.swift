@@ -32,7 +32,7 @@ extension ConsoleActions {
     func resume(_ form: [String: String]) async throws {
         guard let name = form["policy"], !name.isEmpty, let since = form["since"] else { throw Self.incomplete }
         let situation = try await session.haltSituation(name)
-        guard let halt = situation.policy.map({ HaltState($0) }), halt.isHalted else {
+        guard let halt = situation.halt else {
             throw ClientError(.conflict, "GuardPolicy \(name) is not halted")
         }
         guard halt.at?.description ?? "" == since else {

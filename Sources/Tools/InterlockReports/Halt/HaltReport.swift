@@ -46,14 +46,17 @@ package struct HaltReport {
         }
     }
 
-    package func resuming(_ situation: HaltSituation, _ policy: GuardPolicy) -> [String] {
-        let halt = HaltState(policy)
+    package func resuming(_ situation: HaltSituation, _ halt: HaltState) -> [String] {
         var lines = [
             terminal.styled("Resume GuardPolicy \(printable(halt.policy))", .bold)
                 + ", which matches \(printable(halt.scope))"
         ]
         lines.append("  halted    " + Self.origin(of: halt))
         lines.append("  continues waiting changes, and admitted ones that have not expired" + applying(situation))
+        if situation.isHaltApplied {
+            lines.append(
+                "  " + terminal.styled("its manifest has halt: true, so the next sync starts the halt again", .yellow))
+        }
         guard !situation.others.isEmpty else { return lines }
         let names = printable(situation.others.joined(separator: ", "))
         return lines + ["  " + terminal.styled("still halted by \(names)", .yellow)]

@@ -24,7 +24,7 @@ package enum OverviewDocument {
         list("pools", overview.readable([.pool]), of: [.pool])
         switch overview.policies {
         case .success(let policies):
-            document.add("halts", .array(policies.map(HaltState.init).filter(\.isHalted).map(\.json)))
+            document.add("halts", .array(HaltState.all(of: policies).filter(\.isHalted).map(\.json)))
             document.add("budgets", .array(policies.compactMap(budget)))
         case .failure(let error): unreadable["policies"] = .string(error.message)
         }

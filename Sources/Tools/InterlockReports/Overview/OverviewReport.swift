@@ -42,7 +42,7 @@ package struct OverviewReport {
 
     private var halts: [String] {
         guard case .success(let policies) = overview.policies else { return forbidden("halts", "policies", "reader") }
-        let halted = policies.map(HaltState.init).filter(\.isHalted).map { halt in
+        let halted = HaltState.all(of: policies).filter(\.isHalted).map { halt in
             let mode = halt.enforcement == .enforce ? "halts" : "is not enforced, and would halt"
             return "\(halt.policy) \(mode) \(halt.scope)" + (halt.reason.map { ": \($0)" } ?? "")
         }

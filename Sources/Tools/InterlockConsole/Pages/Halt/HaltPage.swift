@@ -25,7 +25,7 @@ struct HaltPage {
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let (session, policies) = (visit.session, try await visit.all(GuardPolicy.self))
-        let names = Set(policies.map(\.metadata.name))
+        let names = Set(HaltState.all(of: policies).map(\.policy))
         var allowed = names
         if try await !session.mayTry("patch", GuardPolicy.kind, ObjectKey(name: "")) {
             for name in names where try await !session.mayTry("patch", GuardPolicy.kind, ObjectKey(name: name)) {
@@ -47,7 +47,7 @@ struct HaltPage {
     }
 
     var page: ConsolePage {
-        let halts = policies.map { HaltState($0) }.filter(\.isHalted).sorted { $0.policy < $1.policy }
+        let halts = HaltState.all(of: policies).filter(\.isHalted)
         let effective = halts.filter { $0.enforcement == .enforce }
         let isAll = policies.contains { $0.spec.halt && $0.spec.haltsEverything }
         return ConsolePage(
@@ -94,8 +94,9 @@ struct HaltPage {
     private var start: HTML {
         let own = policies.first { $0.metadata.name == HaltState.defaultPolicy }
         let everything = allowed.contains(HaltState.defaultPolicy) && own?.spec.haltsEverything != false
+        let running = Set(HaltState.all(of: policies).filter { !$0.isHalted }.map(\.policy))
         let others = policies.filter {
-            !$0.spec.halt && $0.spec.enforcement == .enforce && allowed.contains($0.metadata.name)
+            running.contains($0.metadata.name) && $0.spec.enforcement == .enforce && allowed.contains($0.metadata.name)
                 && !(everything && $0.metadata.name == HaltState.defaultPolicy)
         }.sorted { $0.metadata.name < $1.metadata.name }
         var choices = everything ? [(value: "", title: "All changes", detail: "Every namespace and every agent.")] : []
@@ -128,7 +129,8 @@ struct HaltPage {
             ])
         let refusal = ConsoleParts.notice(
             .plain,
-            "You may not halt: that takes the right to patch GuardPolicies, and to create one for the first halt.")
+            "You may not halt: that takes the ClusterRole interlock-halter, or the right to patch and create GuardPolicies."
+        )
         let count = stopped(by: nil).map { "If you halt all changes, \($0) stop \(scope)." }
         let effects = [
             "Agents could ask for nothing, no change would be admitted, and no further step would start.",

@@ -12,9 +12,11 @@ struct HaltCommand: AsyncParsableCommand {
         abstract: "Stop all changes, or those that one policy matches.",
         discussion: """
             Sets spec.halt of a GuardPolicy. Without a name, this is interlock-halt, which matches every change; the command \
-            creates it if necessary.
+            creates it if necessary. A GitOps sync cannot end the halt: for a named policy, a second policy interlock-halt-NAME \
+            keeps it until interlock resume.
 
-            During a halt, the API server rejects requests of agents, even if the controller is down. The controller admits no \
+            During a halt, the API server rejects the tasks of agents, even if the controller is down. Their direct writes are \
+            rejected only in an installation with --guard-writes. The controller admits no \
             change and starts no step. Nothing is undone, and what was admitted stays in effect: Karpenter still makes \
             nodes up to the admitted number, and leases still end.
 
@@ -25,7 +27,7 @@ struct HaltCommand: AsyncParsableCommand {
               interlock halt --status
               interlock resume
 
-            You need the right to patch guardpolicies, and to create them for the first halt. The command asks for confirmation \
+            You need the ClusterRole interlock-halter, or the right to patch and create guardpolicies. The command asks for confirmation \
             only on a terminal.
             """)
 
@@ -75,6 +77,11 @@ struct HaltCommand: AsyncParsableCommand {
         }
         let halt = try await session.setHalt(
             true, situation, name: policy, reason: reason ?? missingReason(confirmation))
+        if situation.needsKeeper, !halt.isKept {
+            Terminal.writeError(
+                "interlock: warning: a sync can end this halt, because the GuardPolicy that keeps it could not be created"
+            )
+        }
         switch output.output {
         case .json, .yaml: output.write(halt.json)
         case .text:

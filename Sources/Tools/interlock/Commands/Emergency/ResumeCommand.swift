@@ -9,7 +9,7 @@ struct ResumeCommand: AsyncParsableCommand {
         commandName: "resume",
         abstract: "End a halt.",
         discussion: """
-            Sets spec.halt of a GuardPolicy to false. Without a name, this is interlock-halt. Waiting and admitted changes \
+            Ends the halt of a GuardPolicy. Without a name, this is interlock-halt. Waiting and admitted changes \
             continue. An approval that expired during the halt must be given again.
 
               interlock resume
@@ -37,7 +37,7 @@ struct ResumeCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             let situation = try await session.haltSituation(policy)
             let messages = output.messages
-            guard let found = situation.policy, found.spec.halt else {
+            guard let found = situation.halt else {
                 let name = printable(policy ?? HaltState.defaultPolicy)
                 let others = situation.others.map { Invocation.command("resume \(printable($0))") }
                 let advice = others.isEmpty ? "no policy is" : "use \(others.joined(separator: ", "))"
@@ -46,7 +46,7 @@ struct ResumeCommand: AsyncParsableCommand {
             if output.output == .text || !yes {
                 HaltReport(terminal: messages).resuming(situation, found).forEach { messages.line($0) }
             }
-            guard yes || confirmation.agrees(to: "Resume \(printable(found.metadata.name))?") else {
+            guard yes || confirmation.agrees(to: "Resume \(printable(found.policy))?") else {
                 throw CommandExit.error("nothing was written")
             }
             let halt = try await session.setHalt(false, situation, name: policy, reason: nil)

@@ -37,7 +37,7 @@ struct ListCommand: AsyncParsableCommand {
             guard kind == .policy else {
                 return try await listObjects(allNamespaces ? session.inNamespace("") : session)
             }
-            let policies = try await session.haltStates()
+            let policies = try await session.guardPolicies().map(HaltState.init)
             show(policies.map { PackedJSON($0.json) }, ObjectTable.lines(policies), empty: "There are no policies.")
         }
     }
