@@ -265,6 +265,15 @@ struct ClusterAPIProviderTests {
             testDescription: "too many", target: target(status: seen),
             machines: ["a", "b", "c", "d"].map { machine($0) }, reason: "Draining", ready: 4, there: 4),
         Case(
+            testDescription: "a surge whose new machine has not joined",
+            target: target(
+                spec: #", "replicas": 3"#,
+                status: #"{"observedGeneration": 1, "conditions": [{"type": "RollingOut", "status": "True"}]}"#),
+            machines: ["a", "b", "c"].map { machine($0) } + [
+                #"{"metadata": {"name": "d"}, "spec": {}, "status": {"conditions": [{"type": "InfrastructureReady", "status": "True"}]}}"#
+            ],
+            reason: "Replacing", ready: 3, there: 4, says: "1 machine has not joined"),
+        Case(
             testDescription: "an autoscaler that needs no more than the floor",
             target: target(annotations: bounds, status: seen),
             machines: [machine("a")], reason: "Ready", ready: 1, there: 1, says: "1 of at most 3"),

@@ -51,6 +51,18 @@ extension ClusterAPIProvider {
             return ProviderProgress(ConditionReason.provisioning, "\(name) does not exist")
         }
         let isAutoscaled = Self.isAutoscaled(target, pool)
+        // During a rolling update, Cluster API creates the new machines before it drains the old ones.
+        let isReplacing = target.condition("RollingOut")?.status == .yes
+        if inventory.staying > wanted, isReplacing, ProviderConditions.count(target[path: "spec", "replicas"]) <= wanted
+        {
+            let waiting = inventory.staying - inventory.joined
+            let late =
+                waiting > 0 ? "; \(NumberText.count(waiting, "machine has", plural: "machines have")) not joined" : ""
+            return ProviderProgress(
+                ConditionReason.replacing,
+                "Cluster API replaces the \(wanted) machines of \(name), and runs \(inventory.staying) meanwhile\(late)"
+            )
+        }
         if inventory.staying > wanted {
             return ProviderProgress(
                 ConditionReason.draining, "\(name) has \(inventory.staying) machines, and \(wanted) are admitted")

@@ -81,7 +81,17 @@ struct ProviderApplier: Sendable {
     /// Whether others have come to share fields that Interlock changes, such as by an edit that they undid.
     private func takesBack(_ fields: ProviderFields) -> Bool {
         let contested = fields.differences.filter { !$0.owners.isEmpty }
-        return contested.contains(where: \.isOurs) && contested.flatMap(\.owners).allSatisfy(mayTakeField)
+        return contested.contains(where: \.isOurs)
+            && contested.allSatisfy { lowersSharedSize($0) || $0.owners.allSatisfy(mayTakeField) }
+    }
+
+    /// A manifest that still has the earlier size must not keep machines that are no longer admitted.
+    private func lowersSharedSize(_ difference: ProviderFields.Difference) -> Bool {
+        func number(_ value: JSONValue?) -> Int64? { value?.integerValue ?? value?.stringValue.flatMap { Int64($0) } }
+        guard difference.isOurs, wanted.sizeFields.contains(difference.path), let new = number(difference.wanted),
+            let old = number(difference.found)
+        else { return false }
+        return new < old
     }
 
     private func writeContent(_ status: inout GPUNodePoolStatus) async throws -> Result {
@@ -159,9 +169,11 @@ struct ProviderApplier: Sendable {
             if paths.allSatisfy(wanted.isShared) { return .applied(found) }
             let fields = conflict.owners.map { "\($0.field) of \(title) belongs to \"\($0.manager)\"" }
             let advice =
-                conflict.owners.allSatisfy(\.isManual)
-                ? "undo that edit, or set shadowChanges: PutBack in a GuardPolicy"
-                : "remove the field from the manifest of that manager, or delete the pool. Interlock does not take it over"
+                conflict.owners.contains { $0.manager == "capi-topology" }
+                ? "remove replicas from its entry in spec.topology.workers of the Cluster"
+                : conflict.owners.allSatisfy(\.isManual)
+                    ? "undo that edit, or set shadowChanges: PutBack in a GuardPolicy"
+                    : "remove the field from the manifest of that manager, or delete the pool. Interlock does not take it over"
             return .conflict(fields.joined(separator: ", ") + "; " + advice)
         } catch let answer as Status where answer.hasCode(.badRequest, .forbidden, .invalid) {
             return .rejected(

@@ -38,6 +38,36 @@ struct HandoverTests {
         }
     }
 
+    @Test(
+        "while a manifest on the server still has replicas, a smaller size is written, and a larger one is a conflict",
+        arguments: [2, 4])
+    func sharedWithManifest(size: Int) async throws {
+        try await CapacityScenario.run(.clusterAPI) { scenario in
+            try await SimulatedClusterAPI(scenario.cluster).serving {
+                try await scenario.applyDeployment()
+                let key = scenario.deployment.key
+                let manifest: JSONValue = [
+                    "apiVersion": .string(ResourceKind.machineDeployment.apiVersion), "kind": "MachineDeployment",
+                    "metadata": ["name": .string(key.name), "namespace": .string(key.namespace)],
+                    "spec": ["replicas": 3],
+                ]
+                _ = try await scenario.cluster.access.apply(
+                    scenario.deployment, manifest, as: "kustomize-controller", mode: ApplyMode(isForced: true))
+                try await scenario.cluster.apply(scenario.clusterAPIPool(3))
+                try await scenario.expectReady(3)
+                try await scenario.cluster.edit(GPUNodePool.self, scenario.pool, ["spec": ["replicas": size.json]])
+                if size < 3 {
+                    try await scenario.expectReady(size)
+                } else {
+                    try await scenario.cluster.expectReason("Conflict", of: GPUNodePool.self, scenario.pool)
+                }
+                #expect(
+                    try await scenario.cluster.access.get(scenario.deployment)?[path: "spec", "replicas"]
+                        == min(size, 3).json)
+            }
+        }
+    }
+
     @Test("bounds of the autoscaler that somebody removes come back, unless the autoscaler is turned off")
     func removedBounds() async throws {
         try await CapacityScenario.run(.clusterAPI) { scenario in
