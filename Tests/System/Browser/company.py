@@ -34,6 +34,7 @@ PAGES = {
     "pool": "/gpunodepool/research/a100-training",
     "money": "/money",
     "agents": "/agents",
+    "writes": "/writes",
     "agent": "/agentconfig/support-prod/support-assistant",
     "policies": "/policies",
     "schedules": "/schedules",

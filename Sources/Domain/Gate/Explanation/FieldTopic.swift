@@ -22,6 +22,7 @@ package enum FieldTopic {
         let names = (harmful + differences.map(\.path)).map { name(of: $0, in: kind) }.withoutRepetition
             .filter { fields[$0] != nil }
         return list(names) { topic in
+            if topic == "resources", let text = amounts(fields[topic] ?? [], of: kind) { return text }
             guard kind != .configMap, withValues.contains(topic), let only = fields[topic], only.count == 1,
                 kind.isOwn || kind == .cloudResource || OpenFields.contain(pointer: only[0].path, of: kind),
                 let from = word(only[0].from), let to = word(only[0].to)
@@ -29,6 +30,18 @@ package enum FieldTopic {
             if topic == "image", let (old, new) = tags(from, to) { return "image tag (\(old) → \(new))" }
             return "\(topic) (\(only[0].from == nil ? "" : "\(from) → ")\(to))"
         }
+    }
+
+    /// `memory (512Mi → 768Mi)`; nil unless only existing amounts of CPU and memory change.
+    private static func amounts(_ fields: [FieldDifference], of kind: TargetKind) -> String? {
+        let texts = fields.compactMap { field -> String? in
+            guard let name = FieldPath(field.path).steps.last, ["cpu", "memory"].contains(name), field.from != nil,
+                OpenFields.contain(pointer: field.path, of: kind), let from = word(field.from), let to = word(field.to)
+            else { return nil }
+            return "\(name) (\(from) → \(to))"
+        }
+        let distinct = texts.withoutRepetition
+        return texts.count == fields.count && (1...2).contains(distinct.count) ? distinct.joined(separator: ", ") : nil
     }
 
     /// Only the names.

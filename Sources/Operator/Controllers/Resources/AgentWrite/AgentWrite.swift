@@ -48,7 +48,7 @@ struct AgentWrite: Sendable {
         var spec = AgentTaskSpec()
         spec.agent = agent
         spec.objective = "\(write.verb == .connect ? "Connect to" : write.verb.rawValue) \(write.target.title)"
-        spec.justification = "None: a direct write has no justification."
+        spec.justification = "(A direct write has no justification.)"
         spec.writes = [write.requested(named: name)]
         spec.deadline = .hours(24)
         let digest = ContentDigest.sha256([.string(review.user), spec.writes.json]).suffix(8)
