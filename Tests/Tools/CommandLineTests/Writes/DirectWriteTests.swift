@@ -57,14 +57,14 @@ struct DirectWriteTests {
         }
     }
 
-    @Test("of twenty writes that race for one budget, exactly those that fit pass")
-    func race() async throws {
+    @Test("of twenty writes that race for one budget, exactly those that fit pass", arguments: [false, true])
+    func race(throughFollower: Bool) async throws {
         // With chat, twenty pods of 12.29 USD cost 344.12. Seven more fit.
         let policy: JSONValue = [
             "budget": ["currency": "USD", "maxHourly": "431"],
             "approvals": [["name": "rare", "when": "cost.hourlyDelta > 500.0", "from": ["users": ["alice"]]]],
         ]
-        try await GuardedShop.run(policy: policy) { shop, _ in
+        try await GuardedShop.run(policy: policy, throughFollower: throughFollower) { shop, _ in
             let chat = try await shop.admin.client.get(GuardedShop.deployments, namespace: "shop", name: "chat")
             let container: JSONValue = [
                 "name": "server", "image": "model", "resources": ["limits": ["nvidia.com/gpu": 1]],

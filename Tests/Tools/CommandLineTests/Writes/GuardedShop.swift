@@ -22,8 +22,13 @@ struct GuardedShop: Sendable {
     let folder: URL
     let port: Int
 
-    /// - Parameter policy: merged into the spec of the starter policy.
-    static func run(policy: JSONValue = [:], _ body: (GuardedShop, ControllerUnderTest) async throws -> Void)
+    /// - Parameters:
+    ///   - policy: merged into the spec of the starter policy.
+    ///   - throughFollower: whether the API server calls a second controller, which does not lead.
+    static func run(
+        policy: JSONValue = [:], throughFollower: Bool = false,
+        _ body: (GuardedShop, ControllerUnderTest) async throws -> Void
+    )
         async throws
     {
         let server = DevCluster()
@@ -39,10 +44,18 @@ struct GuardedShop: Sendable {
         let result: Result<Void, any Error>
         do {
             try await shop.install(policy: policy)
-            let controller = try await shop.startController("first", port: shop.port)
+            let controller = try await shop.startController(
+                "first", port: throughFollower ? LocalPort.unused() : shop.port)
             try await shop.cluster.expectApprovalsBelieved()
             try await shop.cluster.expectReason("Delivered", of: AgentConfig.self, shop.key("helper"))
+            let follower = throughFollower ? try await shop.startController("second", port: shop.port) : nil
+            // Each try is a request, and nothing else shows when a follower knows its leader.
+            let end = ContinuousClock.now + .seconds(120)
+            while let refusal = try await shop.scale("web", to: 2, dryRun: true) {
+                try #require(ContinuousClock.now < end, "\(refusal.message)")
+            }
             try await body(shop, controller)
+            await follower?.kill()
             result = .success(await controller.kill())
         } catch {
             result = .failure(error)

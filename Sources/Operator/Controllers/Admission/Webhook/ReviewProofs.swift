@@ -8,7 +8,7 @@ import Providers
 /// Pairs each review with the call that proves that the API server sent it. See `WriteWebhook`.
 actor ReviewProofs {
     /// The API server makes both calls at the same time.
-    static let patience: Duration = .seconds(3)
+    static let patience: Duration = .seconds(8)
     private static let secretLifetime: Duration = .seconds(60)
 
     private let client: ReadingClient

@@ -114,7 +114,7 @@ public final class StampWebhook: Service {
 
     private func listen(with certificate: WebhookCertificate) async throws -> Listener {
         // A review has an object twice, and the API server takes up to 3 MiB of each.
-        let limits = HTTPServer.Limits(maximumBodyBytes: 7 << 20, maximumConnections: 256, shutdownTimeout: .seconds(2))
+        let limits = HTTPServer.Limits(maximumBodyBytes: 7 << 20, maximumConnections: 512, shutdownTimeout: .seconds(2))
         let server = HTTPServer(
             configuration: .init(host: address.host, port: address.port, tls: certificate.tls, limits: limits)
         ) { [writes] request in

@@ -88,7 +88,8 @@ struct ControllerCommand: AsyncParsableCommand {
         let recorder = EventRecorder(
             sink: APIEventSink(client), controller: "interlock.dev/controller", instance: Self.hostName,
             logger: logger, metrics: telemetry.registry)
-        let peers = HTTPClient()
+        // A forwarded review keeps its connection until its proof has arrived, so the proof must not wait for one.
+        let peers = HTTPClient(configuration: .init(maximumConnectionsPerHost: 256, maximumRequestsPerHost: 256))
         let stamps = try webhook.settings(isInPod: connection.isInPod).map { folder, host, port in
             controller.webhook(
                 folder: folder, host: host, port: port, namespace: namespace(of: configuration), events: recorder,
