@@ -80,7 +80,7 @@ struct RoutineTests {
     func resources() throws {
         let world = try World("routine: [{operation: SetResources}]")
         let more = Self.change(of: ["resources": ["limits": ["memory": "2Gi"]]])
-        let fields = try #require(world.assess(more).plan.changes.first?.fields)
+        let fields = try #require(world.assess(more).plan.changes.first?.differences)
         #expect(FieldTopic.list(fields, of: more.target.kind, first: []) == "memory (1Gi → 2Gi)")
         for limits: JSONValue in [
             ["memory": "3Gi"], ["memory": "100Mi"], ["memory": .null], ["cpu": "1"], ["nvidia.com/gpu": 1],
