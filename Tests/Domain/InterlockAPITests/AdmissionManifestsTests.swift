@@ -37,7 +37,7 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 20)
+        #expect(policies.count == 21)
         for policy in policies {
             #expect(policy[path: "spec", "failurePolicy"] == "Fail")
             let name = policy[path: "metadata", "name"]
@@ -75,7 +75,7 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 36)
+        #expect(without.count == 38)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 

@@ -94,11 +94,11 @@ struct SentenceTests {
             ("{replicas: 4}", "Scale Deployment web from 2 to 4 replicas"),
             (
                 "{template: {spec: {containers: [{name: main, image: 'web:2'}]}}}",
-                "Change Deployment web: image tag (1 → 2)"
+                "Set the image of Deployment web: image tag (1 → 2)"
             ),
             (
                 "{template: {spec: {containers: [{name: main, image: 'web:5000/other'}]}}}",
-                "Change Deployment web: image (web:1 → web:5000/other)"
+                "Set the image of Deployment web: image (web:1 → web:5000/other)"
             ),
             (
                 "{replicas: 3, template: {spec: {hostPID: true}}}",

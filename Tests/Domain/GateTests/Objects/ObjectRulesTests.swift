@@ -145,7 +145,7 @@ struct ObjectRulesTests {
     @Test("a policy for all kinds opens none")
     func closed() {
         let denials = Self.denials(Self.job(Self.pods()), kinds: [])
-        #expect(denials.first?.hasPrefix("no policy allows tasks to change Job eval") == true)
+        #expect(denials.first?.hasPrefix("no policy allows agents to change Job eval") == true)
     }
 
     private static func change(

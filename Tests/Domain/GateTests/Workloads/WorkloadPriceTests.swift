@@ -90,7 +90,7 @@ struct WorkloadPriceTests {
         }
         world.books = []
         #expect(world.assess(World.scale(from: 5, to: 4)).verdict.decision == .allow)
-        #expect(world.assess(World.scale(from: 1, to: 50, limits: ["cpu": 1], pod: [:])).verdict.decision == .allow)
+        #expect(world.assess(World.scale(from: 1, to: 8, limits: ["cpu": 1], pod: [:])).verdict.decision == .allow)
         #expect(world.assess(World.scale(from: 4, to: 5)).verdict.decision == .deny)
     }
 

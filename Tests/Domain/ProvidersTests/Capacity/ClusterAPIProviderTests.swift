@@ -270,7 +270,7 @@ struct ClusterAPIProviderTests {
                 spec: #", "replicas": 3"#,
                 status: #"{"observedGeneration": 1, "conditions": [{"type": "RollingOut", "status": "True"}]}"#),
             machines: ["a", "b", "c"].map { machine($0) } + [
-                #"{"metadata": {"name": "d"}, "spec": {}, "status": {"conditions": [{"type": "InfrastructureReady", "status": "True"}]}}"#
+                #"{"metadata": {"name": "d"}, "spec": {"providerID": "aws:///d"}}"#
             ],
             reason: "Replacing", ready: 3, there: 4, says: "1 machine has not joined"),
         Case(

@@ -105,11 +105,13 @@ struct DocumentsTests {
     @Test("the program contains every manifest and story file unchanged")
     func carried() throws {
         var files: [String: String] = [:]
-        for folder in ["manifests", "examples/story", "examples/lease", "examples/company"] {
+        for folder in ["manifests", "examples/story", "examples/lease", "examples/company", "examples/agents"] {
             let all = FileManager.default.enumerator(atPath: repositoryRoot.appending(path: folder).path)
             while let path = all?.nextObject() as? String {
                 // The definitions come from the types, and kustomize's lists are for kubectl alone.
-                guard path.hasSuffix(".yaml"), !path.hasPrefix("crds"), !path.hasSuffix("kustomization.yaml") else {
+                guard path.hasSuffix(".yaml") || path == "AGENTS.md", !path.hasPrefix("crds"),
+                    !path.hasSuffix("kustomization.yaml")
+                else {
                     continue
                 }
                 let file = "\(folder)/\(path)"

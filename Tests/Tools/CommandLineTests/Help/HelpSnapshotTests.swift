@@ -90,11 +90,13 @@ struct HelpSnapshotTests {
             OVERVIEW: Stop all changes, or those that one policy matches.
 
             Sets spec.halt of a GuardPolicy. Without a name, this is interlock-halt, which matches every
-            change; the command creates it if necessary.
+            change; the command creates it if necessary. A GitOps sync cannot end the halt: for a named policy,
+            a second policy interlock-halt-NAME keeps it until interlock resume.
 
-            During a halt, the API server rejects requests of agents, even if the controller is down. The
-            controller admits no change and starts no step. Nothing is undone, and what was admitted stays in
-            effect: Karpenter still makes nodes up to the admitted number, and leases still end.
+            During a halt, the API server rejects the tasks of agents, even if the controller is down. Their
+            direct writes are rejected only in an installation with --guard-writes. The controller admits no
+            change and starts no step. Nothing is undone, and what was admitted stays in effect: Karpenter
+            still makes nodes up to the admitted number, and leases still end.
 
             A halt pauses the drains of busy nodes, and those nodes keep costing money.
 
@@ -103,8 +105,8 @@ struct HelpSnapshotTests {
               interlock halt --status
               interlock resume
 
-            You need the right to patch guardpolicies, and to create them for the first halt. The command asks
-            for confirmation only on a terminal.
+            You need the ClusterRole interlock-halter, or the right to patch and create guardpolicies. The
+            command asks for confirmation only on a terminal.
 
             USAGE: interlock halt [<policy>] [--message <reason>] [--status] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]
 
@@ -129,8 +131,8 @@ struct HelpSnapshotTests {
             #"""
             OVERVIEW: End a halt.
 
-            Sets spec.halt of a GuardPolicy to false. Without a name, this is interlock-halt. Waiting and
-            admitted changes continue. An approval that expired during the halt must be given again.
+            Ends the halt of a GuardPolicy. Without a name, this is interlock-halt. Waiting and admitted
+            changes continue. An approval that expired during the halt must be given again.
 
               interlock resume
               interlock resume gpu-guard

@@ -59,10 +59,10 @@ struct DirectWriteTests {
 
     @Test("of twenty writes that race for one budget, exactly those that fit pass", arguments: [false, true])
     func race(throughFollower: Bool) async throws {
-        // With chat, twenty pods of 12.29 USD cost 344.12. Seven more fit.
+        // Each pod is priced as a machine of 98.32 USD, so the 21 pods cost 2,064.72. Seven more fit.
         let policy: JSONValue = [
-            "budget": ["currency": "USD", "maxHourly": "431"],
-            "approvals": [["name": "rare", "when": "cost.hourlyDelta > 500.0", "from": ["users": ["alice"]]]],
+            "budget": ["currency": "USD", "maxHourly": "2760"],
+            "approvals": [["name": "rare", "when": "cost.hourlyDelta > 5000.0", "from": ["users": ["alice"]]]],
         ]
         try await GuardedShop.run(policy: policy, throughFollower: throughFollower) { shop, _ in
             let chat = try await shop.admin.client.get(GuardedShop.deployments, namespace: "shop", name: "chat")

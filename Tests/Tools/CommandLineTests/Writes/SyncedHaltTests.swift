@@ -40,6 +40,21 @@ struct SyncedHaltTests {
             #expect(try await shop.cluster.read(GuardPolicy.self, ObjectKey(name: name))?.spec.halt == true)
             try await Self.sync(name, halt: false, shop)
             #expect(try await Self.agentIsHalted(shop))
+            let deletion =
+                [
+                    "name": "web", "verb": "Delete",
+                    "target": ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"],
+                ] as JSONValue
+            let refusal = await #expect(throws: APIError.self) {
+                try await shop.agent.client.create(
+                    AgentTask.kind, namespace: "shop",
+                    object: [
+                        "apiVersion": .string(AgentTask.kind.apiVersion), "kind": "AgentTask",
+                        "metadata": ["name": "delete"],
+                        "spec": ["agent": "helper", "objective": "o", "justification": "j", "writes": [deletion]],
+                    ])
+            }
+            #expect(refusal?.status?.message.contains("has halted agents") == true)
             let halted = try await shop.admin.haltStates().filter(\.isHalted)
             #expect(halted.map(\.policy) == [name] && halted.first?.reason == "INC-1")
             #expect(try await shop.interlock("resume", name, "--yes", as: "admin").code == 0)
@@ -87,7 +102,7 @@ struct SyncedHaltTests {
             }
             var connection = shop.admin.client.configuration
             connection.impersonation = Impersonation(user: "bob", groups: [])
-            try await ClusterSession.connected(by: connection) { bob in
+            await ClusterSession.connected(by: connection) { bob in
                 let changes: [(String, JSONValue)] = [
                     ("shop-helper", ["halt": true]), ("interlock-halt", ["match": ["kinds": ["Service"]]]),
                     ("interlock-halt", ["enforcement": "Audit"]),

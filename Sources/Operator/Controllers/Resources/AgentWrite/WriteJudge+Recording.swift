@@ -38,19 +38,3 @@ extension WriteJudge {
         journal.forget(acts.object.uid)
     }
 }
-
-extension InterlockMetrics {
-    static let writeHelp = [
-        // counter: outcome
-        "interlock_agent_writes_total": "Direct writes of agents under enforced policies, by verdict.",
-        // counter: outcome
-        "interlock_agent_writes_audited_total":
-            "Direct writes of agents that passed in an audit, by the verdict that they would have had.",
-    ]
-
-    fileprivate func count(_ outcome: WriteOutcome, isAudited: Bool) {
-        increment(
-            isAudited ? "interlock_agent_writes_audited_total" : "interlock_agent_writes_total", label: "outcome",
-            value: outcome.rawValue)
-    }
-}

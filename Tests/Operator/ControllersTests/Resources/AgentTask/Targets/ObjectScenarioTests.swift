@@ -45,7 +45,7 @@ struct ObjectScenarioTests {
             let task = try await objects.cluster.expectPhase(.denied, of: key)
             #expect(
                 task.status.message == """
-                    no policy allows tasks to change ConfigMap settings; an admin can name ConfigMap in spec.match.kinds of a \
+                    no policy allows agents to change ConfigMap settings; an admin can name ConfigMap in spec.match.kinds of a \
                     GuardPolicy
                     """)
             #expect(task.status.plan == nil)
