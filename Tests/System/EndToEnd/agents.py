@@ -5,6 +5,7 @@ import json
 import os
 import re
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -21,6 +22,7 @@ GROUP = "system:serviceaccounts:ai-agents"
 USER = f"system:serviceaccount:ai-agents:{NAME}"
 POLICY = f"{SHOP}-{NAME}"
 HELD, DENIED = "Interlock holds this write for approval", "Interlock denied this write"
+WORKERS = [f"worker-{number}" for number in range(20)]
 UNJUDGED = "nothing judges these writes"
 # A label by which the test chooses the replica that the API server calls.
 ANSWERS = "example.com/answers"
@@ -203,17 +205,16 @@ def helm_upgrade(cluster: Cluster) -> None:
 
 def race(cluster: Cluster) -> None:
     """40 pods cost 40.24 USD an hour, and each write adds 1.006 USD, so 7 of 20 fit into 48 USD."""
-    names = [f"worker-{number}" for number in range(20)]
     cluster.admin.run("kubectl", "create", "namespace", RACE)
-    cluster.admin.apply(*map(_worker, names))
+    cluster.admin.apply(*map(_worker, WORKERS))
     _onboard(cluster, RACE, "--enforce")
     # This rule replaces the baseline, under which the fourth new GPU pod would wait for a person.
     approval = {"name": "none", "when": "false"}
     budget = _spec(budget={"currency": "USD", "maxHourly": "48"}, approvals=[approval])
     cluster.admin.run("kubectl", "patch", "guardpolicy", f"{RACE}-{NAME}", "--type=merge", "-p", budget)
-    too_many = [*_scale(names[0], 10), "-n", RACE, "--dry-run=server"]
+    too_many = [*_scale(WORKERS[0], 10), "-n", RACE, "--dry-run=server"]
     eventually(lambda: expect_text(_refused(cluster, *too_many), "would deny", "budget"))
-    results = dict(zip(names, _scale_together(cluster, names), strict=True))
+    results = dict(zip(WORKERS, _scale_together(cluster, 3), strict=True))
     passed = sorted(name for name, result in results.items() if result.returncode == 0)
     errors = [result.stderr for result in results.values() if result.returncode != 0]
     for error in errors:
@@ -258,6 +259,9 @@ def both_replicas(cluster: Cluster) -> None:
             _passes(cluster, *_scale("web", replicas))
             _withdraw(cluster, _held(cluster, *_scale("web", 30 + replicas)))
             expect_text(_refused(cluster, *_scale("chat", 45)), DENIED, "maxGPUs")
+            # The budget is used up. Reviews that wait for their proofs must not block them.
+            for result in _scale_together(cluster, 4):
+                expect_text(result.stderr, DENIED, "budget")
             expect("the leader", eventually(lambda: _leader_and_follower(cluster))[0], leader)
             if pod == follower:
                 cluster.admin.run("kubectl", "delete", "pod", follower, "-n", SYSTEM)
@@ -357,30 +361,31 @@ def _worker(name: str) -> dict[str, Any]:
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": RACE}, "spec": spec}
 
 
-def _scale_together(cluster: Cluster, names: list[str]) -> list[subprocess.CompletedProcess[str]]:
+def _scale_together(cluster: Cluster, replicas: int) -> list[subprocess.CompletedProcess[str]]:
     """Each kubectl reads its request from a pipe, so that all have started before the first one sends."""
+    requests = Path(tempfile.mkdtemp(dir=cluster.work))
 
     def send(name: str) -> subprocess.CompletedProcess[str]:
         path = f"/apis/apps/v1/namespaces/{RACE}/deployments/{name}/scale"
-        return _agent(cluster).attempt("kubectl", "replace", "--raw", path, "-f", cluster.work / name)
+        return _agent(cluster).attempt("kubectl", "replace", "--raw", path, "-f", requests / name)
 
     def opened(name: str) -> int:
         try:
-            return os.open(cluster.work / name, os.O_WRONLY | os.O_NONBLOCK)
+            return os.open(requests / name, os.O_WRONLY | os.O_NONBLOCK)
         except OSError as error:
             raise Failure(f"kubectl does not read the request for {name}: {error}") from None
 
-    for name in names:
-        os.mkfifo(cluster.work / name)
-    with ThreadPoolExecutor(len(names)) as pool:
-        results = pool.map(send, names)
-        pipes = [eventually(lambda name=name: opened(name)) for name in names]
-        for name, pipe in zip(names, pipes, strict=True):
+    for name in WORKERS:
+        os.mkfifo(requests / name)
+    with ThreadPoolExecutor(len(WORKERS)) as pool:
+        results = pool.map(send, WORKERS)
+        pipes = [eventually(lambda name=name: opened(name)) for name in WORKERS]
+        for name, pipe in zip(WORKERS, pipes, strict=True):
             scale = {
                 "apiVersion": "autoscaling/v1",
                 "kind": "Scale",
                 "metadata": {"name": name},
-                "spec": {"replicas": 3},
+                "spec": {"replicas": replicas},
             }
             os.write(pipe, json.dumps(scale).encode())
             os.close(pipe)
