@@ -62,7 +62,8 @@ struct DirectWriteTests {
         // Each pod is priced as a machine of 98.32 USD, so the 21 pods cost 2,064.72. Seven more fit.
         let policy: JSONValue = [
             "budget": ["currency": "USD", "maxHourly": "2760"],
-            "approvals": [["name": "rare", "when": "cost.hourlyDelta > 5000.0", "from": ["users": ["alice"]]]],
+            // The baseline would ask a person before the budget is reached.
+            "approvals": [["name": "nobody", "when": "false"]],
         ]
         try await GuardedShop.run(policy: policy, throughFollower: throughFollower) { shop, _ in
             let chat = try await shop.admin.client.get(GuardedShop.deployments, namespace: "shop", name: "chat")
