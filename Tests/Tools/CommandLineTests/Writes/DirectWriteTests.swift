@@ -148,6 +148,22 @@ struct DirectWriteTests {
         }
     }
 
+    @Test("a label that Helm sets is not judged, unless a policy selects objects by it")
+    func recordedLabel() async throws {
+        try await GuardedShop.run { shop, _ in
+            let key = "app.kubernetes.io/managed-by"
+            #expect(try await shop.refusal(of: ["metadata": ["labels": .object([key: "Helm"])]], to: "web") == nil)
+            let policy = GuardPolicy.make("releases") {
+                $0.match.objectSelector = LabelSelector(matchLabels: [key: "Helm"])
+            }
+            try await shop.cluster.apply(policy)
+            try await shop.cluster.expect(GuardPolicy.self, policy.key, to: "be read") {
+                $0.status.observedGeneration == 1
+            }
+            #expect(try await shop.refusal(of: ["metadata": ["labels": .object([key: .null])]], to: "web")?.code == 403)
+        }
+    }
+
     @Test("a review that does not come from the API server creates no request in another user's name")
     func forged() async throws {
         try await GuardedShop.run { shop, _ in

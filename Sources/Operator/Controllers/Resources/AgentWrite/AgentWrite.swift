@@ -87,6 +87,15 @@ struct AgentWrite: Sendable {
         ])
     }
 
+    /// One of these labels that an update changes although its plan leaves it out, as it does for those that Helm sets.
+    func unplannedChange(amongLabels keys: Set<String>) -> String? {
+        guard write.verb == .update else { return nil }
+        return keys.sorted().first { key in
+            review.oldObject?[path: "metadata", "labels", key] != review.object?[path: "metadata", "labels", key]
+                && request.changes[0].unprovenLabels.keys[key] == nil
+        }
+    }
+
     /// Whether a task is by the same user.
     func isRequester(of task: AgentTask) -> Bool {
         task.metadata.annotations[InterlockKey.requestedBy]?.utf8.elementsEqual(review.user.utf8) == true

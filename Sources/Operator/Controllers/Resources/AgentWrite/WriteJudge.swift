@@ -27,6 +27,10 @@ struct WriteJudge: Sendable {
         var verdict: WriteVerdict
         if let stop = stop(of: write, by: policies) {
             verdict = stop
+        } else if let label = write.unplannedChange(amongLabels: policies.selectedLabels) {
+            verdict = WriteVerdict(
+                .denied, because: "a GuardPolicy selects objects by the label \(label), so only a person can change it")
+            verdict.isAudited = policies.audits(write.request.changes[0], of: write.request)
         } else if write.write.isEmpty || write.retryKey.map({ passed.contains($0, at: context.now()) }) == true {
             return WriteAnswer()
         } else {
