@@ -134,7 +134,7 @@ struct RoutineReview: Sendable {
         case .setImage:
             let (old, new) = (repository(of: field.from), repository(of: field.to))
             return old.utf8.elementsEqual(new.utf8) || rule.bounds.repositories.matchesName(new)
-                ? nil : "takes an image from another repository than those \(allowed)"
+                ? nil : "takes an image from a repository other than those \(allowed)"
         case .setResources:
             let (name, factor) = (FieldPath(field.path).steps.last ?? "", rule.bounds.maxFactor?.approximate ?? 2)
             guard let old = amount(field.from), let new = amount(field.to) else {

@@ -21,7 +21,7 @@ extension DemoStory {
         report.command("kubectl -n shop rollout restart deployment/web", as: DemoUser.agent.rawValue)
         let annotations: JSONValue = ["kubectl.kubernetes.io/restartedAt": Timestamp.systemNow().withoutFraction.json]
         let restart = await refusal(of: ["template": ["metadata": ["annotations": annotations]]], to: "web")
-        report.check("the restart is routine, and passes at once", restart == nil, found: restart ?? "")
+        report.check("the restart is routine, and passes immediately", restart == nil, found: restart ?? "")
 
         let held = await scaleChat()
         report.check(

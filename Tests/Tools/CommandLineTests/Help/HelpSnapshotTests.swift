@@ -105,7 +105,7 @@ struct HelpSnapshotTests {
               interlock halt --status
               interlock resume
 
-            You need the ClusterRole interlock-halter, or the right to patch and create guardpolicies. The
+            You need the ClusterRole interlock-halter, or permission to patch and create guardpolicies. The
             command asks for confirmation only on a terminal.
 
             USAGE: interlock halt [<policy>] [--message <reason>] [--status] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]

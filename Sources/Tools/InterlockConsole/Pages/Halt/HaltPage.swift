@@ -129,7 +129,7 @@ struct HaltPage {
             ])
         let refusal = ConsoleParts.notice(
             .plain,
-            "You may not halt: that takes the ClusterRole interlock-halter, or the right to patch and create GuardPolicies."
+            "You may not halt: you need the ClusterRole interlock-halter, or permission to patch and create GuardPolicies."
         )
         let count = stopped(by: nil).map { "If you halt all changes, \($0) stop \(scope)." }
         let effects = [

@@ -27,7 +27,7 @@ struct HaltCommand: AsyncParsableCommand {
               interlock halt --status
               interlock resume
 
-            You need the ClusterRole interlock-halter, or the right to patch and create guardpolicies. The command asks for confirmation \
+            You need the ClusterRole interlock-halter, or permission to patch and create guardpolicies. The command asks for confirmation \
             only on a terminal.
             """)
 

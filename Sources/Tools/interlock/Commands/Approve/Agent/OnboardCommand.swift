@@ -40,7 +40,7 @@ struct OnboardCommand: ParsableCommand {
         help: ArgumentHelp("Most GPUs in the workloads of the namespace.", valueName: "count"))
     var maxGPUs: Int?
 
-    @Flag(help: "Enforce the policy at once.")
+    @Flag(help: "Enforce the policy from the start, instead of auditing.")
     var enforce: Bool = false
 
     @Flag(help: "Let the agent use Helm. It can then read the Secrets of the namespace.")
