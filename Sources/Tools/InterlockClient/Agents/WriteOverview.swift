@@ -14,6 +14,11 @@ package struct WriteOverview: Sendable {
 
         package var total: Int { counts.reduce(0) { $0 + $1.count } }
 
+        /// The figures of its row in a table, in the order of `WriteOverview.columns`.
+        package var figures: [String] {
+            [total, count(.allowed), count(.approved), count(.approvalNeeded), count(.denied)].map(\.groupedText)
+        }
+
         package func count(_ outcomes: WriteOutcome..., isAudited: Bool? = nil) -> Int {
             counts.filter { outcomes.contains($0.outcome) && $0.isAudited == isAudited ?? $0.isAudited }.reduce(0) {
                 $0 + $1.count
@@ -26,7 +31,7 @@ package struct WriteOverview: Sendable {
     /// The latest first.
     package let recent: [StoppedWrite]
     /// The policies that have counted audited writes, and are still not enforced.
-    package let auditing: [String]
+    private let auditing: [String]
     /// Whether some writes are missing, because their namespace was not kept.
     package let isIncomplete: Bool
 
@@ -88,6 +93,13 @@ package struct WriteOverview: Sendable {
             "wouldHaveBeenDenied": all.count(.denied, isAudited: true).json, "incomplete": .bool(isIncomplete),
             "counts": all.counts.json, "recent": recent.json,
         ]
+    }
+
+    package static let columns: [String] = ["Writes", "Allowed", "Approved", "Need approval", "Denied"]
+
+    /// One sentence for each policy that still only audits.
+    package var advice: [String] {
+        auditing.map { "To enforce these verdicts, set spec.enforcement of GuardPolicy \(printable($0)) to Enforce." }
     }
 
     package static let incompleteNote: String = "Older writes are missing, because their namespaces were not kept."

@@ -39,12 +39,12 @@ enum HaltPolicy {
 
     /// Whether a policy was applied from a manifest.
     static func isApplied(_ policy: JSONValue) -> Bool {
-        lastApplied(in: policy) != nil || !appliers(of: policy).isEmpty
+        policy.lastApplied != nil || !appliers(of: policy).isEmpty
     }
 
     /// Whether the manifest of a halted policy has the halt, too.
     static func isHaltApplied(_ policy: JSONValue) -> Bool {
-        lastApplied(in: policy)?[path: "spec", "halt"] == true
+        policy.lastApplied?[path: "spec", "halt"] == true
             || (policy[path: "spec", "halt"] == true
                 && appliers(of: policy).contains { $0[path: "fieldsV1", "f:spec", "f:halt"] != nil })
     }
@@ -55,10 +55,4 @@ enum HaltPolicy {
         }
     }
 
-    private static func lastApplied(in policy: JSONValue) -> JSONValue? {
-        let text = policy[path: "metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]?
-            .stringValue
-        // An annotation that is no JSON still shows that there is a manifest.
-        return text.map { (try? JSONValue(parsing: $0)) ?? [:] }
-    }
 }

@@ -40,12 +40,9 @@ struct WebhookManifests: Sendable {
             let writes = shipped.first(where: { $0["kind"] == .string(WriteWebhook.kind.kind) })
         else { throw ClientError(.failed, "this program lacks the manifests of the webhook; build it again") }
         self.service = service
-        configuration = stamps.changingWebhooks {
-            $0.merging(patch: ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]])
-        }
-        writesTemplate = writes.changingWebhooks {
-            $0.merging(patch: ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]])
-        }
+        let trust: JSONValue = ["clientConfig": ["caBundle": data["ca.crt"] ?? .null]]
+        configuration = stamps.changingWebhooks { $0.merging(patch: trust) }
+        writesTemplate = writes.changingWebhooks { $0.merging(patch: trust) }
     }
 
     /// The configuration that sends the writes of agents to the controller.

@@ -20,11 +20,7 @@ extension ClusterSession {
             progress("checking \(manifest.objectTitle)")
             let (kind, key) = try await place(of: manifest)
             let live = try await find(kind, namespace: key.namespace, name: key.name)
-            let applied = live?[path: "metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]?
-                .stringValue
-            // An annotation that is no JSON also removes nothing when kubectl applies.
-            let earlier =
-                previous.objects.first(where: manifest.isSameObject) ?? applied.flatMap { try? JSONValue(parsing: $0) }
+            let earlier = previous.objects.first(where: manifest.isSameObject) ?? live?.lastApplied
             var result = try await client.apply(
                 kind, namespace: key.namespace, name: key.name, object: Self.asPreview(manifest), fieldManager: manager,
                 force: true, dryRun: true)

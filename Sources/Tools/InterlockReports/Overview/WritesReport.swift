@@ -15,14 +15,8 @@ package enum WritesReport {
         }
         var lines = [overview.sentence] + (overview.isIncomplete ? [WriteOverview.incompleteNote] : [])
         for (title, groups) in [("USER", overview.byUser), ("OPERATION", overview.byAction)] {
-            var table = Table(title, "WRITES", "ALLOWED", "APPROVED", "NEED APPROVAL", "DENIED")
-            for group in groups {
-                let counts = [
-                    group.total, group.count(.allowed), group.count(.approved), group.count(.approvalNeeded),
-                    group.count(.denied),
-                ]
-                table.add([printable(group.name)] + counts.map(\.groupedText))
-            }
+            var table = Table([title] + WriteOverview.columns.map { $0.uppercased() })
+            for group in groups { table.add([printable(group.name)] + group.figures) }
             lines += [""] + table.lines()
         }
         for write in overview.recent.prefix(maximumRecent) {
@@ -34,9 +28,6 @@ package enum WritesReport {
         if overview.recent.count > maximumRecent {
             lines += ["", "-o json lists \(overview.recent.count - maximumRecent) more."]
         }
-        return lines
-            + overview.auditing.flatMap { policy in
-                ["", "To enforce these verdicts, set spec.enforcement of GuardPolicy \(printable(policy)) to Enforce."]
-            }
+        return lines + overview.advice.flatMap { ["", $0] }
     }
 }

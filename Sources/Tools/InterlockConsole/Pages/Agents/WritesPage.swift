@@ -27,9 +27,7 @@ struct WritesPage {
 
     private var content: [HTML] {
         let all = overview.all
-        let advice = overview.auditing.map {
-            " To enforce these verdicts, set spec.enforcement of GuardPolicy \($0) to Enforce."
-        }
+        let advice = overview.advice.map { " \($0)" }
         let note = overview.isIncomplete ? " " + WriteOverview.incompleteNote : ""
         func tile(_ label: String, _ outcome: WriteOutcome, isAudited: Bool, tone: Tone) -> Tile? {
             let count = all.count(outcome, isAudited: isAudited)
@@ -71,17 +69,8 @@ struct WritesPage {
     private func table(_ title: String, _ groups: [WriteOverview.Group]) -> HTML {
         ConsoleTable(
             caption: "Writes by \(title.lowercased())",
-            columns: [
-                .title(title), .number("Writes"), .number("Allowed"), .number("Approved"), .number("Need approval"),
-                .number("Denied"),
-            ],
-            rows: groups.map { group in
-                let counts = [
-                    group.total, group.count(.allowed), group.count(.approved), group.count(.approvalNeeded),
-                    group.count(.denied),
-                ]
-                return [HTML(group.name)] + counts.map { HTML($0.groupedText) }
-            }
+            columns: [.title(title)] + WriteOverview.columns.map { .number($0) },
+            rows: groups.map { group in ([group.name] + group.figures).map { HTML($0) } }
         ).html
     }
 
