@@ -52,6 +52,8 @@ licences() {
         grep -q "third-party/$name/LICENSE.txt" "$work/deb/usr/share/doc/interlock/copyright"
     done
     grep -q third-party/swift-subprocess/LICENSE "$work/deb/usr/share/doc/interlock/copyright"
+    cmp packaging/PRICES-NOTICE "$work/tarball/share/doc/interlock/third-party/prices/NOTICE"
+    grep -q third-party/prices/NOTICE "$work/deb/usr/share/doc/interlock/copyright"
     # One import of Foundation would link ICU again, whose licence is not among these.
     [ "$(grep -ac icudt "$work/tarball/bin/interlock")" -eq 0 ]
     cmp LICENSE "$work/tarball/share/doc/interlock/LICENSE"
@@ -59,7 +61,7 @@ licences() {
 
 materials() {
     local text
-    for text in "$(sha256sum <"$work/tarball/bin/interlock" | cut -d ' ' -f 1)" /apple/swift-nio@ /swiftlang/swift@ /libcurl4 /libyaml; do
+    for text in "$(sha256sum <"$work/tarball/bin/interlock" | cut -d ' ' -f 1)" /apple/swift-nio@ /swiftlang/swift@ /libcurl4 /libyaml /karpenter-provider-aws; do
         grep -qF "$text" dist/*.cdx.json || { echo "missing: $text"; return 1; }
     done
 }

@@ -16,7 +16,7 @@ usr_of() {
     licences_in "$folder/share/doc/interlock"
 }
 
-# licences_in FOLDER: the licence of Interlock, and those of everything that is linked in statically.
+# licences_in FOLDER: the licence of Interlock, and those of everything that is linked in statically or embedded.
 licences_in() {
     local checkout file toolchain
     cp LICENSE "$1/LICENSE"
@@ -27,6 +27,7 @@ licences_in() {
                 install -D -m 644 "$checkout/$file" "$1/third-party/$(basename "$checkout")/$file"
             done
     done
+    install -D -m 644 packaging/PRICES-NOTICE "$1/third-party/prices/NOTICE"
     toolchain=$(dirname "$(readlink -f "$(command -v swift)")")/../share/swift/LICENSE.txt
     install -D -m 644 "$toolchain" "$1/third-party/swift/LICENSE.txt"
 }
@@ -166,6 +167,8 @@ spec:
     - from: "*/bin/interlock"
       to: .
     - from: "*/share/doc/interlock/LICENSE"
+      to: .
+    - from: "*/share/doc/interlock/third-party"
       to: .
 MANIFEST
 }

@@ -1,6 +1,6 @@
 """Prints the bill of materials as CycloneDX: materials.py VERSION PROGRAM BUILD_FOLDER RUNTIME_FOLDER
 
-It lists what is linked into the program, and the Debian packages of which the image has files.
+It lists what is linked into the program, the sources of its prices, and the Debian packages in the image.
 """
 
 import email
@@ -17,6 +17,9 @@ from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 Component = dict[str, object]
+
+PRICE_NOTICE = Path(__file__).resolve().parent / "PRICES-NOTICE"
+PRICE_TABLES = Path(__file__).resolve().parent.parent / "Sources/Base/CDataFiles/data/prices"
 
 
 def library(name: str, version: str, purl: str, place: str) -> Component:
@@ -51,6 +54,23 @@ def swift_runtime() -> Component:
     if not version:
         raise SystemExit("materials: swift --version names no version; use a toolchain of swift.org")
     return swift_library("https://github.com/swiftlang/swift", version[1])
+
+
+def price_sources(tables: Path) -> list[Component]:
+    """From the tables themselves, so that no source is shipped without a notice."""
+    licences = dict(re.findall(r"^Source: (\S+)\nLicence: (\S+)$", PRICE_NOTICE.read_text("utf-8"), re.MULTILINE))
+    text = "".join(table.read_text() for table in tables.glob("*.txt"))
+    components = []
+    for day, address in set(re.findall(r"^@ (\S+) (\S+)$", text, re.MULTILINE)):
+        if address not in licences:
+            raise SystemExit(f"materials: prices of {address} have no notice; add one to packaging/PRICES-NOTICE")
+        name = address.removeprefix("https://")
+        component = library(name, day, f"pkg:generic/{name}@{day}", "program")
+        component |= {"type": "data", "externalReferences": [{"type": "website", "url": address}]}
+        if licences[address] != "NOASSERTION":
+            component["licenses"] = [{"license": {"id": licences[address]}}]
+        components.append(component)
+    return components
 
 
 def debian_packages(runtime: Path) -> list[Component]:
@@ -94,7 +114,7 @@ def bill(version: str, program: bytes, components: list[Component], seconds: int
 
 def main(version: str, program: Path, build: Path, runtime: Path) -> None:
     try:
-        components = [swift_runtime(), *swift_packages(build), *debian_packages(runtime)]
+        components = [swift_runtime(), *swift_packages(build), *price_sources(PRICE_TABLES), *debian_packages(runtime)]
         document = bill(version, program.read_bytes(), components, int(os.environ["SOURCE_DATE_EPOCH"]))
     except OSError as error:
         raise SystemExit(f"materials: {error}; build the program first, or set CHECKOUTS") from error

@@ -73,6 +73,18 @@ struct ListPricesTests {
         #expect(made.books.map(\.name) == ["list-aws", "list-google"] && made.books.map(\.prices.count) == [1, 1])
     }
 
+    @Test("Google's largest machines have a price", arguments: ["a3-megagpu-8g", "a3-ultragpu-8g", "a4-highgpu-8g"])
+    func largest(type: String) {
+        #expect(list.price(of: type, in: "us-central1") != nil)
+    }
+
+    @Test("a list of prices warns about an old source", arguments: [("2026-06-30", false), ("2026-07-01", true)])
+    func age(today: String, warns: Bool) throws {
+        let books: [PriceBook] = n1.books(for: [node(t4: 1)], name: "list").books.map(\.priceBook)
+        let now: Timestamp = try #require(PriceSource.start(ofDay: today))
+        #expect(PriceList(books, at: now).lines.last?.hasPrefix("warning: ") == warns)
+    }
+
     private var n1: ListPrices {
         var list = ListPrices(currency: "USD")
         let (old, new) = (PriceSource(name: "B", date: "2026-01-01"), PriceSource(name: "A", date: "2026-02-01"))

@@ -64,8 +64,9 @@ package struct PoolPrice {
         if candidates.count > Self.maximumListed {
             lines.append("  … and \(candidates.count - Self.maximumListed) more matching prices")
         }
-        let sources = candidates.filter { $0.outcome == .applies }.compactMap { $0.source?.text(at: now) }
-        return lines + Set(sources).sorted().map { "  source      " + printable($0) }
+        let sources: Set<PriceSource> = Set(candidates.filter { $0.outcome == .applies }.compactMap(\.source))
+        lines += Set(sources.map { $0.text(at: now) }).sorted().map { "  source      " + printable($0) }
+        return lines + sources.compactMap { $0.ageWarning(at: now) }.sorted().map { "  warning     " + printable($0) }
     }
 
     package var json: JSONValue {

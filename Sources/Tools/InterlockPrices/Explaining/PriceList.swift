@@ -31,7 +31,9 @@ package struct PriceList {
         let sources = books.compactMap { book in
             book.spec.source.map { printable("PriceBook \(book.metadata.name) is from \($0.text(at: now)).") }
         }
-        return table.lines() + (sources.isEmpty ? [] : [""] + sources)
+        let old: [String] = books.compactMap { $0.spec.source?.ageWarning(at: now) }
+        let warnings: [String] = old.map { "warning: " + printable($0) }
+        return table.lines() + (sources.isEmpty ? [] : [""] + sources) + warnings
     }
 
     package var json: JSONValue {

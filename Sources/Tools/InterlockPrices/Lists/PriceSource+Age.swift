@@ -24,6 +24,16 @@ extension PriceSource {
         return Int((now - start).components.seconds / 86_400)
     }
 
+    /// Prices that are older get a warning.
+    private static let maximumAgeInDays: Int = 180
+
+    /// A sentence without a full stop; nil if the prices are recent, or have no date. The name can be a user's text.
+    package func ageWarning(at now: Timestamp) -> String? {
+        guard let age = age(at: now), age > Self.maximumAgeInDays else { return nil }
+        return
+            "the prices from \(text(at: now)) may be out of date; import current ones (docs/guides/importing-prices.md)"
+    }
+
     /// `AWS list prices via Karpenter of 2026-07-20 (159 days old)`. The name can be a user's text.
     ///
     /// - Parameter now: nil leaves out the age.

@@ -126,6 +126,7 @@ struct PricesImportCommand: AsyncParsableCommand {
             book.notes += errors.map { "Incomplete: \($0)" }
             print(book.text, terminator: "")
             if cloud != nil { Terminal.writeError(book.summary(at: now)) }
+            if let warning = book.origin?.ageWarning(at: now) { Terminal.writeError("warning: " + printable(warning)) }
         }
         guard !errors.isEmpty else { return }
         let most = 20
