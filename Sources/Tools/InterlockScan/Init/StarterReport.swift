@@ -104,7 +104,8 @@ package struct StarterReport {
         let approvers = starter.approvers.users + starter.approvers.groups.map { "group \($0)" }
         return """
             GuardPolicy \(starter.settings.name), in Audit: at most \(limits.maxGPUs) GPUs and \(limits.maxMonthly) \(currency) a month; \
-            above \(limits.approvalAbove) \(currency) more per hour, approval by \(ScanText.list(approvers)).
+            above \(limits.approvalAbove) \(currency) more per hour, approval by \(ScanText.list(approvers)). \
+            Once enforced, it deletes ended tasks after \(Starter.retentionInDays) days.
             """
     }
 
@@ -112,6 +113,8 @@ package struct StarterReport {
         var all = starter.pools.flatMap { pool in pool.pool.warnings.map { "\(pool.group.title): \($0)" } }
         all += starter.scan.problems.filter { $0.hidesGroups || $0.kind == .separationOfDuties }.map(\.message)
         guard !starter.isEmpty else { return all }
+        let books: [PriceBook] = starter.catalog.existing + starter.books
+        all += books.compactMap { $0.spec.source?.ageWarning(at: starter.scan.time) }
         if !starter.cluster.unread.isEmpty {
             all.append(
                 "you may not read \(starter.cluster.unread.joined(separator: ", ")), so the files may repeat what the cluster has; compare with kubectl diff"

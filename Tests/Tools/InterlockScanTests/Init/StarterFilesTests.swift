@@ -22,6 +22,14 @@ struct StarterFilesTests {
             .flatMap { try YAMLParser.documents(in: $0.text, source: "file").map(\.value) }
     }
 
+    @Test("only the policy in Audit has a retention, so applying the files deletes no task")
+    func retention() throws {
+        let specs: [JSONValue] = try objects(of: Fixture.starter(gpu())).compactMap { $0["spec"] }
+        let retaining: [JSONValue] = specs.filter { $0["retention"] != nil }
+        #expect(retaining.map { $0["enforcement"]?.stringValue } == ["Audit"])
+        #expect(retaining.first?[path: "retention", "endedTasks"] == "720h")
+    }
+
     @Test("a node group and a MachineDeployment get pools in their own namespaces")
     func sized() throws {
         let group = try Fixture.yaml(

@@ -4,6 +4,7 @@ import KubeCore
 
 extension Starter {
     static let approvalRule: String = "costly-or-risky"
+    static let retentionInDays: Int = 30
     /// The condition of one policy has a longest length.
     private static let poolsPerWaiver: Int = 12
 
@@ -33,6 +34,7 @@ extension Starter {
                 "from": approvers.json,
             ]
         ]
+        spec["retention"] = ["endedTasks": .string("\(Self.retentionInDays * 24)h")]
         let month =
             settings.monthlyBudget == nil
             ? "maxMonthly is a guess, twice what ran at the scan and at least half of the limits: put in your own."
@@ -51,6 +53,10 @@ extension Starter {
                 an enforced policy closes autoscaled pools and drains their nodes.
                 """,
                 "approvals": "Nobody can approve their own change.",
+                "retention": """
+                Once enforced, the policy deletes tasks \(Self.retentionInDays) days after they end, so that they do not fill \
+                etcd. Enable the journal to keep their history.
+                """,
             ])
     }
 
