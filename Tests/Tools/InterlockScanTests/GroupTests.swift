@@ -112,7 +112,7 @@ struct ScanGroupTests {
         ---
         kind: Machine
         metadata: {name: gpu-x, namespace: fleet, labels: {cluster.x-k8s.io/deployment-name: gpu}}
-        spec: {providerID: "test://a"}
+        spec: {providerID: "kwok://a"}
         """
 
     @Test("a MachineDeployment's machines count once, whether their nodes are here or in another cluster")

@@ -88,7 +88,7 @@ struct ScanNodeTests {
             ]
             return ["kind": "NodeClaim", "metadata": ["name": "claim", "labels": labels], "status": status]
         }
-        let claims = [claim(["providerID": "test://a"]), claim(["providerID": "test://late"]), claim([:])]
+        let claims = [claim(["providerID": "kwok://a"]), claim(["providerID": "kwok://late"]), claim([:])]
         #expect(try Fixture.scan(Fixture.training + claims).hourly == .exactly("240"))
     }
 

@@ -44,7 +44,7 @@ enum ScanFixture {
         labels["node.kubernetes.io/instance-type"] = type
         return [
             "apiVersion": "v1", "kind": "Node", "metadata": ["name": .string(name), "labels": object(labels)],
-            "spec": ["providerID": .string("test://\(name)")], "status": ["capacity": amounts(capacity)],
+            "spec": ["providerID": .string("kwok://\(name)")], "status": ["capacity": amounts(capacity)],
         ]
     }
 
@@ -81,7 +81,8 @@ enum ScanFixture {
 
     /// - Parameter change: what a server would have answered otherwise.
     static func scan(
-        _ objects: [JSONValue], hasBook: Bool = true, _ change: (inout Survey) -> Void = { _ in }
+        _ objects: [JSONValue], hasBook: Bool = true, at time: Timestamp = now,
+        _ change: (inout Survey) -> Void = { _ in }
     ) throws -> ClusterScan {
         var survey = Survey()
         survey.server = "cluster.example"
@@ -100,7 +101,7 @@ enum ScanFixture {
             }
         }
         change(&survey)
-        return ClusterScan(survey, books: hasBook ? [try book()] : nil, region: nil, at: now)
+        return ClusterScan(survey, books: hasBook ? [try book()] : nil, region: nil, at: time)
     }
 
     static func lines(of scan: ClusterScan, opinions: [PolicyOpinion]? = nil) -> [String] {

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import InterlockPrices
 import Text
 
 /// What the figures of a scan lack, and what helps.
@@ -7,6 +8,9 @@ extension ClusterScan {
     func gaps(in nodes: AcceleratorNodes) -> [ScanProblem] {
         var problems = groups.flatMap { [unknownMachines(in: $0), unknownPrices(in: $0)].compactMap(\.self) }
         if let problem = prices.table.problem { problems.append(ScanProblem(kind: .unknownPrice, message: problem)) }
+        for warning in prices.books.compactMap({ $0.spec.source?.ageWarning(at: time) }) {
+            problems.append(ScanProblem(kind: .oldPrices, message: warning))
+        }
         if !nodes.doubtfulTypes.isEmpty {
             let message = """
                 nodes of \(ScanText.list(nodes.doubtfulTypes.sorted())) are left out, because the family is not known; if \
@@ -53,7 +57,7 @@ extension ClusterScan {
             } else if !isListed {
                 "add one"
             } else {
-                runs ? "give your own prices with --book" : "the cloud may not sell them there"
+                runs || group.isForeign ? "give your own prices with --book" : "the cloud may not sell them there"
             }
         let place = first.region.map { " in \($0)" } ?? ""
         return ScanProblem(

@@ -36,7 +36,7 @@ extension ClusterScan {
         caller = survey.caller
         platform =
             survey.version.flatMap(SeparationWarning.Platform.init(gitVersion:))
-            ?? records.lazy.compactMap(\.platform).first
+            ?? records.lazy.compactMap(\.service).first
         allNodes = survey.nodes?.count
         namespaces = use.map { use in
             NamespaceUse.merged(

@@ -71,10 +71,19 @@ struct DeviceUse {
         for claim in claims[node.record.name] ?? [] {
             let devices = claim.devices.filter { parts(of: $0.driver, on: node.hardware) > 0 }
             guard !devices.isEmpty else { continue }
-            let new = devices.count { seen.insert($0).inserted }
-            asked[claim.namespace, default: Taken()].add(Double(new * Accelerators.partsPerGPU), pods: claim.pods)
+            var new: Double = 0
+            for device in devices where seen.insert(device).inserted { new += parts(of: device, on: node) }
+            asked[claim.namespace, default: Taken()].add(new, pods: claim.pods)
         }
         return asked
+    }
+
+    private mutating func parts(of device: DynamicDevice, on node: AcceleratorNodes.Node) -> Double {
+        guard let profile = node.record.evidence.drivers[device.driver]?.profiles[device.name] else {
+            return Double(Accelerators.partsPerGPU)
+        }
+        // The resource of the profile `1g.10gb+me` ends with `1g.10gb.me`.
+        return parts(of: "nvidia.com/mig-" + profile.split(separator: "+").joined(separator: "."), on: node.hardware)
     }
 
     private mutating func parts(of request: PodRequests.Request, on hardware: NodeHardware?) -> Double {

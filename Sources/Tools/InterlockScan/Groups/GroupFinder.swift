@@ -56,6 +56,7 @@ struct GroupFinder {
         group.namespace = object.key.namespace.isEmpty ? nil : object.key.namespace
         group.pool = pool(of: object, maker: key.maker)
         let hasNodesHere = here != nil
+        if hasNodesHere, own.isEmpty { group.platform = nodes.samples[key]?.evidence.platform }
         var hasAccelerators: Bool
         var isDoubtful = !hasNodesHere
         if let facts = NodeGroupFacts(object) {
@@ -67,7 +68,7 @@ struct GroupFinder {
             }
         } else if key.maker == .nodePool {
             hasAccelerators = group.describe(nodePool: object, in: place, market: market)
-            isDoubtful = !group.allowed.isEmpty
+            isDoubtful = !group.allowed.isEmpty || group.isForeign
             if hasAccelerators, let doubt = NodePoolSpec(nodePool: object).unevaluatedText {
                 report(.unknownMachine, "\(group.title): \(doubt)")
             }

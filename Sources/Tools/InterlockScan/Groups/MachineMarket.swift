@@ -55,7 +55,7 @@ struct MachineMarket {
 
     /// Nil if no list can have it. A price without the attached GPUs would be far too low.
     static func wanted(_ machines: ScannedMachines) -> ListPrices.Wanted? {
-        guard let type = machines.instanceType, let region = machines.region else { return nil }
+        guard !machines.isForeign, let type = machines.instanceType, let region = machines.region else { return nil }
         guard MachineType.acceptsAttachedGPUs(type) else {
             return ListPrices.Wanted(instanceType: type, region: region)
         }
@@ -72,6 +72,11 @@ struct MachineMarket {
         return machine(of: kind)
     }
 
+    /// The same outside the clouds of the built-in tables, where only a PriceBook can describe a type.
+    func machine(ofForeignType type: String) -> ScannedMachines? {
+        described[type.lowercased()]?.isBuiltIn == false ? machine(ofType: type) : nil
+    }
+
     func machine(of kind: NodeKind) -> ScannedMachines {
         var machine = ScannedMachines()
         machine.instanceType = kind.instanceType.flatMap { described[$0]?.name } ?? kind.spelledInstanceType
@@ -79,4 +84,9 @@ struct MachineMarket {
         machine.gpusPerNode = kind.gpus.value
         return machine
     }
+}
+
+extension InstanceTypeFacts {
+    /// Whether it repeats a cloud's table, as an imported PriceBook does. It then says nothing about other platforms.
+    var isBuiltIn: Bool { MachineType(name).map { $0.gpuClass == gpuClass && $0.gpus == gpus } ?? false }
 }

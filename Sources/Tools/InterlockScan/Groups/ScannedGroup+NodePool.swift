@@ -3,12 +3,20 @@ import JSON
 import Machines
 
 extension ScannedGroup {
+    static let unknownForeignTypes: String =
+        "the instance types of its platform are not built in; list them in the template and in spec.instanceTypes of a PriceBook"
+
     /// Adds what a NodePool allows.
     ///
     /// - Returns: whether something says that it can have accelerators.
     mutating func describe(nodePool object: JSONValue, in place: ClusterPlace, market: MachineMarket) -> Bool {
         let spec = NodePoolSpec(nodePool: object)
-        cloud = cloud ?? (spec.clouds.count == 1 ? spec.clouds.first : place.cloud)
+        if spec.clouds.count == 1 {
+            platform = .cloud(spec.clouds[0])
+        } else if platform == nil, !isForeign {
+            let nodeClass: String? = object[path: "spec", "template", "spec", "nodeClassRef", "kind"]?.stringValue
+            platform = nodeClass.flatMap(NodePlatform.init(templateKind:)) ?? place.platform
+        }
         region = region ?? (spec.regions.count == 1 ? spec.regions.first : place.region)
         guard object[path: "spec", "template", "spec", "requirements"]?.arrayValue != nil else {
             limit = .unknown("it has no spec.template.spec.requirements")
@@ -16,7 +24,10 @@ extension ScannedGroup {
         }
         // The nodes tell the accelerators of types that no table has.
         let seen = machines.compactMap(\.facts).map { ($0.name.lowercased(), $0) }
-        let kinds = spec.kinds(described: market.described.merging(seen) { book, _ in book }).filter { kind in
+        let described: [String: InstanceTypeFacts] = market.described.merging(seen) { book, _ in book }
+        let candidates: [NodeKind] = spec.kinds(described: described)
+        let kinds = candidates.filter { kind in
+            if isForeign { return kind.instanceType.map { described[$0] != nil && MachineType($0) == nil } ?? true }
             // With an unknown NodeClass, the types of all clouds are candidates.
             guard spec.clouds.count > 1, let cloud, let home = kind.instanceType.flatMap(Cloud.init(ofInstanceType:))
             else { return true }
@@ -32,6 +43,8 @@ extension ScannedGroup {
             let types = ScanText.list(free.map { $0.spelledInstanceType ?? $0.title }, most: 3)
             limit = .unlimited(
                 spec.limits.isEmpty ? "it has no spec.limits" : "nothing in its spec.limits counts \(types)")
+        } else if isForeign, kinds.count < candidates.count {
+            limit = .unknown(Self.unknownForeignTypes)
         } else {
             limit = .limited(Self.most(in: room, dearest: room.kinds.map { Self.dearest(of: offers[$0] ?? []) }))
         }

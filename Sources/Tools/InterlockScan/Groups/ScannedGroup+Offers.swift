@@ -3,20 +3,22 @@ import Machines
 
 /// Where most nodes of a cluster are. Groups without nodes would start theirs there.
 struct ClusterPlace {
-    let cloud: Cloud?
+    let platform: NodePlatform?
     let region: String?
     private let isNamed: Bool
 
     /// - Parameter region: the user's word, which comes first.
     init(nodes: [NodeRecord], region: String?) {
-        cloud = nodes.compactMap(\.cloud?.rawValue).commonest.flatMap(Cloud.init(rawValue:))
+        let platforms: [NodePlatform] = nodes.compactMap(\.evidence.platform)
+        let commonest: String? = platforms.map(\.name).commonest
+        platform = platforms.first { $0.name == commonest }
         self.region = region ?? nodes.compactMap(\.region).commonest
         isNamed = region != nil
     }
 
-    /// Nil for machines of another cloud.
-    func region(on cloud: Cloud?) -> String? {
-        isNamed || cloud == nil || self.cloud == nil || cloud == self.cloud ? region : nil
+    /// Nil for machines of another platform.
+    func region(on platform: NodePlatform?) -> String? {
+        isNamed || platform == nil || self.platform == nil || platform == self.platform ? region : nil
     }
 }
 
@@ -32,6 +34,7 @@ extension ScannedGroup {
     func offer(_ machine: ScannedMachines, as type: CapacityType, _ market: MachineMarket) -> ScannedMachines {
         var offer = machine
         (offer.nodes, offer.capacityType, offer.region) = (0, type, region)
+        offer.isForeign = isForeign
         return market.priced(offer)
     }
 

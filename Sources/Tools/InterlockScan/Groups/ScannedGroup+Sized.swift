@@ -7,8 +7,8 @@ import Providers
 /// Groups whose limit is a number of nodes. Each function returns whether the object says that it has accelerators.
 extension ScannedGroup {
     mutating func describe(nodeGroup facts: NodeGroupFacts, in place: ClusterPlace, market: MachineMarket) -> Bool {
-        cloud = cloud ?? facts.name.kind.cloud
-        region = region ?? facts.region ?? place.region(on: cloud)
+        platform = .cloud(facts.name.kind.cloud)
+        region = region ?? facts.region ?? place.region(on: platform)
         let named = facts.instanceTypes.compactMap { type -> ScannedMachines? in
             if let machine = market.machine(ofType: type), !MachineType.acceptsAttachedGPUs(type) { return machine }
             guard let attached = facts.accelerators.first else { return machines.first { $0.instanceType == type } }
@@ -31,15 +31,18 @@ extension ScannedGroup {
     ) -> Bool {
         let annotations = object[path: "metadata", "annotations"]
         let type = type ?? annotations?[PoolKey.instanceType]?.stringValue
-        var machine = type.flatMap(market.machine(ofType:))
+        platform = platform ?? NodePlatform(templateKind: InfrastructureReference(of: object).kind)
+        if platform == nil, !isForeign, let cloud = type.flatMap(Cloud.init(ofInstanceType:)) {
+            platform = .cloud(cloud)
+        }
+        var machine = type.flatMap { isForeign ? market.machine(ofForeignType: $0) : market.machine(ofType: $0) }
         if machine == nil, machines.isEmpty, let count = annotations?[ClusterAPIKey.gpuCount]?.size, count > 0 {
             var declared = ScannedMachines()
             (declared.instanceType, declared.gpusPerNode) = (type, min(count, 1 << 10))
             machine = declared
         }
-        cloud = cloud ?? type.flatMap(Cloud.init(ofInstanceType:))
         let domain = object[path: "spec", "template", "spec", "failureDomain"]?.stringValue
-        region = region ?? domain.flatMap(NodePoolSpec.region(ofZone:)) ?? place.region(on: cloud)
+        region = region ?? domain.flatMap(NodePoolSpec.region(ofZone:)) ?? place.region(on: platform)
         let named = machine.map { [offer($0, as: machines.first?.capacityType ?? .onDemand, market)] } ?? []
         if !hasNodesHere, let running = object[path: "status", "replicas"]?.size, running > 0 {
             machines = named.map { $0.with(nodes: running) }

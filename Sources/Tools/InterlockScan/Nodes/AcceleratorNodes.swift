@@ -25,7 +25,7 @@ struct AcceleratorNodes {
             hardware[evidence] = NodeHardware(evidence, names: &names, classes: market.classes)
             unknownResources.formUnion(evidence.capacity.keys.filter { names.meaning(of: $0, on: nil) == .unknown })
             guard hardware[evidence] == nil, let type = evidence.instanceType else { continue }
-            if case .notKnown? = Cloud(ofInstanceType: type)?.hardware(of: type) { doubtfulTypes.insert(type) }
+            if case .notKnown? = evidence.cloudOfType?.hardware(of: type) { doubtfulTypes.insert(type) }
         }
         var priced: [ScannedMachines: ScannedMachines] = [:]
         for record in records {
@@ -35,6 +35,7 @@ struct AcceleratorNodes {
             (machine.nodes, machine.instanceType) = (1, record.evidence.instanceType)
             (machine.gpuClass, machine.gpusPerNode) = (hardware.gpuClass, hardware.gpus)
             (machine.capacityType, machine.region) = (record.capacityType, record.region ?? region)
+            machine.isForeign = record.evidence.platform?.cloud == nil
             let known = priced[machine] ?? market.priced(machine)
             priced[machine] = known
             let key =
@@ -48,7 +49,7 @@ extension ScannedGroup {
     init(_ key: GroupKey, nodes: [AcceleratorNodes.Node]) {
         self.init(maker: key.maker, name: key.name)
         namespace = key.namespace.isEmpty ? nil : key.namespace
-        cloud = nodes.lazy.compactMap(\.record.cloud).first
+        platform = nodes.lazy.compactMap(\.record.evidence.platform).first
         region = nodes.compactMap(\.machine.region).commonest
         zones = Set(nodes.compactMap(\.record.zone)).sorted()
         func rank(_ machines: ScannedMachines) -> (Int, String, String, String, Int) {
@@ -59,6 +60,8 @@ extension ScannedGroup {
         limit =
             switch key.maker {
             case .none: .unknown("nothing in the cluster says what makes these nodes")
+            case .computeClass:
+                .unknown("GKE creates its node pools automatically, within the cloud's limits and quotas")
             case .nodeGroup: .unknown("it is in the cloud, and no operator's object was read")
             case .nodePool, .machineDeployment, .machinePool:
                 .unknown("the object that has it is missing, or was not read")

@@ -1,13 +1,15 @@
 import Gate
 import JSON
+import Machines
 
 /// What a Node says about its accelerators. Most nodes of a group say the same.
 struct NodeEvidence: Sendable, Hashable {
     var instanceType: String?
+    var platform: NodePlatform?
     /// The extended resources in its capacity.
     var capacity: [String: Int] = [:]
-    /// The whole devices that ResourceSlices offer, by driver.
-    var drivers: [String: Int] = [:]
+    /// What ResourceSlices offer, by driver.
+    var drivers: [String: DriverInventory] = [:]
     /// The number of physical devices, by a label.
     private(set) var labelledCount: Int?
     /// As in `NVIDIA-A100-SXM4-40GB` or `nvidia-tesla-t4`.
@@ -22,12 +24,13 @@ struct NodeEvidence: Sendable, Hashable {
     private static let countLabels: [String] = [
         "karpenter.k8s.aws/instance-gpu-count", "karpenter.k8s.aws/instance-accelerator-count",
         "eks.amazonaws.com/instance-gpu-count", "eks.amazonaws.com/instance-accelerator-count",
-        "karpenter.azure.com/sku-gpu-count", "cloud.google.com/gke-accelerator-count",
+        "karpenter.azure.com/sku-gpu-count", "cloud.google.com/gke-accelerator-count", "gpu.nvidia.com/count",
     ]
     private static let modelLabels: [String] = [
         "cloud.google.com/gke-accelerator", "cloud.google.com/gke-tpu-accelerator", "nvidia.com/gpu.product",
         "amd.com/gpu.product-name", "karpenter.k8s.aws/instance-gpu-name", "eks.amazonaws.com/instance-gpu-name",
         "karpenter.k8s.aws/instance-accelerator-name", "karpenter.azure.com/sku-gpu-name",
+        "gpu.nvidia.com/class", "gpu.nvidia.com/model", "nebius.com/gpu-name", "doks.digitalocean.com/gpu-model",
         "k8s.amazonaws.com/accelerator", "cluster-api/accelerator",
     ]
     /// The last ones are NVIDIA's 3D controllers. Its vendor number alone may be a chip for a screen.
@@ -35,10 +38,6 @@ struct NodeEvidence: Sendable, Hashable {
         "nvidia.com/gpu.present", "kubernetes.azure.com/accelerator", "feature.node.kubernetes.io/amd-gpu",
         "intel.feature.node.kubernetes.io/gpu", "feature.node.kubernetes.io/pci-0302_10de.present",
     ]
-
-    init(instanceType: String?) {
-        self.instanceType = instanceType
-    }
 
     init(labels: JSONValue, capacity: JSONValue) {
         func text(_ key: String) -> String? {
@@ -60,6 +59,24 @@ struct NodeEvidence: Sendable, Hashable {
         }
         isLabelled = labelledCount != nil || model != nil || Self.presenceLabels.contains { text($0) != nil }
         replicas = number("nvidia.com/gpu.replicas") ?? number("cloud.google.com/gke-max-shared-clients-per-gpu") ?? 1
+    }
+
+    /// The cloud whose instance types have this form, unless a label names another GPU than that cloud's type has.
+    var suggestedCloud: Cloud? {
+        guard let instanceType else { return nil }
+        if let model, let listed = MachineType(instanceType), !GPUClassNames.isClass(listed.gpuClass, ofModel: model),
+            GPUNames.all.contains(where: { GPUClassNames.isClass($0.gpuClass, ofModel: model) })
+        {
+            return nil
+        }
+        return MachineType.acceptsAttachedGPUs(instanceType) ? .google : Cloud(ofInstanceType: instanceType)
+    }
+
+    /// The cloud whose tables describe the instance type; nil if the type is not one of the node's own cloud.
+    var cloudOfType: Cloud? {
+        guard let cloud = platform?.cloud, let instanceType else { return nil }
+        let isCustom: Bool = cloud == .google && MachineType.acceptsAttachedGPUs(instanceType)
+        return isCustom || Cloud(ofInstanceType: instanceType) == cloud ? cloud : nil
     }
 
     private static func withoutSharing(_ product: String) -> String {

@@ -17,17 +17,23 @@ struct NodeHardware: Hashable {
     ///
     /// - Parameter classes: those that the PriceBooks name.
     init?(_ evidence: NodeEvidence, names: inout DeviceNames, classes: Set<String>) {
-        let facts = evidence.instanceType.flatMap { Self.facts(of: $0, in: names.table) }
-        gpuClass = facts?.gpuClass ?? evidence.model.map { Self.gpuClass(ofModel: $0, preferring: classes) }
-        let offers = Self.offers(of: evidence, on: gpuClass, names: &names)
-        let dynamic = evidence.drivers.reduce(0) { sum, entry in
-            guard case .accelerator = names.meaning(of: entry.key, on: nil) else { return sum }
-            return sum + entry.value
+        let facts: InstanceTypeFacts? = Self.facts(of: evidence, in: names.table)
+        let shape: OracleShape? = evidence.platform == .oracle ? evidence.instanceType.flatMap(OracleShape.init) : nil
+        var dynamic: Int = 0
+        var products: Set<String> = []
+        for (driver, inventory) in evidence.drivers {
+            guard case .accelerator = names.meaning(of: driver, on: nil) else { continue }
+            dynamic += inventory.physicalDevices
+            products.formUnion(inventory.products)
         }
+        // No single class, and so no price per GPU, is right for a node with different models.
+        let model: String? = products.count > 1 ? nil : products.first ?? evidence.model ?? shape?.model
+        gpuClass = facts?.gpuClass ?? model.map { Self.gpuClass(ofModel: $0, preferring: classes) }
+        let offers = Self.offers(of: evidence, on: gpuClass, names: &names)
         let parts = Dictionary(grouping: offers, by: \.resource).mapValues(Self.parts).values.reduce(0, +)
         let counted = [Accelerators.gpus(inParts: parts / evidence.replicas), dynamic].first { $0 > 0 }
-        if facts == nil, counted == nil, !Self.isSuggested(by: evidence) { return nil }
-        gpus = facts?.gpus ?? evidence.labelledCount ?? counted
+        if facts == nil, shape == nil, counted == nil, !Self.isSuggested(by: evidence) { return nil }
+        gpus = facts?.gpus ?? shape?.gpus ?? evidence.labelledCount ?? counted
         for offer in offers {
             let together = offer.resource == Self.nvidia ? offers.filter { $0.resource == offer.resource } : [offer]
             let share = Double((gpus ?? 1) * Accelerators.partsPerGPU) / Double(max(1, Self.parts(together)))
@@ -35,14 +41,16 @@ struct NodeHardware: Hashable {
         }
     }
 
-    private static func facts(of type: String, in table: PriceTable) -> InstanceTypeFacts? {
-        if case .success(let facts) = table.facts(of: type) { return facts }
-        return MachineType(type)?.facts
+    private static func facts(of evidence: NodeEvidence, in table: PriceTable) -> InstanceTypeFacts? {
+        guard let type = evidence.instanceType else { return nil }
+        let cloud: Cloud? = evidence.cloudOfType
+        if case .success(let facts) = table.facts(of: type), cloud != nil || !facts.isBuiltIn { return facts }
+        return cloud.flatMap { MachineType(type, on: $0)?.facts }
     }
 
     /// Whether labels or the family of its type say so. A label cannot put a GPU into a machine that takes none.
     private static func isSuggested(by evidence: NodeEvidence) -> Bool {
-        guard let type = evidence.instanceType, let cloud = Cloud(ofInstanceType: type) else {
+        guard let type = evidence.instanceType, let cloud = evidence.cloudOfType else {
             return evidence.isLabelled
         }
         if cloud.hardware(of: type).hasGPU || OtherAccelerators.isFamily(of: type, on: cloud) { return true }

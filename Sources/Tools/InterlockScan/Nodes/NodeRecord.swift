@@ -18,19 +18,18 @@ struct NodeRecord: Sendable {
     var providerID: String?
     /// Nil if its labels and annotations name no maker.
     var group: GroupKey?
-    var cloud: Cloud?
+    /// Replaces `group` where GKE creates and deletes the node pool automatically.
+    var computeClass: GroupKey?
     var region: String?
     var zone: String?
     var capacityType: CapacityType
     var evidence: NodeEvidence
     /// Nil if no label names a managed Kubernetes.
-    var platform: SeparationWarning.Platform?
+    var service: SeparationWarning.Platform?
     /// Of a node group's node: as much of the Node as shows which cluster it is of.
     var origin: PackedJSON?
 
-    private static let schemes: [Substring: Cloud] = ["aws": .aws, "gce": .google, "azure": .azure]
-
-    private static let platforms: [(label: String, platform: SeparationWarning.Platform)] = [
+    private static let services: [(label: String, service: SeparationWarning.Platform)] = [
         ("eks.amazonaws.com/nodegroup", .eks), ("eks.amazonaws.com/compute-type", .eks),
         ("cloud.google.com/gke-nodepool", .gke), ("kubernetes.azure.com/cluster", .aks),
         ("kubernetes.azure.com/agentpool", .aks),
@@ -53,21 +52,23 @@ struct NodeRecord: Sendable {
         providerID = [object.string(at: "spec", "providerID"), object.string(at: "status", "providerID")]
             .compactMap(\.self).first { !$0.isEmpty }
         evidence = NodeEvidence(labels: labels, capacity: object["status"]?["capacity"]?.value ?? [:])
-        cloud =
-            providerID.flatMap { Self.schemes[$0.prefix { $0 != ":" }] }
-            ?? evidence.instanceType.flatMap(Cloud.init(ofInstanceType:))
         zone = label(KarpenterKey.zone) ?? label("failure-domain.beta.kubernetes.io/zone")
         region =
             label(KarpenterKey.region) ?? label("failure-domain.beta.kubernetes.io/region")
             ?? zone.flatMap(NodePoolSpec.region(ofZone:))
         capacityType = Self.purchases.first { labels[$0.label]?.stringValue == $0.value }?.type ?? .onDemand
-        platform = Self.platforms.first { labels[$0.label] != nil }?.platform
+        evidence.platform = NodePlatform(providerID: providerID, labels: labels, region: region, evidence: evidence)
+        service = Self.services.first { labels[$0.label] != nil }?.service
         // Karpenter and Cluster API come first, because their nodes can have the labels of a node group, too.
         group =
             label(KarpenterKey.nodePool).map { GroupKey(maker: .nodePool, name: $0) }
             ?? metadata?["annotations"].flatMap(Self.clusterAPIGroup)
             ?? NodeGroupName(label: label).map { GroupKey(maker: .nodeGroup($0.kind), name: $0.name) }
         guard case .nodeGroup(let kind)? = group?.maker else { return }
+        // Auto-provisioned node pools and the nodes of Autopilot have these prefixes.
+        if kind == .gke, group?.name.hasPrefix("nap-") == true || name.hasPrefix("gk3-") {
+            computeClass = GroupKey(maker: .computeClass, name: label("cloud.google.com/compute-class") ?? "default")
+        }
         var kept = JSONObject()
         for key in kind.layout.nodeLabels + [KarpenterKey.region, "kubernetes.azure.com/cluster"] {
             kept[key] = labels[key]

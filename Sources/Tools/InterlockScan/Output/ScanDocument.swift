@@ -72,7 +72,7 @@ package enum ScanDocument {
             switch group.maker {
             case .nodeGroup(let kind): kind.rawValue
             case .none: "None"
-            case .nodePool, .machineDeployment, .machinePool: group.maker.title
+            case .nodePool, .machineDeployment, .machinePool, .computeClass: group.maker.title
             }
         return ["name": .string(group.name), "maker": .string(maker), "namespace": text(group.namespace)]
     }
@@ -82,6 +82,7 @@ package enum ScanDocument {
         var object = identity(of: group)
         object["object"] = text(group.object?.key.description)
         object["pool"] = text(group.pool?.description)
+        object["platform"] = text(group.platform?.name)
         object["cloud"] = text(group.cloud?.rawValue)
         object["region"] = text(group.region)
         object["zones"] = list(group.zones, JSONValue.string)

@@ -103,6 +103,9 @@ extension ClusterScan {
         guard groups.contains(where: { $0.pool == nil }) else {
             return "Next: pools govern all these groups, and `\(Invocation.command("cost"))` shows their month."
         }
+        guard groups.contains(where: { $0.pool == nil && $0.maker != .computeClass && $0.maker != .none }) else {
+            return "Next: where no pool can govern the nodes, limit the GPUs of workloads (docs/guides/workloads.md)."
+        }
         return "Next: `\(Invocation.command("init"))` turns this into files for Git. Applying them changes no node."
     }
 
@@ -121,7 +124,7 @@ extension ScannedGroup {
         switch maker {
         case .none: "-"
         case .nodeGroup: String(maker.title.prefix { $0 != " " }) + " group"
-        case .nodePool, .machineDeployment, .machinePool: maker.title
+        case .nodePool, .machineDeployment, .machinePool, .computeClass: maker.title
         }
     }
 

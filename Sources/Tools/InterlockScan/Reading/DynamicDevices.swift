@@ -7,22 +7,68 @@ struct DynamicDevice: Sendable, Hashable {
     var name: String
 }
 
+/// What one driver offers on one node.
+struct DriverInventory: Sendable, Hashable {
+    var physicalDevices: Int
+    /// As in `NVIDIA H100 80GB HBM3`.
+    var products: Set<String>
+    /// The profiles of MIG devices, such as `1g.10gb`, by device name.
+    var profiles: [String: String]
+}
+
 /// The devices that ResourceSlices offer on each node.
 struct OfferedDevices: Sendable {
     static let kind: ResourceKind = ResourceKind(
         group: "resource.k8s.io", version: "v1", kind: "ResourceSlice", plural: "resourceslices", isNamespaced: false)
 
-    /// By node. Parts of devices are left out.
-    private(set) var whole: [String: Set<DynamicDevice>] = [:]
+    private struct Devices: Sendable {
+        /// Whole devices and the parents of MIG devices. A driver can offer one GPU in both forms.
+        var physical: Set<String> = []
+        /// The same GPUs again, for virtual machines and under other names.
+        var passthrough: Set<String> = []
+        var products: Set<String> = []
+        var profiles: [String: String] = [:]
+
+        mutating func add(_ device: PackedJSON, of driver: String) {
+            guard let name = device.string(at: "name") else { return }
+            // The first versions of the API have the attributes one level deeper.
+            let attributes: PackedJSON? = (device["basic"] ?? device)["attributes"]
+            func attribute(_ key: String) -> String? {
+                attributes?.string(at: key, "string") ?? attributes?.string(at: "\(driver)/\(key)", "string")
+            }
+            switch attribute("type") {
+            case "vfio":
+                // Its product name is from the PCI database, and would look like a second model.
+                passthrough.insert(name)
+                return
+            case "mig":
+                // NVIDIA's driver names it after its parent: `gpu-0-mig-1g10gb-19-0`.
+                let parent: String? = name.firstRange(of: "-mig").map { String(name[..<$0.lowerBound]) }
+                physical.insert(parent ?? attribute("parentUUID") ?? name)
+                profiles[name] = attribute("profile")
+            default: physical.insert(name)
+            }
+            if let product = attribute("productName"), !product.isEmpty { products.insert(product) }
+        }
+    }
+
+    /// By node and driver.
+    private var devices: [String: [String: Devices]] = [:]
 
     mutating func add(slice: PackedJSON) {
         guard let spec = slice["spec"], let node = spec.string(at: "nodeName"), let driver = spec.string(at: "driver")
         else { return }
         for device in spec["devices"]?.elements ?? [] {
-            // The first versions of the API have the attributes one level deeper.
-            let type = (device["basic"] ?? device).string(at: "attributes", "type", "string")
-            guard let name = device.string(at: "name"), !["mig", "vfio"].contains(type) else { continue }
-            whole[node, default: []].insert(DynamicDevice(driver: driver, name: name))
+            devices[node, default: [:]][driver, default: Devices()].add(device, of: driver)
+        }
+    }
+
+    /// By driver.
+    func inventories(on node: String) -> [String: DriverInventory] {
+        (devices[node] ?? [:]).mapValues {
+            DriverInventory(
+                physicalDevices: max($0.physical.count, $0.passthrough.count), products: $0.products,
+                profiles: $0.profiles)
         }
     }
 }

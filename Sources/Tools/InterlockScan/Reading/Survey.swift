@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Providers
 
 /// What was read from a cluster. Nil stands for a list that failed, and `problems` then says why.
 struct Survey: Sendable {
@@ -30,10 +31,14 @@ struct Survey: Sendable {
     var machines: [NodeRecord] {
         let joined = Set((nodes ?? []).compactMap(\.providerID))
         let starting = nodeClaims.filter { $0.providerID.map { !joined.contains($0) } ?? false }
+        let imported: Set<String> = Set(makers.compactMap { NodeGroupFacts($0)?.name.name })
         return ((nodes ?? []) + starting).map { record in
             var record = record
+            if let computeClass = record.computeClass, !imported.contains(record.group?.name ?? "") {
+                record.group = computeClass
+            }
             if record.group?.maker != .nodePool { record.group = owners.owner(of: record) ?? record.group }
-            for device in offered.whole[record.name] ?? [] { record.evidence.drivers[device.driver, default: 0] += 1 }
+            record.evidence.drivers = offered.inventories(on: record.name)
             return record
         }
     }

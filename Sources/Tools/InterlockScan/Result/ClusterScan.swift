@@ -64,6 +64,7 @@ package struct ScanProblem: Sendable, Hashable {
         case brokenObject = "BrokenObject"
         case unknownMachine = "UnknownMachine"
         case unknownPrice = "UnknownPrice"
+        case oldPrices = "OldPrices"
         /// Pods have devices that may be accelerators.
         case uncountedDevices = "UncountedDevices"
         case separationOfDuties = "SeparationOfDuties"

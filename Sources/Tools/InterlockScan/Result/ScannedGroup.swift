@@ -13,7 +13,8 @@ package struct ScannedGroup: Sendable {
     package var namespace: String?
     /// The maker's object; nil if the cluster has none, or it could not be read.
     package var object: JSONValue?
-    package var cloud: Cloud?
+    /// From the nodes, else from the object; nil if neither identifies it.
+    var platform: NodePlatform?
     /// From the nodes, else from the object, else that of the cluster's other nodes.
     package var region: String?
     /// Where it has nodes now, in order.
@@ -36,6 +37,11 @@ package struct ScannedGroup: Sendable {
         self.maker = maker
         self.name = name
     }
+
+    package var cloud: Cloud? { platform?.cloud }
+
+    /// Whether the built-in tables of hardware and prices do not apply to it.
+    var isForeign: Bool { platform?.isForeign ?? machines.contains(where: \.isForeign) }
 
     /// As in `NodePool gpu`, `EKS node group training`.
     package var title: String { "\(maker == .none ? "group" : maker.title) \(label)" }
@@ -68,6 +74,8 @@ package enum GroupMaker: Sendable, Hashable {
     case nodeGroup(NodeGroupKind)
     case machineDeployment
     case machinePool
+    /// The node pools that GKE creates automatically for one compute class, also in Autopilot.
+    case computeClass
     case none
 
     package var title: String {
@@ -76,6 +84,7 @@ package enum GroupMaker: Sendable, Hashable {
         case .nodeGroup(let kind): "\(kind.layout.service) node group"
         case .machineDeployment: "MachineDeployment"
         case .machinePool: "MachinePool"
+        case .computeClass: "ComputeClass"
         case .none: "no known maker"
         }
     }
@@ -93,6 +102,8 @@ package struct ScannedMachines: Sendable, Hashable {
     package var region: String?
     /// Of one node for one hour; nil if none is known.
     package var price: Money?
+    /// Whether they run outside the clouds of the built-in tables, whatever their type is called.
+    var isForeign: Bool = false
 
     package init() {}
 

@@ -102,6 +102,9 @@ extension GroupPool {
                 "its template allows \(unknown.title): \(unknown.gpuClass.reason ?? "they are not known"), or list the instance types in the template"
             )
         }
+        if group.isForeign, kinds.contains(where: { MachineType($0.instanceType ?? "") != nil }) {
+            throw Obstacle(ScannedGroup.unknownForeignTypes)
+        }
         let running = Set(group.machines.compactMap(\.instanceType))
         // The spelling of nodes and PriceBooks comes first, because prices are looked up by it.
         var spelled: [String: String] = [:]

@@ -126,8 +126,10 @@ extension GroupMaker {
             "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/guides/node-groups.md)"
         case .machineDeployment, .machinePool:
             "its object of Cluster API was not found in this cluster; run Interlock in the management cluster"
+        case .computeClass:
+            "GKE creates and deletes its node pools, so there is no size to govern; limit the GPUs of workloads instead (docs/guides/workloads.md)"
         case .none:
-            "no NodePool, node group or MachineDeployment makes these nodes, so there is no size to govern; move them into one"
+            "no NodePool, node group or MachineDeployment makes these nodes, so there is no size to govern; move them into one, or limit the GPUs of workloads (docs/guides/workloads.md)"
         }
     }
 }

@@ -22,6 +22,8 @@ package struct MachineCatalog: Sendable {
     private let table: PriceTable
     /// By their names in lower case: the types of `existing`, and those that only their nodes describe.
     private(set) var described: [String: InstanceTypeFacts] = [:]
+    /// In lower case: the types of groups outside the clouds of the built-in tables.
+    private let foreignTypes: Set<String>
 
     private static let listCurrency: String = "USD"
 
@@ -31,6 +33,9 @@ package struct MachineCatalog: Sendable {
         existing = scanned + installed.filter { book in !scanned.contains { $0.metadata.name == book.metadata.name } }
         time = scan.time
         table = PriceTable(books: existing, at: time)
+        let foreign: [ScannedMachines] = scan.groups.filter(\.isForeign).flatMap { $0.machines + $0.allowed }
+        foreignTypes = Set(foreign.compactMap { $0.instanceType?.lowercased() })
+        for facts in foreign.compactMap(\.bookFacts) { described[facts.name.lowercased()] = facts }
         for facts in scan.groups.flatMap(\.machines).compactMap(\.bookFacts)
         where MachineType(facts.name) == nil && !MachineType.acceptsAttachedGPUs(facts.name) {
             described[facts.name.lowercased()] = facts
@@ -42,9 +47,10 @@ package struct MachineCatalog: Sendable {
 
     /// - Parameter seen: machines that may tell the GPUs which were attached to the type.
     func facts(of type: String, seen: [ScannedMachines] = []) -> InstanceTypeFacts? {
+        let builtIn: InstanceTypeFacts? = foreignTypes.contains(type.lowercased()) ? nil : MachineType(type)?.facts
         // The gate compares names exactly, so facts under another spelling would not count.
         var facts =
-            described[type.lowercased()] ?? MachineType(type)?.facts
+            described[type.lowercased()] ?? builtIn
             ?? seen.lazy.compactMap(\.bookFacts).first { $0.name == type }
         facts?.name = type
         return facts
@@ -71,6 +77,7 @@ package struct MachineCatalog: Sendable {
         if local == nil, orUpperBound, hasList(for: facts.name, in: region) {
             listed = Self.highestListPrice(of: facts.name, attached: attached)
         }
+        if foreignTypes.contains(facts.name.lowercased()) { listed = nil }
         guard let hourly = known(.onDemand) ?? (currency == Self.listCurrency ? listed?.hourly : nil) else {
             return nil
         }
