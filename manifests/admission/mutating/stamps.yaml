@@ -104,6 +104,13 @@ spec:
             && !('approvals.interlock.dev/' + k.substring(30) in variables.after))
           || (k.startsWith('approvers.interlock.dev/')
             && !('approvals.interlock.dev/' + k.substring(24) in variables.after)))))
+  # The annotations of an exported or restored object that are about the original. A new object may not have them.
+  - name: copied
+    expression: |-
+      oldObject == null && variables.isReplaced
+        && ('interlock.dev/plan' in variables.after || 'velero.io/restore-name' in object.metadata.?labels.orValue({}))
+      ? variables.after.filter(k, k in ['interlock.dev/task', 'interlock.dev/plan']
+        || k.matches('^(approvals|approver-groups|approvers|signatures)[.]interlock[.]dev/')) : []
   mutations:
   - patchType: JSONPatch
     jsonPatch:
@@ -112,7 +119,7 @@ spec:
           : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}])
         + variables.stamps.map(s,
             JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey(s[0]), value: s[1]})
-        + variables.orphans.map(k,
+        + (variables.orphans + variables.copied).map(k,
             JSONPatch{op: 'remove', path: '/metadata/annotations/' + jsonpatch.escapeKey(k)})
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -52,6 +52,17 @@ spec:
   - expression: request.userInfo.?groups.orValue([]).all(g, !g.contains('\n'))
     message: one of your groups has a line break in its name, so your groups cannot be recorded; ask your cluster administrator
     reason: Forbidden
+  # A backup tool cannot prove the requester, and the task would come back without its result.
+  - expression: |-
+      variables.isController
+      || ((!('interlock.dev/restored-from' in variables.after)
+          || variables.after[?'interlock.dev/restored-from'] == variables.before[?'interlock.dev/restored-from'])
+        && (!('velero.io/restore-name' in object.metadata.?labels.orValue({}))
+          || (oldObject != null && 'velero.io/restore-name' in oldObject.metadata.?labels.orValue({}))))
+    message: >-
+      only interlock restore can restore a task; for a new request, leave out the label velero.io/restore-name and the annotation
+      interlock.dev/restored-from
+    reason: Forbidden
   - expression: |-
       oldObject != null || variables.isController
       || variables.after[?'interlock.dev/requested-by'] == optional.of(variables.user)
@@ -60,9 +71,9 @@ spec:
       'interlock.dev/requested-by' in variables.after
       ? 'interlock.dev/requested-by is ' + variables.after['interlock.dev/requested-by'] + ', but you are ' + variables.user
         + '; leave the annotation out'
-      : 'the requester is missing; set the annotations interlock.dev/requested-by: "' + variables.user
+      : 'the Interlock webhook did not answer or is not installed; retry when the controller is ready, or run interlock doctor. '
+        + 'Without a webhook, set the annotations interlock.dev/requested-by: "' + variables.user
         + '" and interlock.dev/requested-by-groups: ' + variables.shownGroups
-        + '; interlock doctor says why the cluster did not set them'
     reason: Forbidden
   - expression: |-
       oldObject != null || variables.isController

@@ -42,6 +42,7 @@ public struct Stamps: Sendable, Hashable {
             }
         } else {
             for key in Self.requesterKeys where after[key] == nil { changes[key] = before[key] }
+            if old == nil { for key in Self.copiedKeys(of: object) { changes[key] = .null } }
             // Exported manifests contain old values, so these are replaced.
             if old == nil || object["spec"] != old?["spec"] {
                 for (key, value) in editor(replacing: old) { changes[key] = value }
@@ -74,6 +75,22 @@ public struct Stamps: Sendable, Hashable {
         var stamped = patch
         stamped["metadata"] = .object(metadata)
         return stamped
+    }
+
+    /// The annotations of an exported or restored object that are about the original. A new object may not have them.
+    private static func copiedKeys(of object: JSONValue) -> [String] {
+        let annotations = annotations(of: object)
+        guard annotations[InterlockKey.plan] != nil || object[path: "metadata", "labels", RestoreKey.veleroLabel] != nil
+        else { return [] }
+        return annotations.map(\.key).filter { $0 == InterlockKey.task || $0 == InterlockKey.plan || isAnswer($0) }
+    }
+
+    /// Whether an annotation is part of an approval or a denial.
+    package static func isAnswer(_ key: String) -> Bool {
+        [
+            InterlockKey.approvalPrefix, InterlockKey.approverGroupsPrefix, InterlockKey.approverPrefix,
+            InterlockKey.signaturePrefix,
+        ].contains { key.hasPrefix($0) }
     }
 
     /// The groups and the name of an approver stay as long as the approval does.

@@ -9,6 +9,7 @@ public struct AgentTaskStatus: SchemaObject {
     public var held: Bool?
     public var needs: String?
     public var session: Session?
+    package var restoredAt: Timestamp?
     public var counted: CountedRequest?
     public var refusal: Refusal?
     public var problem: RepeatedProblem?
@@ -42,6 +43,7 @@ public struct AgentTaskStatus: SchemaObject {
             .ifMissing { $0.deriveHold() },
         .optional("needs", \.needs, "Approvers whose approval is missing."),
         .optional("session", \.session, "Current run of the task. A change of the spec starts a new run."),
+        .optional("restoredAt", \.restoredAt, "When the task was restored from a backup, if it has not run since."),
         .optional("counted", \.counted, "For whom the task counts against the limits on open tasks and on requests."),
         .optional("refusal", \.refusal, "Set if the task is denied without a plan, because of one of these limits."),
         .optional("problem", \.problem, "Last reason why the task was denied or planned again."),

@@ -4,6 +4,7 @@ import KubeCore
 public struct ActiveLease: SchemaObject {
     public var task = ""
     public var taskUID = ""
+    package var poolUID: String?
     public var change = ""
     public var agent: String?
     public var digest = ""
@@ -19,6 +20,7 @@ public struct ActiveLease: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("task", \.task, "Task of the lease, as namespace/name."),
         .required("taskUID", \.taskUID, "UID of the task."),
+        .optional("poolUID", \.poolUID, "UID of the pool. It differs in a status that was restored from a backup."),
         .required("change", \.change, "Name of the change in the task."),
         .optional("agent", \.agent, "Agent of the task."),
         .required("digest", \.digest, "Digest of the admitted plan."),

@@ -11,6 +11,7 @@ public struct ProviderObservation: SchemaObject {
     public var joined: Int?
     public var isAutoscaled: Bool?
     public var isReference: Bool?
+    package var takeover: Takeover?
     public var message: String?
 
     public init() {}
@@ -28,6 +29,7 @@ public struct ProviderObservation: SchemaObject {
             "autoscaled", \.isAutoscaled, "Whether Interlock sets the limits of an autoscaler instead of a size."),
         .optional(
             "referenced", \.isReference, "Whether the object was there before the pool, and keeps its nodes after it."),
+        .optional("takeover", \.takeover, "Set while the pool takes over the nodes of an earlier pool."),
         .optional("message", \.message, "Message of the provider."),
     ]
 }

@@ -42,6 +42,8 @@ package enum ConditionReason {
     package static let closedByBudget: String = "ClosedByBudget"
     /// The pool gives an existing object back to its author, and removes no node.
     package static let lettingGo = "LettingGo"
+    /// The pool took over more nodes from an earlier pool than are admitted, and keeps them until `spec.replicas` changes.
+    package static let nodesKept: String = "NodesKept"
     /// The cloud has no such machines now.
     package static let insufficientCapacity = "InsufficientCapacity"
     /// No instance type of the cloud meets the pool's requirements.

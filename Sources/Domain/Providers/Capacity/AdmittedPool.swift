@@ -29,6 +29,8 @@ public struct AdmittedPool: Sendable, Hashable {
     public var recordedTarget: ResourceReference?
     /// The UID of that target. It counts before annotations on the target, which other users can write.
     public var recordedUID: String?
+    /// The UID in the target's annotation, if it names a pool that no longer exists.
+    package var predecessor: String?
 
     public init(
         key: ObjectKey, uid: String, spec: GPUNodePoolSpec, gpuName: String? = nil,

@@ -25,10 +25,10 @@ struct NamedTarget: Sendable {
         if isBeingDeleted {
             return ProvisioningError(.beingDeleted, "\(title) is being deleted, so Interlock does not change it")
         }
-        guard let owner, !isOwned(by: pool) else { return nil }
+        guard let owner, !isOwned(by: pool), owner != pool.predecessor else { return nil }
         return ProvisioningError(
             .conflict,
-            "\(title) belongs to the pool with UID \(ProviderConditions.bounded(owner)); if that pool no longer exists, remove the annotation \(PoolKey.uid)"
+            "\(title) belongs to the pool with UID \(ProviderConditions.bounded(owner)); delete that pool, or name another object"
         )
     }
 

@@ -23,8 +23,7 @@ extension KarpenterProvider {
 
     public static func isEarlierTarget(_ object: JSONValue, of pool: AdmittedPool) -> Bool {
         if isOwned(object, by: pool) { return true }
-        // A deleted pool with the same name left it. If the pool still uses the name, that is a conflict that it
-        // reports.
+        // A deleted pool with the same name left it. If the pool still uses the name, it takes the NodePool over.
         var recorded = pool
         recorded.recordedTarget = earlierTarget(of: pool.key)
         return KarpenterProvider(pool.spec.provider)?.target(of: recorded) == recorded.recordedTarget
@@ -47,6 +46,12 @@ extension KarpenterProvider {
             return uid.isEmpty || uid != pool.uid
         }
         return !isNamed(target, after: pool.key)
+    }
+
+    /// Whether Interlock created the NodePool for a pool with this namespace and name, whatever its UID was.
+    package static func wasCreated(_ target: JSONValue, for pool: ObjectKey) -> Bool {
+        target[path: "metadata", "annotations", PoolKey.uid]?.stringValue?.isEmpty == false
+            && isNamed(target, after: pool)
     }
 
     /// Whether the labels name a pool with this name. It may have been an earlier one.

@@ -5,8 +5,9 @@ import Text
 
 extension KarpenterProvider {
     public func status(of pool: AdmittedPool, observed: CapacityObservation) -> ProviderStatus {
-        // The nodes of another owner's NodePool do not cost this pool anything.
-        let isForeign = observed.target.map { Self.isForeign($0, to: pool) } == true
+        // The nodes of another owner's NodePool do not cost this pool anything. Those of its predecessor do.
+        let isForeign =
+            observed.target.map { Self.isForeign($0, to: pool) && !Self.wasCreated($0, for: pool.key) } == true
         let inventory =
             isForeign
             ? KarpenterInventory(claims: [], nodes: [])

@@ -99,7 +99,7 @@ public struct KarpenterProvider: MachineProvider {
         guard Self.isOwned(target, by: pool) else {
             return ProvisioningError(
                 .conflict,
-                "NodePool \(name) already exists and does not belong to this pool; delete it, or give the pool another name"
+                "NodePool \(name) already exists and does not belong to this pool; give the pool another name, or govern the NodePool with spec.provider.nodePool"
             )
         }
         if target[path: "metadata", "deletionTimestamp"] != nil {

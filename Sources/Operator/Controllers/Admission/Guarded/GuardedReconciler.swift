@@ -41,6 +41,11 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
 
     private func advance(_ resource: Resource) async throws -> Outcome {
         let now = context.now()
+        if resource.status.admitted == nil, resource.metadata.annotations[RestoreKey.restoredFrom] != nil {
+            return try await writer.wait(
+                "waits for its status from a backup; run interlock restore again, or remove the annotation \(RestoreKey.restoredFrom)",
+                reason: ConditionReason.waiting, for: .seconds(5), resource, earlier: resource.status, now: now)
+        }
         if let outcome = try await actuator.advanceLeases(of: resource, now: now) { return outcome }
         if context.role == .admitting { return try await admitPendingSpec(of: resource, now: now) }
         var status = resource.status

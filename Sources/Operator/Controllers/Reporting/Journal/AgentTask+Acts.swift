@@ -8,6 +8,12 @@ extension AgentTask {
     /// What the task shows to have happened.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
+        // The journal has that run under the earlier UID, and reports would count it twice.
+        guard !showsRestoredRun else {
+            acts.add("Restored", key: "", message: "the task was restored from a backup")
+            acts.addEmergencies(status.breakGlass.filter { $0.reviewed.map(isAfterRestore) ?? false })
+            return acts.entries
+        }
         let isFirst = metadata.generation <= 1
         var request: JSONObject = ["agent": .string(spec.agent), "spec": JournalContent.json(spec.json)]
         request["traceParent"] = metadata.annotations[InterlockKey.traceParent].map(JSONValue.string)
@@ -52,6 +58,11 @@ extension AgentTask {
                 digest: status.admission?.digest ?? status.plan?.digest)
         }
         return acts.entries
+    }
+
+    private func isAfterRestore(_ review: BreakGlassReview) -> Bool {
+        guard let restored = status.restoredAt, let reviewed = review.at else { return false }
+        return reviewed >= restored
     }
 }
 

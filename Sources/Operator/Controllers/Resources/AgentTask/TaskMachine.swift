@@ -34,7 +34,7 @@ enum TaskMachine {
         // A rollback is finished before an edit, a deadline or a suspension takes effect.
         if phase == .rollingBack, status.rollback != nil, status.admission != nil { return .rollBack }
         guard status.observedGeneration == generation else { return .begin }
-        if phase.isEnd { return .rest }
+        if phase.isEnd || status.restoredAt != nil { return .rest }
         if spec.suspend { return phase == .suspended ? .rest : .suspend }
         // The checks of policies outlast the task's own end.
         if status.failure != nil, status.admission != nil { return .verify }
@@ -57,7 +57,9 @@ enum TaskMachine {
     /// When the task fails if it has not ended. It counts from the start of the session, so an edited task has the full
     /// time again.
     static func deadline(spec: AgentTaskSpec, status: AgentTaskStatus) -> Timestamp? {
-        guard status.failure == nil, let length = spec.deadline, let start = status.session?.startedAt else {
+        guard status.failure == nil, status.restoredAt == nil, let length = spec.deadline,
+            let start = status.session?.startedAt
+        else {
             return nil
         }
         return start + length.duration

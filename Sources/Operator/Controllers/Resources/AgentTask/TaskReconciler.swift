@@ -60,6 +60,11 @@ struct TaskReconciler: Reconciler {
             guard context.role.contains(.carryingOut) else { return .waitForChange }
             try await context.reportUndecodable(AgentTask.kind, key: key, failure: failure)
             return .waitForChange
+        case .success(let task) where task.isNewlyRestored:
+            guard context.role.contains(.carryingOut) else { return .waitForChange }
+            // Not `save`: the events and metrics of a restored result were recorded when it happened.
+            let written = try await context.write(task.restoredStatus(at: context.now()), of: task)
+            return written == .outdated ? .requeue : .waitForChange
         case .success(let task):
             return try await advance(task)
         }
@@ -142,7 +147,7 @@ struct TaskReconciler: Reconciler {
         let generation = task.metadata.generation
         var status = currentStatus(of: task, now: now)
         var action = TaskMachine.action(spec: task.spec, status: status, generation: generation, now: now)
-        if action == .rest, breakGlass.mayOverrideFreezes(of: task, status) { action = .plan }
+        if action == .rest, status.restoredAt == nil, breakGlass.mayOverrideFreezes(of: task, status) { action = .plan }
         guard context.role.contains(action.duty) else { return leave(task, action: action, status: status, now: now) }
         if let update = try applyLimits(to: task, before: action, &status, now: now) { return update }
         let deadline = TaskMachine.deadline(spec: task.spec, status: status)

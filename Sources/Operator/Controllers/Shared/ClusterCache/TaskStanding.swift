@@ -33,7 +33,11 @@ struct TaskStanding: Sendable {
             hasPlace
             ? counted?.accounts(in: task.key.namespace) ?? Self.earlierPlaces(task, isCurrent: observed == generation)
             : []
-        if task.hasEnded || task.isBeingDeleted {
+        let isMarked =
+            document.string(at: "metadata", "annotations", RestoreKey.restoredFrom) != nil
+            || document.string(at: "metadata", "labels", RestoreKey.veleroLabel) != nil
+        let isRestored = phase == nil ? isMarked : observed == generation && document["status"]?["restoredAt"] != nil
+        if task.hasEnded || task.isBeingDeleted || isRestored {
             isAsking = false
         } else if hasPlace {
             // People stop and resume tasks with an edit, and no limit may stand in their way.

@@ -134,6 +134,17 @@ extension AdmissionRow {
             .create(GPUNodePool.kind, AdmissionObjects.pool("p", annotations: [InterlockKey.task: "a/t"])),
             onlyController),
         .init(
+            "a restored pool loses its task, its approvals and its author", .carol,
+            .create(
+                GPUNodePool.kind,
+                AdmissionObjects.pool(
+                    "p",
+                    annotations: [
+                        InterlockKey.task: "a/t", InterlockKey.changedBy: "bob",
+                        "approvals.interlock.dev/alice": "approve 0123456789ab",
+                    ], metadata: ["labels": [RestoreKey.veleroLabel: "r"]])),
+            stamped(.carol, 1)),
+        .init(
             "a change has the annotation of a task", .carol,
             .merge(GPUNodePool.kind, "settled", replicas(3, [InterlockKey.task: "a/t"])), onlyController),
         .init(

@@ -23,6 +23,10 @@ extension AdmissionRow {
         + "task, or create their own"
     private static let others = denied(othersMessage)
 
+    private static let onlyRestore = denied(
+        "only interlock restore can restore a task; for a new request, leave out the label velero.io/restore-name and "
+            + "the annotation interlock.dev/restored-from")
+
     private static func named(_ name: String, _ who: Writer) -> ExpectedResponse {
         denied(
             "interlock.dev/requested-by is \(name), but you are \(who.user); leave the annotation out")
@@ -36,6 +40,18 @@ extension AdmissionRow {
     static let requester: [AdmissionRow] = [
         .init("an agent creates a task", .agent, .create(AgentTask.kind, AdmissionObjects.task("t")), stamped(.agent)),
         .init("a person creates a task", .carol, .create(AgentTask.kind, AdmissionObjects.task("t")), stamped(.carol)),
+        .init(
+            "a backup tool restores a task", .root,
+            .create(AgentTask.kind, AdmissionObjects.task("t", metadata: ["labels": [RestoreKey.veleroLabel: "r"]])),
+            onlyRestore),
+        .init(
+            "an agent claims that a task in a person's name is restored", .agent,
+            .create(
+                AgentTask.kind, AdmissionObjects.task("t", annotations: [RestoreKey.restoredFrom: "u", by: "alice"])),
+            onlyRestore),
+        .init(
+            "an admin marks a task as restored", .root,
+            .annotate(AgentTask.kind, "asked", [RestoreKey.restoredFrom: "u"]), onlyRestore),
         .init(
             "a person creates a task by server-side apply", .carol,
             .apply(AgentTask.kind, "t", AdmissionObjects.task("t")),

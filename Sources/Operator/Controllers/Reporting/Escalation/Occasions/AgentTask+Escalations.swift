@@ -28,6 +28,8 @@ extension AgentTask {
         let digest = status.plan?.digest ?? "generation \(metadata.generation)"
         let deadline = TaskMachine.deadline(spec: spec, status: status)
         switch status.phase {
+        // Its result was announced before the restore.
+        case _ where showsRestoredRun: break
         case .awaitingApproval:
             let message = status.message ?? "waits for approval"
             add(.waitingForApproval, at: since, topic: digest, message: message, until: deadline, verb: "approve") {

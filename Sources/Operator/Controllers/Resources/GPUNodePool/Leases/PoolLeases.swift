@@ -27,7 +27,10 @@ struct PoolLeases: Sendable {
         var status = pool.status
         var events: [ResourceEvent] = []
         var ended: Set<String> = []
-        for lease in pool.status.activeLeases where lease.isRunning(at: now) {
+        status.activeLeases = status.activeLeases.map { reconnected($0, in: pool) }
+        // The task of a restored lease may be restored later, or never. The lease then lasts until its end.
+        for lease in status.activeLeases
+        where lease.isRunning(at: now) && (lease.poolUID ?? pool.metadata.uid) == pool.metadata.uid {
             if try await isWithdrawn(lease, from: pool) { ended.insert(lease.taskUID) }
         }
         let endedLeases = status.endLeases(of: ended, at: now)
@@ -67,11 +70,29 @@ struct PoolLeases: Sendable {
         }
     }
 
+    /// The lease with the new UIDs, if the pool and its task were both restored with their statuses.
+    private func reconnected(_ lease: ActiveLease, in pool: GPUNodePool) -> ActiveLease {
+        guard lease.poolUID != pool.metadata.uid,
+            let task = taskKey(of: lease, in: pool).flatMap({ context.cluster.tasks.store[$0]?.value }),
+            lease.poolUID != nil || task.metadata.uid != lease.taskUID,
+            task.status.admission?.digest == lease.digest || lease.from != nil && task.status.lease?.from == lease.from,
+            !pool.status.activeLeases.contains(where: { $0 != lease && $0.taskUID == task.metadata.uid })
+        else { return lease }
+        var lease = lease
+        (lease.taskUID, lease.poolUID) = (task.metadata.uid, pool.metadata.uid)
+        return lease
+    }
+
+    private func taskKey(of lease: ActiveLease, in pool: GPUNodePool) -> ObjectKey? {
+        let namespace = pool.metadata.namespace
+        guard lease.task.hasPrefix(namespace + "/") else { return nil }
+        return ObjectKey(namespace: namespace, name: String(lease.task.dropFirst(namespace.count + 1)))
+    }
+
     /// Whether the task no longer has the lease. Before nodes go, the API server confirms what the cache shows.
     private func isWithdrawn(_ lease: ActiveLease, from pool: GPUNodePool) async throws -> Bool {
-        let (namespace, name) = (pool.metadata.namespace, pool.metadata.name)
-        guard lease.task.hasPrefix(namespace + "/") else { return true }
-        let key = ObjectKey(namespace: namespace, name: String(lease.task.dropFirst(namespace.count + 1)))
+        let name = pool.metadata.name
+        guard let key = taskKey(of: lease, in: pool) else { return true }
         if let task = context.cluster.tasks.store[key]?.value, !lease.isOver(by: task, on: name) {
             return false
         }
@@ -97,8 +118,9 @@ struct PoolLeases: Sendable {
     private func adoptLease(of key: ObjectKey, for pool: GPUNodePool, now: Timestamp) async throws -> Outcome? {
         // The cache may not show that the task was edited or deleted.
         guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)),
-            let task = decodedTask(json, key), let lease = LeaseAdoption.activeLease(for: pool, by: task, at: now)
+            let task = decodedTask(json, key), var lease = LeaseAdoption.activeLease(for: pool, by: task, at: now)
         else { return nil }
+        lease.poolUID = pool.metadata.uid
         var status = pool.status
         status.take(lease, at: now)
         let event = LeaseEvents.adopted(lease, status)

@@ -99,7 +99,7 @@ final class NodeTracker: PoolMachineSource {
         guard let object = cluster.pools.store[key] else { return .known([]) }
         guard let targets = known.targets(of: object) else { return .unknown("GPUNodePool \(key) cannot be read") }
         var machines: [MachineLifetime] = []
-        for (provider, target) in targets.paid {
+        for (provider, target) in targets.paid + inherited(by: object, targets) {
             if let reason = watch.unknownReason(of: target.kind) { return .unknown(reason) }
             if let reason = watch.lossReason(of: target, recorded: targets.recorded) { return .unknown(reason) }
             switch watch.capacity(of: target) {
@@ -114,6 +114,17 @@ final class NodeTracker: PoolMachineSource {
             }
         }
         return .known(machines)
+    }
+
+    /// The NodePool of an earlier pool with the same name. Its machines cost money while the new pool waits for admission.
+    private func inherited(
+        by object: CachedObject<GPUNodePool>, _ targets: PoolTargets
+    ) -> [(provider: any CapacityProvider, target: ResourceReference)] {
+        guard targets.paid.isEmpty, let target = targets.all.first, let found = watch.cached(target),
+            KarpenterProvider.wasCreated(found, for: object.key),
+            let provider = object.value.flatMap({ KarpenterProvider($0.spec.provider) })
+        else { return [] }
+        return [(provider, target)]
     }
 
     /// Adds the machines to the target's history, unless it has them from the same objects already.

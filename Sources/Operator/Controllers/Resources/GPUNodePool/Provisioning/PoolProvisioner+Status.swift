@@ -20,6 +20,7 @@ extension PoolProvisioner {
         record.uid = earlier?.uid
         record.replicas = earlier?.replicas
         record.isAutoscaled = earlier?.isAutoscaled
+        record.takeover = earlier?.takeover
         record.message = state.providerMessage ?? state.message
         var awaitsNodes = true
         switch result {
@@ -56,7 +57,8 @@ extension PoolProvisioner {
         if object != nil || status.provider != nil || record.replicas != nil || record.waitingSince != nil {
             status.provider = record
         }
-        markNodeDrift(state, of: &status, &ready)
+        // Kept nodes have their own report.
+        if record.takeover?.kept == nil { markNodeDrift(state, of: &status, &ready) }
         return ready
     }
 

@@ -48,7 +48,10 @@ struct PoolProvisioner: Sendable {
             return ReadyState(
                 progress: .reconciling, reason: ConditionReason.waiting, message: reason, retry: ProviderCache.interval)
         }
-        return try await apply(to: target, &status)
+        let current = try await read(target)
+        var provisioner = self
+        provisioner.admitted.predecessor = predecessor(on: current, at: target)
+        return try await provisioner.apply(to: target, current: current, &status)
     }
 
     func stateWithoutTarget(_ status: inout GPUNodePoolStatus) -> ReadyState {
@@ -61,8 +64,9 @@ struct PoolProvisioner: Sendable {
         message: "Interlock requests the admitted nodes from the provider",
         retry: .requeueDelay)
 
-    private func apply(to target: ResourceReference, _ status: inout GPUNodePoolStatus) async throws -> ReadyState {
-        let current = try await read(target)
+    private func apply(
+        to target: ResourceReference, current: JSONValue?, _ status: inout GPUNodePoolStatus
+    ) async throws -> ReadyState {
         var observed: CapacityObservation
         switch observation(target: current) {
         case .failure(let unknown):
@@ -71,27 +75,36 @@ struct PoolProvisioner: Sendable {
                 progress: .reconciling, reason: ConditionReason.waiting, message: unknown.message, retry: .seconds(5))
         case .success(let value): observed = value
         }
+        if beginTakeover(of: target, observed, &status) { return Self.startingState }
+        followTakeover(observed, &status)
+        let kept = status.provider?.takeover?.kept
         let result: ProviderApplier.Result
         let terms = removalTerms
         var delayed: [LeavingNode] = []
         var given = admitted
-        if !admitted.spec.isKarpenterLimit, let written = admitted.writtenSize {
+        if let kept {
+            given.spec.replicas = kept
+        } else if !admitted.spec.isKarpenterLimit, let written = admitted.writtenSize {
             let delay = try await delay(of: admitted.spec, written: written, terms: terms, observed, at: target)
             delayed = delay.leaving
             if delay.size > admitted.spec.desiredReplicas { given.spec.replicas = delay.size }
         }
         var size = given.spec.desiredReplicas
-        let conflict = current.flatMap { providers.context.cluster.conflict(over: $0, at: target, with: pool) }
+        let conflict =
+            current.flatMap { providers.context.cluster.conflict(over: $0, at: target, with: pool) }
+            ?? replacementError(observed, at: target)
         switch conflict.map(DesiredCapacity.blocked) ?? provider.desired(for: given, observed: observed) {
         case .nothing: result = .applied(current)
         case .blocked(let error): result = .blocked(error)
-        case .object(let object):
+        case .object(var object):
             guard status.provider?.names(target) == true else {
                 // Record the target in the pool's status before it is created. Otherwise a crash, or a change of the
                 // provider, would leave it behind.
                 status.provider = newRecord(of: try await earlierTarget(status) ?? target)
                 return Self.startingState
             }
+            // A backup tool owns every field of the objects that it creates.
+            if admitted.predecessor != nil { object.ownership = .forced }
             size = object.heldSize ?? size
             result = try await ProviderApplier(provisioner: self, wanted: object, found: current).write(&status)
         }
@@ -102,8 +115,11 @@ struct PoolProvisioner: Sendable {
         }
         let state = provider.status(of: admitted, observed: observed)
         var ready = record(result, size: size, state: state, object: observed.target, at: target, status: &status)
+        var fleet = provider.fleet(of: admitted, observed: observed)
+        if kept != nil || admitted.predecessor != nil { fleet.removesSurplus = false }
+        if let kept, result.isApplied { ready = self.state(keeping: kept) }
         let next = try await removeLeaving(
-            provider.fleet(of: admitted, observed: observed), observed, admitted: admitted.spec, terms: terms,
+            fleet, observed, admitted: admitted.spec, terms: terms,
             isTemplateWritten: result.isApplied, after: pool.status.leaving, delayed: delayed, &status)
         ready.follow(leavingOf: status, again: next, at: now)
         ready.follow(limitOf: status)

@@ -52,13 +52,13 @@ struct EarlierNodePoolTests {
         }
     }
 
-    @Test("and belong to an earlier pool with the same name are a conflict")
+    @Test("and belong to an earlier pool with the same name are taken over")
     func another() async throws {
         try await CapacityScenario.prepared(.karpenter) { scenario in
             let before = try await scenario.addEarlier(scenario.karpenterPool(2), isReported: false, uid: "another")
             try await scenario.withController {
-                let pool = try await scenario.cluster.expectReason("Conflict", of: GPUNodePool.self, scenario.pool)
-                #expect(pool.status.message?.contains("does not belong to this pool") == true)
+                let pool = try await scenario.expect("write the NodePool") { $0.status.provider?.replicas == 2 }
+                #expect(pool.status.provider?.uid == before)
                 #expect(
                     try await scenario.cluster.access.get(scenario.earlier)?[path: "metadata", "uid"]?.stringValue
                         == before)
