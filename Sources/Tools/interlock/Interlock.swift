@@ -43,7 +43,8 @@ struct Interlock: AsyncParsableCommand {
             CommandGroup(
                 name: "Operate",
                 subcommands: [
-                    InstallCommand.self, DoctorCommand.self, UninstallCommand.self, ControllerCommand.self,
+                    InstallCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self,
+                    UninstallCommand.self, ControllerCommand.self,
                     KueueCommand.self, CompletionCommand.self, VersionCommand.self,
                 ]),
         ])

@@ -149,7 +149,7 @@ extension TestCluster {
         for field in ["uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"] {
             copy["metadata"]?[field] = nil
         }
-        let key = ObjectKey(of: copy)
+        let key = try ObjectMeta(json: copy["metadata"] ?? [:]).key
         _ = try await access.create(kind, in: key.namespace, copy)
         guard withStatus else { return }
         _ = try await access.mergeStatus(ResourceReference(kind: kind, key: key), ["status": saved["status"] ?? [:]])

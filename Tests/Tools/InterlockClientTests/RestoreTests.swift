@@ -1,0 +1,149 @@
+import DevCluster
+import Foundation
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeClient
+import KubeCore
+import Testing
+
+@testable import InterlockClient
+
+@Suite("Restoring a backup")
+struct RestoreTests {
+    private static let namespace: JSONValue = [
+        "apiVersion": "v1", "kind": "Namespace", "metadata": ["name": "shop", "uid": "n", "labels": ["env": "prod"]],
+    ]
+
+    private static let pool: JSONValue = {
+        let pool = GPUNodePool.make("h100", in: "shop")
+        return pool.json.merging(patch: [
+            "metadata": ["uid": "p", "generation": 3],
+            "status": [
+                "admitted": pool.spec.json,
+                "admittedBy": ["digest": "d", "at": "2026-11-21T10:00:00Z", "generation": 3],
+                "overlays": [["task": "shop/t", "taskUID": "t", "change": "c", "digest": "d", "replicas": 4]],
+            ],
+        ])
+    }()
+
+    private static func task(_ name: String, requester: String) -> JSONValue {
+        let proof = ApprovalProof.digest("agent-bot", groups: nil, others: nil, generation: nil)
+        return AgentTask.make(name, in: "shop", agent: "a", changes: [.scale("h100", to: 4)]).json.merging(patch: [
+            "metadata": [
+                "uid": .string(name), "generation": 1,
+                "annotations": [
+                    InterlockKey.requestedBy: .string(requester), InterlockKey.requestedByGroups: .null,
+                    "approvals.interlock.dev/alice": "approve 0123456789ab",
+                ],
+            ],
+            "status": [
+                "phase": "Succeeded", "session": ["id": "0f1e2d3c-1", "startedAt": "2026-11-21T10:00:00Z"],
+                "approvals": ["proof": ["policies": "p", "generation": 1, "requester": .string(proof)]],
+            ],
+        ])
+    }
+
+    private static func ledger(spent: String) -> JSONValue {
+        [
+            "apiVersion": .string(SpendLedger.kind.apiVersion), "kind": "SpendLedger",
+            "metadata": ["name": "guard-2026-11", "uid": "l"], "spec": ["currency": "USD"],
+            "status": ["spent": .string(spent)],
+        ]
+    }
+
+    private static let objects = [
+        namespace, pool, task("t", requester: "agent-bot"), task("forged", requester: "alice"), ledger(spent: "500"),
+    ]
+
+    /// With the admission policies, and without a controller.
+    private func withCluster(_ body: (_ admin: ClusterSession, _ approver: ClusterSession) async throws -> Void)
+        async throws
+    {
+        let server = DevCluster()
+        let endpoint = try await server.start()
+        let sessions = ["admin", "alice"].map {
+            ClusterSession(client: TestCluster.client(of: endpoint, as: $0), namespace: "shop")
+        }
+        let result: Result<Void, any Error>
+        do {
+            try await sessions[0].installEmbedded()
+            result = .success(try await body(sessions[0], sessions[1]))
+        } catch {
+            result = .failure(error)
+        }
+        for session in sessions { await session.client.shutdown() }
+        await server.shutdown()
+        try result.get()
+    }
+
+    @Test("only an admin restores leases, spend and results, without approvals and unproven requesters, and only once")
+    func whole() async throws {
+        try await withCluster { admin, approver in
+            let backup = try Backup(Self.objects)
+            let plan = try await admin.plan(restoring: backup)
+            let refusal = await #expect(throws: ClientError.self) { try await approver.restore(plan) }
+            #expect(refusal?.kind == .forbidden)
+            #expect(try await admin.backup().isEmpty)
+
+            #expect(try await admin.restore(plan) == [])
+            let tasks = try await admin.all(AgentTask.self)
+            #expect(tasks.map { $0.metadata.annotations[InterlockKey.requestedBy] } == [nil, "agent-bot"])
+            #expect(tasks.map(\.status.phase) == [.succeeded, .succeeded])
+            #expect(tasks.flatMap(\.metadata.annotations.keys).filter(Stamps.isAnswer).isEmpty)
+            let pool = try #require(try await admin.all(GPUNodePool.self).first)
+            #expect(pool.status.activeLeases.first?.taskUID == tasks.last?.metadata.uid)
+            #expect(pool.status.admittedBy?.generation == 1 && !pool.metadata.isRestored)
+            #expect(try await admin.all(SpendLedger.self).first?.status.spent == Money(json: "500"))
+            #expect(try await admin.plan(restoring: backup).isEmpty)
+        }
+    }
+
+    @Test(
+        "a pool with the same name gets the admission only if it is the same pool, without a history of its own",
+        arguments: [
+            (["metadata": ["labels": [RestoreKey.veleroLabel: "r"]]], true), (["spec": ["floor": 1]], false),
+            (["metadata": ["labels": ["team": "other"]]], false), (["metadata": ["uid": "p"]], false),
+            (["status": ["overlays": [["task": "shop/newer"]]]], false),
+        ] as [(JSONValue, Bool)])
+    func existingPool(difference: JSONValue, isRestored: Bool) throws {
+        let live = Self.pool.merging(patch: ["metadata": ["uid": "new"], "status": .null]).merging(patch: difference)
+        #expect((try RestoreAction(Backup([Self.pool]).items[0], live: live) == .restoreStatus) == isRestored)
+    }
+
+    @Test("an old backup does not lower spend")
+    func spend() throws {
+        let item = try Backup([Self.ledger(spent: "500")]).items[0]
+        #expect(try RestoreAction(item, live: Self.ledger(spent: "501")) == .nothing)
+        #expect(try RestoreAction(item, live: Self.ledger(spent: "1")) == .restoreStatus)
+    }
+
+    @Test("a damaged backup is refused before anything is written")
+    func damaged() {
+        let patches: [JSONValue] = [["metadata": ["uid": .null]], ["status": ["admitted": 7]]]
+        for objects in patches.map({ [Self.pool.merging(patch: $0)] }) + [[Self.pool, Self.pool]] {
+            #expect(throws: ClientError.self) {
+                try RestorePlan(of: try Backup(objects), over: [], at: Timestamp(seconds: 0))
+            }
+        }
+    }
+
+    @Test("an unpacked Velero backup is read, and each of its objects once")
+    func velero() throws {
+        let root = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
+        defer { try? FileManager.default.removeItem(at: root) }
+        for (path, object) in [
+            ("namespaces/cluster/shop.json", Self.namespace),
+            ("gpunodepools.interlock.dev/namespaces/shop/h100.json", Self.pool),
+            ("gpunodepools.interlock.dev/v1alpha1-preferredversion/namespaces/shop/h100.json", Self.pool),
+        ] {
+            let file = root.appendingPathComponent("resources/" + path)
+            try FileManager.default.createDirectory(
+                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try UserFile.write(object.bytes(), to: file.path)
+        }
+        #expect(try Backup(at: root.path).summary == "1 Namespace, 1 GPUNodePool")
+        #expect(throws: ClientError.self) { try Backup(at: root.path, namespace: "other") }
+    }
+}
