@@ -1,8 +1,9 @@
 import JSON
 import KubeCore
-import KubeRuntime
 import Synchronization
 import Testing
+
+@testable import KubeRuntime
 
 /// A server whose watches stay open and never send anything.
 private final class SilentServer: ObjectSource {
@@ -15,7 +16,8 @@ private final class SilentServer: ObjectSource {
         guard let all = objects.withLock({ $0 }) else { throw Status(code: 503, reason: "Unavailable", message: "no") }
         let index = Int(continueToken ?? "") ?? 0
         return ObjectPage(
-            items: [all[index]], resourceVersion: "9", continueToken: index + 1 < all.count ? "\(index + 1)" : nil)
+            items: Array(all.dropFirst(index).prefix(1)), resourceVersion: "9",
+            continueToken: index + 1 < all.count ? "\(index + 1)" : nil)
     }
 
     func events(since resourceVersion: String) async throws -> AsyncStream<ObjectEvent> { AsyncStream { _ in } }
@@ -56,12 +58,29 @@ struct QuietCacheTests {
         #expect(await silence(whileServerHas: [object("a", 1), object("b", 2)]) == .zero)
     }
 
-    static let others: [[JSONValue]?] = [
-        [object("a", 1), object("b", 3)], [object("a", 1)], [object("a", 1), object("b", 2), object("c", 4)], nil,
+    @Test("it is not confirmed if the server does not answer")
+    func unanswered() async {
+        #expect(await silence(whileServerHas: nil) == .seconds(210))
+    }
+
+    static let others: [[JSONValue]] = [
+        [object("a", 1), object("b", 3)], [object("a", 1)], [object("a", 1), object("b", 2), object("c", 4)],
     ]
 
-    @Test("it is not confirmed if the watch missed a change, or the server does not answer", arguments: others)
-    func outdated(_ objects: [JSONValue]?) async {
-        #expect(await silence(whileServerHas: objects) == .seconds(210))
+    @Test("it is listed again if the watch missed a change", arguments: others)
+    func outdated(_ objects: [JSONValue]) async {
+        let server = SilentServer()
+        var limits = InformerLimits()
+        (limits.quietLimit, limits.catchUpLimit) = (.milliseconds(7), .milliseconds(1))
+        let informer = Informer(name: "test", source: server, limits: limits, decode: decodeValue)
+        let running = Task { await informer.run() }
+        _ = await informer.waitUntilSynced()
+        let changes = informer.laterChanges()
+        server.objects.withLock { $0 = objects }
+        for await _ in changes { break }
+        let versions = objects.compactMap { $0[path: "metadata", "resourceVersion"]?.stringValue }
+        #expect(informer.store.objects.map(\.resourceVersion).sorted() == versions)
+        running.cancel()
+        await running.value
     }
 }

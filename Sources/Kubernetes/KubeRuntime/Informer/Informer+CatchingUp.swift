@@ -6,56 +6,50 @@ extension Informer {
     ///
     /// Later writes do not prolong the wait. An object that was created and deleted before the list, and that the watch
     /// has not reported yet, is not waited for. Returns immediately if the informer has not synced or is not running.
-    /// Throws if the list fails or the task is cancelled.
+    /// Throws if the list fails or the task is cancelled. The caller sets the time limit.
     package func catchUp() async throws {
         guard isFollowing else { return }
-        // Subscribed before the list, so that no change is missed. Existing handlers see each change first.
-        let stream = changes()
-        var awaited = try await awaitedChanges()
-        if awaited.isEmpty { return }
-        for await change in stream {
-            if awaited[change.key]?.isSatisfied(by: change) == true { awaited[change.key] = nil }
-            if awaited.isEmpty { return }
-        }
-        throw CancellationError()
+        let changes = laterChanges()
+        guard await wait(for: try await compareWithServer().awaited, in: changes) else { throw CancellationError() }
     }
 
-    /// The changes that the source has made and the handlers have not seen.
-    private func awaitedChanges() async throws -> [ObjectKey: AwaitedChange] {
+    /// Reads only metadata, and keeps one page in memory.
+    ///
+    /// - Parameter onPage: is called for each page that arrives.
+    func compareWithServer(onPage: () -> Void = {}) async throws -> CacheComparison {
         let metadata: any ObjectSource = source.metadataSource ?? source
-        var awaited: [ObjectKey: AwaitedChange] = [:]
-        var listVersion = ""
+        let position = position
+        let cached = deliveredObjects.lazy.map { ($0.key, $0.version) }
+        var comparison = CacheComparison(position: position, cached: Dictionary(cached) { first, _ in first })
         var token: String?
+        var version = ""
         repeat {
             let page = try await metadata.page(after: token)
+            onPage()
             for item in page.items {
                 let listed = try store.object(from: item)
-                awaited[listed.key] = AwaitedChange(uid: listed.uid, version: listed.resourceVersion)
+                comparison.add(listed.key, listed.version)
             }
-            listVersion = page.resourceVersion
-            token = page.continueToken
+            (version, token) = (page.resourceVersion, page.continueToken)
         } while token?.isEmpty == false
-        for cached in deliveredObjects {
-            if let version = awaited[cached.key]?.version {
-                if !ResourceVersion.isOlder(cached.resourceVersion, than: version) { awaited[cached.key] = nil }
-            } else if !ResourceVersion.isOlder(listVersion, than: cached.resourceVersion) {
-                // The object is not newer than the list and is missing from it, so it was deleted.
-                awaited[cached.key] = AwaitedChange(uid: cached.uid, version: nil)
-            }
+        comparison.finish(at: version)
+        return comparison
+    }
+
+    /// Returns `false` if the task is cancelled first.
+    ///
+    /// - Parameter changes: subscribed before the comparison, so that no change is missed.
+    func wait(for awaited: [ObjectKey: AwaitedChange], in changes: AsyncStream<Change<Object>>) async -> Bool {
+        var awaited = awaited
+        if awaited.isEmpty { return true }
+        for await change in changes {
+            if awaited[change.key]?.isSatisfied(by: change) == true { awaited[change.key] = nil }
+            if awaited.isEmpty { return true }
         }
-        return awaited
+        return false
     }
 }
 
-/// A write of one object that an informer has yet to deliver.
-private struct AwaitedChange: Sendable {
-    let uid: String
-    /// Nil for a deletion.
-    let version: String?
-
-    func isSatisfied<Object: Sendable>(by change: Change<Object>) -> Bool {
-        if case .deleted(let object) = change, object.uid == uid { return true }
-        guard let version else { return false }
-        return !ResourceVersion.isOlder(change.object.resourceVersion, than: version)
-    }
+extension CachedObject {
+    fileprivate var version: CacheComparison.Version { CacheComparison.Version(uid: uid, number: resourceVersion) }
 }

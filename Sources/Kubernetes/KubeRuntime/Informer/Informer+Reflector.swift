@@ -20,7 +20,7 @@ extension Informer {
                 action = machine.event(event, unit: .random(in: 0..<1))
             case .replaceAndWatch(let version):
                 // Pages show the collection as it was when the first page was requested.
-                replace(confirmedAt: listBegan)
+                replace(confirmedAt: listBegan, version: version)
                 action = .watch(from: version)
             case .stream:
                 store.beginReplacement()
@@ -76,8 +76,16 @@ extension Informer {
             logger.info("a watch was silent for too long")
             event = .watchFailed(.transient(retryAfter: nil))
         }
+        if !isTimeout(event) { markInterrupted() }
         metrics.count(event, wasIdle: wasTooLong)
         return after.event(event, unit: .random(in: 0..<1))
+    }
+
+    /// Whether the server ended the watch at its timeout, which is a little below the idle limit. After any other end,
+    /// the server may have been restarted with other data.
+    private func isTimeout(_ event: ReflectorMachine.Event) -> Bool {
+        guard case .watchEnded(let lasted) = event else { return false }
+        return lasted > limits.idleLimit * 0.95 && lasted <= limits.idleLimit
     }
 
     /// How reading a stream ended, with the state of the machine.
@@ -131,9 +139,9 @@ extension Informer {
                 resourceVersion: version, endsInitialEvents: endsInitialEvents)
             let action = machine.event(event, unit: .random(in: 0..<1))
             switch action {
-            case .replace: replace(confirmedAt: clock.now)
+            case .replace: replace(confirmedAt: clock.now, version: version)
             // During a list, the store still has the state from before it.
-            case .proceed where !machine.isListing: markContact(at: clock.now)
+            case .proceed where !machine.isListing: markContact(at: clock.now, version: version)
             default: break
             }
             return action
@@ -152,9 +160,9 @@ extension Informer {
             if isDeleted { store.unstage(object.key) } else { store.stage(object) }
         case .apply:
             if isDeleted { delete(object) } else { apply(object) }
-            markContact(at: clock.now)
+            markContact(at: clock.now, version: object.resourceVersion)
         case .proceed:
-            markContact(at: clock.now)
+            markContact(at: clock.now, version: object.resourceVersion)
         default:
             return action
         }

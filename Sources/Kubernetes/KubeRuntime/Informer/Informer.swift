@@ -12,6 +12,20 @@ import Synchronization
 /// shared. The informer runs until it is cancelled or its service group shuts down, even while the server is
 /// unavailable.
 public final class Informer<Object: Sendable>: Service, Syncing {
+    private struct Progress {
+        var lastContact: Duration?
+        var position = ""
+        var interruptions = 0
+        /// How many of the interruptions came before the last list or comparison.
+        var checkedInterruptions = 0
+        var isRelisting = false
+        /// Whether the store is known to be wrong until that list is complete.
+        var isContradicted = false
+        var signOfRestore: String?
+        /// Ends the current run of the reflector.
+        var restart = SyncState()
+    }
+
     /// Names the collection in logs and health checks.
     public let name: String
     public let store: Store<Object>
@@ -24,7 +38,7 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     private let synced = SyncState()
     private let isRunning = Atomic(false)
     // A mutex: written by the informer's task, read by health checks and decisions.
-    private let lastContact = Mutex<Duration?>(nil)
+    private let progress = Mutex(Progress())
     // A mutex, held while handlers run: a handler that is added later gets the existing objects before any change.
     private let handlers = Mutex<[Handler<Object>]>([])
 
@@ -57,10 +71,13 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     }
 
     /// How long ago the server last confirmed the cache, by a complete list, an event, a bookmark or an answer to
-    /// a question; `nil` before the first. A paged list confirms the time when it began, a streaming list the time when it was complete.
+    /// a question; `nil` before the first, and while a cache that contradicts the server is listed again. A paged list
+    /// confirms the time when it began, a streaming list the time when it was complete.
     public var sinceLastContact: Duration? {
-        lastContact.withLock { $0 }.map { clock.now - $0 }
+        progress.withLock { $0.isContradicted ? nil : $0.lastContact }.map { clock.now - $0 }
     }
+
+    package var signOfRestore: String? { progress.withLock { $0.signOfRestore }.map { "\(name): \($0)" } }
 
     /// Calls `handler` for every change, in order, after the store has applied it. Existing objects come first, as
     /// added.
@@ -76,7 +93,19 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     /// The buffer has no limit, because a dropped change would be a state that the reader never sees. A slow reader
     /// should put keys from `onChange` into a work queue, where each key waits only once. Buffered objects are not
     /// decoded.
-    public func changes() -> AsyncStream<Change<Object>> {
+    public func changes() -> AsyncStream<Change<Object>> { stream(subscribing: add) }
+
+    /// The same without the existing objects.
+    func laterChanges() -> AsyncStream<Change<Object>> {
+        stream { handler in
+            handlers.withLock { handlers in
+                handlers.removeAll { $0.hasEnded }
+                handlers.append(handler)
+            }
+        }
+    }
+
+    private func stream(subscribing add: (Handler<Object>) -> Void) -> AsyncStream<Change<Object>> {
         let (stream, continuation) = AsyncStream.makeStream(of: Change<Object>.self)
         let handler = Handler<Object> { continuation.yield($0) }
         continuation.onTermination = { _ in handler.end() }
@@ -100,10 +129,20 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     private func runUntilShutdown(_ source: some ObjectSource) async {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
-                if let metadata = source.metadataSource { group.addTask { await self.confirmWhileQuiet(by: metadata) } }
-                await self.follow(source)
-                group.cancelAll()
+                if source.metadataSource != nil { group.addTask { await self.confirmWhileInDoubt() } }
+                while !Task.isCancelled { await self.followUntilRestart(source) }
             }
+        }
+    }
+
+    private func followUntilRestart(_ source: some ObjectSource) async {
+        let restart = SyncState()
+        progress.withLock { $0.restart = restart }
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { await self.follow(source) }
+            group.addTask { _ = await restart.wait() }
+            await group.next()
+            group.cancelAll()
         }
     }
 
@@ -114,19 +153,71 @@ public final class Informer<Object: Sendable>: Service, Syncing {
         }
     }
 
-    func markContact(at instant: Duration) {
-        lastContact.withLock { $0 = max($0 ?? instant, instant) }
+    /// The resource version up to which the store has every change.
+    var position: String { progress.withLock { $0.position } }
+    var isRelisting: Bool { progress.withLock { $0.isRelisting } }
+    var interruptions: Int { progress.withLock { $0.interruptions } }
+    var wasInterrupted: Bool { progress.withLock { $0.interruptions > $0.checkedInterruptions } }
+
+    func markInterrupted() { progress.withLock { $0.interruptions += 1 } }
+
+    /// Call it after the store has applied the changes up to `version`.
+    func markContact(at instant: Duration, version: String) {
+        progress.withLock { progress in
+            progress.lastContact = max(progress.lastContact ?? instant, instant)
+            if !version.isEmpty { progress.position = version }
+        }
+    }
+
+    func markConfirmed(at instant: Duration, after interruptions: Int) {
+        progress.withLock { progress in
+            progress.lastContact = max(progress.lastContact ?? instant, instant)
+            progress.checkedInterruptions = max(progress.checkedInterruptions, interruptions)
+        }
+    }
+
+    /// Ends the watch and lists the collection again, unless an earlier call has already begun that list.
+    func relist(contradiction: String?) {
+        let restart: SyncState? = progress.withLock { progress in
+            progress.signOfRestore = progress.signOfRestore ?? contradiction
+            if contradiction != nil { progress.isContradicted = true }
+            defer { progress.isRelisting = true }
+            return progress.isRelisting ? nil : progress.restart
+        }
+        restart?.reach()
     }
 
     /// Replaces the content of the store by the collected list.
-    func replace(confirmedAt instant: Duration) {
+    func replace(confirmedAt instant: Duration, version: String) {
         metrics.countRelist()
-        deliver { store.commitReplacement() }
-        markContact(at: instant)
+        let earlier = position
+        deliver {
+            let changes = store.commitReplacement()
+            let sign = Self.signOfRestore(in: changes, listedAt: version, after: earlier)
+            progress.withLock { progress in
+                progress.signOfRestore = progress.signOfRestore ?? sign
+                progress.checkedInterruptions = progress.interruptions
+            }
+            return changes
+        }
+        markContact(at: instant, version: version)
+        progress.withLock { ($0.isRelisting, $0.isContradicted) = (false, false) }
         if !synced.isReached {
             logger.debug("synced", metadata: ["objects": "\(store.count)"])
             synced.reach()
         }
+    }
+
+    /// A restore with a bumped revision raises the version of the list, but not those of its objects.
+    private static func signOfRestore(
+        in changes: [Change<Object>], listedAt version: String, after position: String
+    ) -> String? {
+        for case .updated(let old, let new) in changes {
+            if let sign = ResourceVersion.regression(from: old.resourceVersion, to: new.resourceVersion) {
+                return "\(new.key): \(sign)"
+            }
+        }
+        return ResourceVersion.regression(from: position, to: version)
     }
 
     func apply(_ object: CachedObject<Object>) {

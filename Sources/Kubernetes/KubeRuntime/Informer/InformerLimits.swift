@@ -11,6 +11,8 @@ public struct InformerLimits: Sendable {
     /// After this time without news, the informer asks the server whether the cache is current. Longer than the minute
     /// between two bookmarks, so that servers that send them are not asked.
     public var quietLimit = Duration.seconds(70)
+    /// How long a watch may take to deliver what a list has shown. After that, the collection is listed again.
+    var catchUpLimit = Duration.seconds(15)
 
     public init(
         backoff: Backoff = .connection, idleLimit: Duration = .seconds(295), answerLimit: Duration = .seconds(65),

@@ -80,6 +80,8 @@ struct ElectionMachine: Sendable {
     private var pending: (request: Request, record: LeaseRecord?, started: Duration)?
     /// The last seen lease, and since when its record is unchanged.
     private(set) var observed: (lease: Lease, since: Duration)?
+    /// Set when the lease was older than in an earlier answer.
+    private(set) var signOfRestore: String?
     private var lastHolder: String?
     /// Since when the lease is free, when to check it again, and the jitter of the time that it is left to others.
     private var free: (since: Duration, recheck: Duration, unit: Double)?
@@ -284,6 +286,9 @@ extension ElectionMachine {
     }
 
     private mutating func observe(_ lease: Lease, now: Duration) {
+        if signOfRestore == nil, let earlier = observed?.lease {
+            signOfRestore = ResourceVersion.regression(from: earlier.resourceVersion, to: lease.resourceVersion)
+        }
         let since = observed.flatMap { $0.lease.record == lease.record ? $0.since : nil }
         observed = (lease, since ?? now)
     }

@@ -86,6 +86,12 @@ public final class LeaderElector: Service {
     /// The last seen holder of the lease; nil if it has none.
     public var holder: String? { state.withLock { $0.machine.holder } }
 
+    /// Set once the lease has gone back to an earlier version. A leader renews it every few seconds, so this shows the
+    /// restore of an etcd snapshot with the first answer after it.
+    package var signOfRestore: String? {
+        state.withLock { $0.machine.signOfRestore }.map { "lease \(configuration.lease): \($0)" }
+    }
+
     /// Whether some process leads, as far as this process has seen.
     public var isHeld: Bool {
         let now = clock.now

@@ -32,7 +32,7 @@ extension InterlockController {
     ///
     /// - Parameter client: must have the term as its fence.
     public func lead(_ term: LeaderTerm, of shard: Int = 0, through client: APIClient) async {
-        guard let leadership, await confirmCaches(by: client) else { return }
+        guard let leadership, await confirmCaches(in: term, of: shard) else { return }
         let leading = APIClusterClient(client)
         leadership.begin(Leadership.Lead(term: term, client: leading), shard: shard)
         if shard == 0 { escalations.begin(leading) }
@@ -44,22 +44,38 @@ extension InterlockController {
         leadership.end(shard: shard)
     }
 
-    /// Returns `false` if the term ended before.
-    private func confirmCaches(by client: APIClient) async -> Bool {
+    /// Why this process leads without reconciling; nil if it works or does not lead. For the readiness check.
+    package var leaderProblem: String? {
+        leadership?.obstacle.map { "this process leads, but reconciles nothing until its caches are current: \($0)" }
+    }
+
+    /// A new leader decides from caches that were filled while another process led. A watch that is behind would hide
+    /// that leader's last admissions, and the same budget would be spent twice.
+    ///
+    /// Returns `false` if the term closes first.
+    private func confirmCaches(in term: LeaderTerm, of shard: Int) async -> Bool {
+        defer { leadership?.setObstacle(nil, shard: shard) }
+        return await withTaskGroup(of: Bool.self) { group in
+            group.addTask { await self.confirmEachCache(of: shard) }
+            group.addTask {
+                _ = await term.waitUntilClosing()
+                return false
+            }
+            defer { group.cancelAll() }
+            return await group.next() ?? false
+        }
+    }
+
+    private func confirmEachCache(of shard: Int) async -> Bool {
         guard await waitUntilSynced() else { return false }
-        for confirmation in cluster.registered.map(\.confirmation) {
-            var isConfirmed = false
-            while !isConfirmed {
-                do {
-                    try await confirmation.confirm(by: client, clock: clock)
-                    isConfirmed = true
-                } catch {
-                    if Task.isCancelled { return false }
-                    logger.warning(
-                        "cannot confirm that the caches are up to date; nothing is reconciled yet",
-                        metadata: ["error": "\(error)"])
-                    try? await clock.sleep(for: .seconds(1))
-                }
+        for cache in cluster.registered {
+            while let problem = await cache.informer.confirm() {
+                if Task.isCancelled { return false }
+                leadership?.setObstacle(problem, shard: shard)
+                logger.warning(
+                    "cannot confirm that the caches are up to date; nothing is reconciled yet",
+                    metadata: ["error": "\(problem)"])
+                do { try await clock.sleep(for: .seconds(1)) } catch { return false }
             }
         }
         return !Task.isCancelled

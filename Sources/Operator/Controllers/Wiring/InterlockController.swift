@@ -134,7 +134,7 @@ public final class InterlockController: Service {
     /// All cached objects, for tests and debugging. Costs time and memory for all of them.
     public var cachedObjects: [CachedCollection] {
         // The cache of signers has only texts of ConfigMaps, and not whole objects.
-        cluster.registered.filter { $0.confirmation.labelSelector != InterlockKey.allowedSigners }
+        cluster.registered.filter { $0.label != InterlockKey.allowedSigners }
             .map { $0.contents() }
     }
 

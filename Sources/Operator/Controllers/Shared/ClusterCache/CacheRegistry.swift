@@ -6,10 +6,10 @@ import KubeRuntime
 /// One cache, with everything that the controller does with each cache.
 struct RegisteredCache: Sendable {
     let kind: ResourceKind
-    let informer: any Syncing
+    let informer: any Confirming
     let run: @Sendable () async -> Void
-    /// Compares the cache with the API server when a process becomes the leader.
-    let confirmation: CacheConfirmation
+    /// Only objects with this label are cached; nil if all are.
+    let label: String?
     let contents: @Sendable () -> CachedCollection
 }
 
@@ -44,10 +44,7 @@ struct CacheRegistry {
         let informer = factory.informer(kind, labelled: label, indexes: indexes, decode: decode)
         caches.append(
             RegisteredCache(
-                kind: kind, informer: informer, run: { await informer.run() },
-                confirmation: CacheConfirmation(kind: kind, labelSelector: label) {
-                    informer.store[$0]?.resourceVersion
-                },
+                kind: kind, informer: informer, run: { await informer.run() }, label: label,
                 contents: { CachedCollection(kind, informer, content: encode) }))
         return informer
     }

@@ -88,7 +88,7 @@ final class ClusterCache: Sendable {
     }
 
     /// Every cache that decisions depend on.
-    var caches: [any Syncing] { registered.map(\.informer) }
+    var caches: [any Syncing] { registered.map { $0.informer } }
 
     var policySetNow: PolicySet { policySet.withLock { $0 } }
     /// The version of the last change of a task that the cache has seen; 0 if it is no number.

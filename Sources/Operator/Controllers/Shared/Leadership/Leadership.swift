@@ -13,6 +13,8 @@ final class Leadership: Sendable {
     private struct State {
         /// By shard.
         var leads: [Int: Lead] = [:]
+        /// Why the caches of a shard's new term are not confirmed.
+        var obstacles: [Int: String] = [:]
         var hasAdmittingLeader: @Sendable () -> Bool = { true }
         var admittingLeader: @Sendable () -> String? = { nil }
     }
@@ -27,6 +29,11 @@ final class Leadership: Sendable {
 
     func begin(_ lead: Lead, shard: Int) { state.withLock { $0.leads[shard] = lead } }
     func end(shard: Int) { state.withLock { $0.leads[shard] = nil } }
+
+    func setObstacle(_ obstacle: String?, shard: Int) { state.withLock { $0.obstacles[shard] = obstacle } }
+
+    /// Why this process holds a leader lock and does not work yet; nil if there is no such lock.
+    var obstacle: String? { state.withLock { $0.obstacles.min { $0.key < $1.key }?.value } }
 
     /// Sets how this process finds out whether any process makes admissions.
     func watchAdmittingLeader(_ isHeld: @escaping @Sendable () -> Bool) {

@@ -102,9 +102,12 @@ struct ControllerCommand: AsyncParsableCommand {
         // journal ends after the last call of an agent was accepted.
         let runtime = Runtime(
             health: health, recorder: recorder, controllers: webhooks + levels + campaigns + [controller] + receivers)
+        // A pod has 30 seconds between SIGTERM and SIGKILL.
+        let services = runtime.serviceGroup(shutdownLimit: .seconds(25), logger: logger)
+        let restore = Task { await Self.stop(services, afterRestoreSeenBy: controller, campaigns, logger) }
+        defer { restore.cancel() }
         do {
-            // A pod has 30 seconds between SIGTERM and SIGKILL.
-            try await runtime.serviceGroup(shutdownLimit: .seconds(25), logger: logger).run()
+            try await services.run()
         } catch {
             await peers.shutdown()
             await client.shutdown()
@@ -113,6 +116,23 @@ struct ControllerCommand: AsyncParsableCommand {
         await peers.shutdown()
         await client.shutdown()
         logger.notice("stopped")
+        restore.cancel()
+        if await restore.value {
+            throw CommandExit.error("cannot restart after the restore (\(ProcessRestart.run())); start it again")
+        }
+    }
+
+    /// Returns `false` if the task is cancelled without a restore.
+    private static func stop(
+        _ services: ServiceGroup, afterRestoreSeenBy controller: InterlockController,
+        _ campaigns: [ControllerElection], _ logger: Logger
+    ) async -> Bool {
+        guard let sign = await controller.waitForRestore(seenBy: campaigns) else { return false }
+        logger.warning(
+            "etcd was restored to an earlier state; the controller restarts and reads everything again",
+            metadata: ["reason": "\(sign)"])
+        await services.triggerGracefulShutdown()
+        return true
     }
 
     private static var hostName: String { ConnectionOptions.environment["HOSTNAME"] ?? "interlock" }
@@ -130,6 +150,7 @@ struct ControllerCommand: AsyncParsableCommand {
             controller.approvalProblem.map { .failing("approvals do not count: \($0)") } ?? .healthy
         }
         health.readiness.add("installation") { controller.installationProblem.map { .failing($0) } ?? .healthy }
+        health.readiness.add("leader") { controller.leaderProblem.map { .failing($0) } ?? .healthy }
         for (shard, campaign) in campaigns.enumerated() {
             let name = shard == 0 ? "leader-election" : "leader-election-\(shard)"
             health.liveness.add(name) { campaign.elector.health() }
