@@ -106,6 +106,9 @@ static const char manifests_admission_validating_kinds[] = {
 static const char manifests_admission_validating_machines[] = {
 #embed "../../../manifests/admission/validating/machines.yaml"
 };
+static const char manifests_admission_validating_namespaces[] = {
+#embed "../../../manifests/admission/validating/namespaces.yaml"
+};
 static const char manifests_admission_validating_requester[] = {
 #embed "../../../manifests/admission/validating/requester.yaml"
 };
@@ -177,6 +180,7 @@ static const il_file files[] = {
     CARRIED("manifests/admission/validating/halt.yaml", manifests_admission_validating_halt),
     CARRIED("manifests/admission/validating/kinds.yaml", manifests_admission_validating_kinds),
     CARRIED("manifests/admission/validating/machines.yaml", manifests_admission_validating_machines),
+    CARRIED("manifests/admission/validating/namespaces.yaml", manifests_admission_validating_namespaces),
     CARRIED("manifests/admission/validating/requester.yaml", manifests_admission_validating_requester),
     CARRIED("manifests/admission/validating/system.yaml", manifests_admission_validating_system),
     CARRIED("manifests/admission/validating/withdrawal.yaml", manifests_admission_validating_withdrawal),

@@ -14,3 +14,4 @@ resources:
 - system.yaml
 - halt.yaml
 - withdrawal.yaml
+- namespaces.yaml

@@ -90,13 +90,16 @@ package enum APIErrorMessage {
         "ask a cluster admin for the verbs create and patch on \(kind.qualifiedPlural)"
     }
 
+    private static let terminatingNote = " (if the namespace is terminating, only a clusterrolebinding can be created)"
+
     private static func grant(_ role: String, to caller: Caller?, in namespace: String) -> String {
         let user = caller.map { " --user=\(ShellText.quoted($0.user))" } ?? " --user=…"
         let command =
             namespace.isEmpty
             ? "kubectl create clusterrolebinding NAME --clusterrole=\(role)\(user)"
             : "kubectl create rolebinding NAME -n \(namespace) --clusterrole=\(role)\(user)"
-        return "an admin grants it with: \(command)"
+        let note = role == "interlock-approver" && !namespace.isEmpty ? terminatingNote : ""
+        return "an admin grants it with: \(command)\(note)"
     }
 
     /// The admission policy that rejected a request, and its message. All versions of Kubernetes use this form.

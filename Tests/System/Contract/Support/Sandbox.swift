@@ -130,6 +130,18 @@ struct Sandbox: Sendable {
         }
     }
 
+    private func isDeleted(_ kind: ResourceKind, _ name: String) async throws -> Bool {
+        do throws(APIError) {
+            try await client.delete(kind, name: name)
+        } catch {
+            // The API server's admission policies see the release of the pools a moment late.
+            if error.status?.denials.contains(where: { $0.policy == "interlock-namespaces" }) == true { return false }
+            // The test already deleted it, or it is being deleted.
+            guard error.isNotFound || error.isConflict else { throw error }
+        }
+        return true
+    }
+
     private func close() async throws {
         try await releasePools()
         try await deleteGuardedObjects()
@@ -139,12 +151,7 @@ struct Sandbox: Sendable {
             for object in try await client.listAll(kind).objects {
                 guard let name = object.objectName, name.contains(suffix) else { continue }
                 if kind == SpendLedger.kind { try await cluster.close(ObjectKey(name: name)) }
-                do throws(APIError) {
-                    try await client.delete(kind, name: name)
-                } catch {
-                    // The test already deleted it, or it is being deleted.
-                    guard error.isNotFound || error.isConflict else { throw error }
-                }
+                try await eventually("\(name) to be deleted") { try await isDeleted(kind, name) }
             }
         }
         // The controller of the next test would hold every change until the deletion of the policies has settled.
