@@ -87,7 +87,7 @@ struct RestoredServerTests {
             server.set([object("b", 11), object("c", 12)], at: 12)
             #expect(await informer.confirm() == "the watch of test stays behind the API server")
             await until { !informer.isRelisting }
-            #expect(informer.store.keys.map(\.name).sorted() == ["b", "c"])
+            #expect(informer.store.objects.map(\.key.name).sorted() == ["b", "c"])
             #expect(informer.signOfRestore == nil)
         }
     }

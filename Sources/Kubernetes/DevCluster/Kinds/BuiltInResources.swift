@@ -18,6 +18,7 @@ enum BuiltInResources {
             $0.hasFinalize = true
             $0.verbs.removeAll { $0 == "deletecollection" }
             $0.columns = .namespace
+            $0.selectableFields = ["status.phase"]
             $0.rules.nameRule = .label
             $0.rules.prepare = NamespaceRules.prepare
         },

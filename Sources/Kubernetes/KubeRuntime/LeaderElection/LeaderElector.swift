@@ -92,6 +92,14 @@ public final class LeaderElector: Service {
         state.withLock { $0.machine.signOfRestore }.map { "lease \(configuration.lease): \($0)" }
     }
 
+    /// Sets an annotation that is written with each acquisition and renewal.
+    ///
+    /// - Parameter value: gets the identity of this process.
+    package func annotate(_ key: String, with value: (String) -> String) {
+        let text = value(configuration.identity)
+        state.withLock { $0.machine.annotations[key] = text }
+    }
+
     /// Whether some process leads, as far as this process has seen.
     public var isHeld: Bool {
         let now = clock.now

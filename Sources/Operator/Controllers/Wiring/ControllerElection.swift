@@ -3,6 +3,7 @@ import KubeRuntime
 import Logging
 import Metrics
 import ServiceLifecycle
+import Summaries
 
 /// Takes part in the election for one shard, and runs the controller as its leader. Each term has its own client.
 ///
@@ -31,6 +32,9 @@ public final class ControllerElection: Service {
         if shard == 0 {
             controller.leadership?.watchAdmittingLeader { [elector] in elector.isHeld }
             controller.leadership?.watchAdmittingIdentity { [elector] in elector.holder }
+            controller.health.onObservation { [elector] report, _ in
+                elector.annotate(ControllerReport.annotation, with: report.text)
+            }
         }
         try await elector.run { [controller, configuration, shard] term in
             let client = APIClient(configuration: configuration.fenced(by: term))

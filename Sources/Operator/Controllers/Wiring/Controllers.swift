@@ -37,6 +37,10 @@ struct Controllers: Sendable {
         let objects: @Sendable () -> [ObjectKey]
     }
 
+    /// A failed reconcile sets no timer for the end of a lease or a budget. With the usual back-off, a series of errors
+    /// such as 429 answers would delay that end by up to 17 minutes after the errors have stopped.
+    private static let longestBackoffOfLimits = Duration.seconds(30)
+
     var all: [Controller] { registered.map(\.controller) }
 
     init(
@@ -49,11 +53,13 @@ struct Controllers: Sendable {
         func register(
             _ name: String, objects: @escaping @Sendable () -> [ObjectKey],
             traceID: (@Sendable (ObjectKey) -> String?)? = nil, floodDepth: Int = .max,
+            lowersLimits: Bool = false,
             share: (@Sendable (ObjectKey) -> WorkShare)? = nil,
             _ make: @escaping @Sendable (ControllerServices) -> any Reconciler
         ) -> Controller {
             let led = leadership.map { LedReconciler(leadership: $0, services: services, make: make) }
             var settings = Controller.Configuration(workers: configuration.workers, backoff: configuration.backoff)
+            if lowersLimits { settings.backoff.maximum = min(settings.backoff.maximum, Self.longestBackoffOfLimits) }
             settings.traceID = traceID
             settings.share = share ?? { WorkShare(group: $0.namespace) }
             settings.spareWorkers = share == nil ? 0 : configuration.workers / 2
@@ -75,7 +81,8 @@ struct Controllers: Sendable {
             TaskReconciler(services)
         }
         pools = register(
-            "gpunodepool", objects: { cluster.pools.store.keys }, share: { WorkShares.guarded($0, in: cluster.pools) }
+            "gpunodepool", objects: { cluster.pools.store.keys }, lowersLimits: true,
+            share: { WorkShares.guarded($0, in: cluster.pools) }
         ) { services in
             GuardedReconciler(services, informer: cluster.pools, actuator: PoolActuator(providers: services.providers))
         }
@@ -106,8 +113,9 @@ struct Controllers: Sendable {
             PriceBookReconciler(context: services.context)
         }
         let spend = SpendMetrics(factory: factory)
-        ledgers = register("spendledger", objects: { cluster.policies.store.keys + [LedgerOwner.clusterKey] }) {
-            services in
+        ledgers = register(
+            "spendledger", objects: { cluster.policies.store.keys + [LedgerOwner.clusterKey] }, lowersLimits: true
+        ) { services in
             SpendLedgerReconciler(
                 context: services.context, ledgers: services.ledgers, admission: services.admission, metrics: spend,
                 ungoverned: { [cache = services.capacity, context = services.context] in

@@ -29,6 +29,8 @@ extension InterlockController {
         public var admissionProbePeriod = Duration.seconds(60)
         /// How long changes still have to pass a deleted policy, in case another policy replaces it.
         package var policySettlingTime: Duration = .seconds(30)
+        /// How often the list of what is stuck is computed.
+        package var healthPeriod: Duration = .seconds(30)
         /// How long a provider may take to create a node. After that, missing nodes are scaled down.
         public var provisioningTimeout = Duration.seconds(1_800)
         /// Where to query the GPU use of pools. If nil, no pool is idle.

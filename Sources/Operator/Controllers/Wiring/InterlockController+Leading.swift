@@ -67,7 +67,11 @@ extension InterlockController {
     }
 
     private func confirmEachCache(of shard: Int) async -> Bool {
+        if let cache = caches.first(where: { !$0.hasSynced }) {
+            leadership?.setObstacle("the list of \(cache.name) is not complete yet", shard: shard)
+        }
         guard await waitUntilSynced() else { return false }
+        leadership?.setObstacle(nil, shard: shard)
         for cache in cluster.registered {
             while let problem = await cache.informer.confirm() {
                 if Task.isCancelled { return false }

@@ -20,6 +20,7 @@ public final class InterlockController: Service {
     let logger: Logger
     private let events: EventRecorder
     let escalations: Escalations
+    let health: HealthMonitor
     let capacity: ProviderCache
     let writes: WriteEndpoint
     private let workloads: WorkloadWatcher
@@ -100,10 +101,13 @@ public final class InterlockController: Service {
             AgentCallReceiver(
                 settings, approvals: approvals, client: own, instance: configuration.instance, clock: clock)
         }
+        health = HealthMonitor(
+            context: context, leadership: leadership, journal: journal, period: configuration.healthPeriod)
         escalations = Escalations(
             context: context,
             source: EscalationSource(
-                context: context, approvals: services.approvals, admission: services.admission),
+                context: context, approvals: services.approvals, admission: services.admission,
+                namespace: configuration.namespace, stuck: { [weak health] in health?.stuck ?? [] }),
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
         services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
         writes = WriteEndpoint(
@@ -116,6 +120,7 @@ public final class InterlockController: Service {
         controllers.connect(to: schedules, cluster)
         controllers.connect(to: capacity, cluster)
         escalations.watch(cluster)
+        health.onObservation { [escalations] _, changed in escalations.check(stuck: changed) }
         // After the notifications, which have to know of a change before its task is deleted.
         controllers.connectRetention(cluster)
         if let monitor {
@@ -164,6 +169,7 @@ public final class InterlockController: Service {
             group.addTask { await self.workloads.run() }
             group.addTask { await self.schedules.run() }
             group.addTask { await self.escalations.run() }
+            group.addTask { await self.health.run() }
             if let monitor { group.addTask { await monitor.run() } }
             if let journal { group.addTask { await journal.run() } }
             if let traces { group.addTask { await traces.run() } }

@@ -23,6 +23,7 @@ struct LedReconciler: Reconciler {
             do {
                 let next = try await lead.term.perform { try await reconciler.reconcile(key) }
                 outcome = outcome?.sooner(next) ?? next
+                leadership.countReconcile()
             } catch is LeadershipError {
                 continue
             } catch {

@@ -4,6 +4,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Summaries
 
 /// Reads an installation for `doctor`. What the objects mean is decided in the `Diagnosis` files.
 package struct Doctor: Sendable {
@@ -34,9 +35,17 @@ package struct Doctor: Sendable {
         if all.last?.state == .problem { return all }
         let namespace = try await session.namespaceOfController()
         try await check("controller") { try await controller(in: namespace) }
+        var report: ControllerReport?
         try await check("leader") {
             let lease = try await session.find(.lease, namespace: namespace, name: "interlock-controller")
-            return [Diagnosis.leader(lease, in: namespace, now: .systemNow())]
+            report = ControllerReport(lease: lease)
+            return Diagnosis.work(ofLeader: lease, in: namespace, now: .systemNow())
+        }
+        var tasks: TaskStorage?
+        try await check("stuck") {
+            let found = try await readWork(at: .systemNow())
+            tasks = found.tasks
+            return Diagnosis.stuck(found.stuck.items)
         }
         try await check("admission") { [try await admission(in: namespace)] }
         try await check("webhook") { try await webhook(in: namespace) }
@@ -58,7 +67,25 @@ package struct Doctor: Sendable {
         try await check("journal") {
             try await session.controllerDeployment(in: namespace).map { [Diagnosis.journal(of: $0)] } ?? []
         }
+        try await check("storage") {
+            let policies = try await list(GuardPolicy.kind)
+            return [
+                tasks.map { Diagnosis.taskStorage($0, policies: policies) },
+                report?.journalVolume.map { Diagnosis.journalStorage(available: $0.available, capacity: $0.capacity) },
+            ].compactMap(\.self)
+        }
         return all
+    }
+
+    private func readWork(at now: Timestamp) async throws -> (stuck: StuckList, tasks: TaskStorage) {
+        var found = (stuck: try await session.stuckList(at: now), tasks: TaskStorage())
+        for kind in PendingList.kinds {
+            found = try await session.reduce(kind, in: [""], into: found) { found, item in
+                found.stuck.add(ListedObject(item, kind: kind))
+                if kind == AgentTask.kind { found.tasks.add(item, at: now) }
+            }
+        }
+        return found
     }
 
     private func list(_ kind: ResourceKind, in namespace: String = "", labelled: String? = nil) async throws

@@ -24,7 +24,11 @@ extension ClusterSession {
         let place = try await namespaceOfController()
         let lease = try await unlessForbidden { try await find(.lease, namespace: place, name: "interlock-controller") }
         let leader = lease.map { Diagnosis.leader($0, in: place, now: now) }
-        if let leader, leader.state == .ok { return leader }
+        if let lease, let first = Diagnosis.work(ofLeader: lease, in: place, now: now).first,
+            leader?.state == .ok || first != leader
+        {
+            return first
+        }
         let ledgers = try await unlessForbidden { try await all(SpendLedger.self) }
         let renewed = (lease ?? nil)?[path: "spec", "renewTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         // A single controller needs no lease, but it counts the costs each minute.

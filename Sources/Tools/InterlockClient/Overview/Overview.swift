@@ -1,6 +1,7 @@
 import InterlockAPI
 import KubeClient
 import KubeCore
+import Summaries
 
 /// What `status` shows. A part that cannot be read has its error, and is never empty instead.
 package struct Overview {
@@ -11,6 +12,8 @@ package struct Overview {
     /// Whether the user asked for all namespaces, and may not read all.
     package var isLimited: Bool = false
     package var health: [DoctorFinding] = []
+    /// Among the objects that could be read; the most urgent first.
+    package var stuck: [StuckItem] = []
     package var policies: Result<[GuardPolicy], ClientError>
     /// Without the tasks that have ended and need nobody.
     package var objects: [NamedKind: Result<[ObjectBrief], ClientError>] = [:]
@@ -91,13 +94,16 @@ extension ClusterSession {
         let scope = try await part { try await PendingScope(of: self).namespaces }
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
         overview.isLimited = namespace.isEmpty && scope != .success([""])
+        var stuck = try await stuckList(at: now)
         for kind in NamedKind.guarded {
             overview.objects[kind] = try await part {
                 try await briefs(kind, in: try scope.get(), as: form) {
-                    PendingList.concerns($0) || $0.phase?.isInProgress == true
+                    stuck.add($0)
+                    return PendingList.concerns($0) || $0.phase?.isInProgress == true
                 }
             }
         }
+        overview.stuck = stuck.items
         return overview
     }
 

@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Summaries
 
 /// `status -o json`. A part that cannot be read is missing, and `unreadable` has the reason under its name.
 package enum OverviewDocument {
@@ -16,6 +17,9 @@ package enum OverviewDocument {
         func list(_ name: String, _ objects: [ObjectBrief], of kinds: [NamedKind]) {
             guard kinds.contains(where: { unreadable[$0.plural] == nil }) else { return }
             document.add(name, entries: objects.map(\.document))
+        }
+        if overview.unreadable.count < NamedKind.guarded.count {
+            document.add("stuck", .array(overview.stuck.map(\.json)))
         }
         list("waiting", overview.queue, of: NamedKind.guarded)
         list("held", overview.held, of: [.task])

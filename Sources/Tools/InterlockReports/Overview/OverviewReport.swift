@@ -19,8 +19,8 @@ package struct OverviewReport {
 
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
-        return [title, overview.health.flatMap(health) + halts, waiting + running + rollouts, pools + money + closings]
-            .paragraphs
+        let state = overview.health.flatMap(health) + stuck + halts
+        return [title, state, waiting + running + rollouts, pools + money + closings].paragraphs
     }
 
     private var place: String {
@@ -38,6 +38,16 @@ package struct OverviewReport {
         case .warning, .problem: facts.lines(finding.check, "DOWN: \(text)", style: .red)
         case .unknown: facts.lines(finding.check, "unknown: \(text)", style: .yellow)
         }
+    }
+
+    private var stuck: [String] {
+        guard let worst = overview.stuck.first else { return [] }
+        let entries = overview.stuck.prefix(Self.mostListed).map {
+            "\(printable($0.sentence, limit: 300)) (since \($0.since.withoutFraction))"
+        }
+        return facts.lines(
+            "stuck", first(entries, of: overview.stuck.count, all: "status -A -o json"),
+            style: worst.reason.isFailure ? .red : .yellow)
     }
 
     private var halts: [String] {

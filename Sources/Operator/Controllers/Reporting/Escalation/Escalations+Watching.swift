@@ -1,6 +1,7 @@
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Summaries
 
 extension Escalations {
     /// Checks objects when they change.
@@ -11,6 +12,14 @@ extension Escalations {
         cluster.ledgers.onChange { if $0.changesAlerts { self.check($0, .ledger($0.key)) } }
         // A changed policy may match other objects, or have another receiver.
         cluster.policies.onChange { if $0.changesSpec { self.checkAll() } }
+    }
+
+    /// Checks the subjects of items that have become stuck, or no longer are.
+    func check(stuck items: Set<StuckItem>) {
+        guard source.hasReceivers() else { return }
+        for subject in items.compactMap(\.escalationSubject) {
+            if let uid = source.uid(subject) { check(subject, uid: uid) }
+        }
     }
 
     private func check<Object>(_ change: Change<Object>, _ subject: EscalationSubject) {

@@ -5,6 +5,7 @@ import KubeCore
 import KubeRuntime
 import Logging
 import ServiceLifecycle
+import Summaries
 import Synchronization
 
 /// Records what happened to tasks, pools, agents, policies and prices.
@@ -73,6 +74,14 @@ final class Journal: Service {
             act.at = now
             return act
         }
+    }
+
+    /// Updates the gauges, also while a write hangs, and returns the size of the volume.
+    func measure() -> ControllerReport.Volume? {
+        metrics.journalWaiting(queue.count)
+        let volume = files.volume
+        if let volume { metrics.journalVolume(available: volume.available, capacity: volume.capacity) }
+        return volume
     }
 
     func run() async {

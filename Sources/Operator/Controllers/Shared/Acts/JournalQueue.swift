@@ -7,12 +7,16 @@ final class JournalQueue: Sendable {
     /// again on their objects.
     static let maximum = 100_000
 
+    private static let stall = EvidenceError("its volume does not respond")
+
     private struct State {
         var entries: [JournalEntry] = []
         /// The IDs on record, or waiting, by the object's UID.
         var known: [String: Set<Int>] = [:]
         var hasDropped = false
-        var waiting: [CheckedContinuation<EvidenceError?, Never>] = []
+        var waiting: [AsyncStream<EvidenceError?>.Continuation] = []
+        /// Set when a wait has timed out, until the journal takes acts again.
+        var isStalled = false
         var hasEnded = false
     }
 
@@ -53,15 +57,28 @@ final class JournalQueue: Sendable {
     func wake() { signals.yield() }
 
     /// Returns when all acts until now are on record, or could not be written.
-    func problem() async -> EvidenceError? {
-        await withCheckedContinuation { continuation in
-            let hasEnded = state.withLock { state in
-                if !state.hasEnded { state.waiting.append(continuation) }
-                return state.hasEnded
-            }
-            if hasEnded { continuation.resume(returning: EvidenceError("the controller is stopping")) }
+    ///
+    /// Callers hold the admission lock, so a volume that hangs would stop all admissions and the counting of spend. One
+    /// caller waits for `limit`, and later ones do not wait until the volume responds again.
+    func problem(within limit: Duration = .seconds(20)) async -> EvidenceError? {
+        let (answers, waiter) = AsyncStream.makeStream(of: EvidenceError?.self)
+        let known: EvidenceError? = state.withLock { state in
+            if state.hasEnded { return EvidenceError("the controller is stopping") }
+            if state.isStalled { return Self.stall }
+            state.waiting.append(waiter)
+            return nil
+        }
+        wake()
+        if let known { return known }
+        let timer = Task {
+            try await Task.sleep(for: limit)
+            state.withLock { $0.isStalled = true }
+            waiter.yield(Self.stall)
             wake()
         }
+        defer { timer.cancel() }
+        for await answer in answers { return answer }
+        return EvidenceError("the wait for it was cancelled")
     }
 
     /// No act is written any more.
@@ -81,16 +98,16 @@ final class JournalQueue: Sendable {
     /// Acts to write, and who waits for them.
     struct Batch {
         fileprivate(set) var entries: [JournalEntry] = []
-        fileprivate var waiting: [CheckedContinuation<EvidenceError?, Never>] = []
+        fileprivate var waiting: [AsyncStream<EvidenceError?>.Continuation] = []
 
         var isEmpty: Bool { entries.isEmpty }
 
-        func end(_ problem: EvidenceError? = nil) { waiting.forEach { $0.resume(returning: problem) } }
+        func end(_ problem: EvidenceError? = nil) { waiting.forEach { $0.yield(problem) } }
     }
 
     func take() -> Batch {
         state.withLock { state in
-            defer { (state.entries, state.waiting) = ([], []) }
+            defer { (state.entries, state.waiting, state.isStalled) = ([], [], false) }
             return Batch(entries: state.entries, waiting: state.waiting)
         }
     }
@@ -101,7 +118,7 @@ final class JournalQueue: Sendable {
             defer { state.waiting = [] }
             return state.waiting
         }
-        waiting.forEach { $0.resume(returning: problem) }
+        waiting.forEach { $0.yield(problem) }
     }
 
     /// Keeps acts that could not be written for the next time.

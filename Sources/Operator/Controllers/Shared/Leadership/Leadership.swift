@@ -15,6 +15,7 @@ final class Leadership: Sendable {
         var leads: [Int: Lead] = [:]
         /// Why the caches of a shard's new term are not confirmed.
         var obstacles: [Int: String] = [:]
+        var reconciles = 0
         var hasAdmittingLeader: @Sendable () -> Bool = { true }
         var admittingLeader: @Sendable () -> String? = { nil }
     }
@@ -29,6 +30,14 @@ final class Leadership: Sendable {
 
     func begin(_ lead: Lead, shard: Int) { state.withLock { $0.leads[shard] = lead } }
     func end(shard: Int) { state.withLock { $0.leads[shard] = nil } }
+
+    func countReconcile() { state.withLock { $0.reconciles &+= 1 } }
+
+    /// The reconciles that have succeeded. Nil unless this process makes the admissions: another shard can be idle.
+    var reconciles: Int? { state.withLock { $0.leads[0] == nil ? nil : $0.reconciles } }
+
+    /// Whether this process works on a shard, or is kept from it by an obstacle.
+    var holdsLock: Bool { state.withLock { !$0.leads.isEmpty || !$0.obstacles.isEmpty } }
 
     func setObstacle(_ obstacle: String?, shard: Int) { state.withLock { $0.obstacles[shard] = obstacle } }
 

@@ -42,7 +42,7 @@ struct ApprovalsPage {
         let drains: HTML = DrainsCard(drains: queue.drains, isOverview: true, now: now).html
         return ConsolePage(
             title: "Approvals", section: .approvals, below: HTML(headline(mine: mine)),
-            content: [drains, toolbar]
+            content: [StuckCard(items: queue.stuck?.items ?? [], now: now).html, drains, toolbar]
                 + (view == .decided ? DecidedPlan.list(decided, at: address, now: now) : list(view)),
             waiting: queue.count)
     }

@@ -42,6 +42,7 @@ struct Queue: Sendable {
     private(set) var decided: [DecidedPlan] = []
     /// The leaving nodes of all pools. They need no decision, so they are not entries.
     private(set) var drains: [NodeDrain] = []
+    private(set) var stuck: StuckList?
     /// The number of waiting plans for each object.
     private var plans: [String: Int] = [:]
 
@@ -53,11 +54,13 @@ struct Queue: Sendable {
         let agents = try await visit.ifAllowed { try await visit.list(AgentConfig.kind) { $0 } }
         if case .success(let all) = agents { for agent in all { agent.decoded().map { context.note($0) } } }
         func add(to queue: inout Queue, _ listed: ListedObject) async throws {
+            queue.stuck?.add(listed)
             guard listed.mayNeedPerson || listed.hasApprovals, let object = listed.decoded() else { return }
             let eligibility = object.isWaiting ? try await visit.session.eligibility(for: object, &context) : nil
             queue.add(object, from: listed, eligibility: eligibility, policies: visit.policies)
         }
         var queue = Queue()
+        queue.stuck = try await visit.session.stuckList(at: visit.now)
         for kind in [AgentTask.kind, GPUNodePool.kind] { queue = try await visit.reduce(kind, into: queue, add) }
         for agent in try agents.get() { try await add(to: &queue, agent) }
         return queue

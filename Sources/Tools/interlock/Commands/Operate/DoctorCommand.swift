@@ -6,11 +6,11 @@ import JSON
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "Check an installation, and say how to mend what is wrong.",
+        abstract: "Check an installation, and say how to fix what is wrong.",
         discussion: """
-            Checks versions, the controller and its leader, the admission policies, the webhook, roles, who is an agent, policies, \
-            prices, providers and the journal. It writes nothing. What you may not read is reported as unknown; a cluster admin \
-            sees everything.
+            Checks versions, the controller and its leader, stuck tasks, pools and approvals, the admission policies, the webhook, \
+            roles, who is an agent, policies, prices, providers, the journal and storage. It writes nothing. What you may not read \
+            is reported as unknown; a cluster admin sees everything.
 
             Exit codes: 0 if nothing is broken, also with warnings; 1 if something is, or is unknown.
             """)

@@ -6,6 +6,8 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import KubeRuntime
+import Synchronization
 import Testing
 
 @Suite("Escalations from objects to receivers", .timeLimit(.minutes(10)))
@@ -84,6 +86,37 @@ struct EscalationScenarioTests {
                 let note = try await stage.cluster.expectEvent("Escalated", about: AgentTask.self, task)
                 #expect(!note.contains("services"))
                 #expect(!note.contains("token"))
+            }
+        }
+    }
+
+    @Test("a lease that cannot end, because the API server answers 429, sends a message and ends when it can")
+    func stuck() async throws {
+        try await run { stage in
+            var configuration = stage.configuration()
+            configuration.healthPeriod = .milliseconds(50)
+            let fault = Mutex((isThrottling: false, skipped: Duration.zero))
+            let access = FaultyAccess(stage.cluster.controller.access) { moment, call in
+                guard moment == .before, call.isWrite, fault.withLock({ $0.isThrottling }) else { return }
+                throw Status(code: 429, reason: "TooManyRequests", message: "try again later")
+            }
+            let now = { @Sendable in Timestamp.systemNow() + fault.withLock { $0.skipped } }
+            try await stage.cluster.withController(access: access, configuration: configuration, now: now) {
+                try await stage.scenario.setUp()
+                try await stage.policy { $0.approvals = [.make(quorum: 1, when: "false")] }
+                let task = try await stage.scenario.submit([.scale("h100", to: 3)]) { $0.spec.lease = .seconds(3_600) }
+                try await stage.cluster.expectPhase(.succeeded, of: task)
+                fault.withLock { $0 = (true, .seconds(4_000)) }
+                let pool = stage.scenario.key("h100")
+                try await stage.cluster.edit(GPUNodePool.self, pool, ["metadata": ["annotations": ["seen": "yes"]]])
+                await stage.receiver.wait(for: 1)
+                let message = try #require(stage.receiver.messages.first).body
+                #expect(message["reason"] == "Stuck" && message[path: "object", "name"] == "h100")
+                #expect(message["message"]?.stringValue?.hasPrefix("LimitNotLowered: a lease has expired") == true)
+                fault.withLock { $0.isThrottling = false }
+                _ = try await stage.cluster.expectObject(GPUNodePool.kind, pool, to: "end its lease") {
+                    $0 != nil && $0?[path: "status", "overlays"]?.arrayValue?.isEmpty != false
+                }
             }
         }
     }

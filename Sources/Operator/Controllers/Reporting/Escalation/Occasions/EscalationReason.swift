@@ -29,13 +29,15 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case needsDecision = "NeedsDecision"
     /// The rollout of an agent's revision waits for a person.
     case rolloutPaused = "RolloutPaused"
+    /// See `StuckItem`.
+    case stuck = "Stuck"
 
     /// Whether the message is dropped if its reason ends before it is sent. The other reasons are events, which stay
     /// true.
     var isDroppedWhenOver: Bool {
         switch self {
         case .waitingForApproval, .approvalExpiring, .deadlineNear, .reviewOverdue, .notInForce, .halted,
-            .budgetExhausted, .nodesHeld, .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused:
+            .budgetExhausted, .nodesHeld, .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused, .stuck:
             true
         case .denied, .breakGlassUsed, .drift, .budgetAlert, .circuitBreakerOpen, .rolledBack, .needsDecision: false
         }
@@ -47,7 +49,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .notInForce, .halted: true
         case .waitingForApproval, .denied, .approvalExpiring, .deadlineNear, .breakGlassUsed, .reviewOverdue,
             .drift, .budgetAlert, .budgetExhausted, .circuitBreakerOpen, .rolledBack, .needsDecision, .nodesHeld,
-            .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused:
+            .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused, .stuck:
             false
         }
     }
@@ -74,6 +76,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
         case .rolloutPaused: "A rollout waits for a person"
+        case .stuck: "Stuck"
         }
     }
 }

@@ -3,11 +3,17 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Summaries
 
 extension EscalationSource {
     /// Reads the caches. An object that cannot be read has no escalations.
-    init(context: ControllerContext, approvals: ApprovalVerifier, admission: AdmissionService) {
-        let source = ClusterEscalations(context: context, approvals: approvals, admission: admission)
+    ///
+    /// - Parameter namespace: the controller's.
+    init(
+        context: ControllerContext, approvals: ApprovalVerifier, admission: AdmissionService, namespace: String,
+        stuck: @escaping @Sendable () -> [StuckItem]
+    ) {
+        let source = ClusterEscalations(context: context, approvals: approvals, admission: admission, stuck: stuck)
         let cluster = context.cluster
         uid = { subject in
             switch subject {
@@ -17,6 +23,7 @@ extension EscalationSource {
             case .policy(let key): cluster.policies.store[key]?.uid
             case .ledger(let key): cluster.ledgers.store[key]?.uid
             case .admissionPolicies: EscalationSubject.admissionPoliciesUID
+            case .controller: EscalationSubject.controllerUID
             }
         }
         occasions = { subject, now in
@@ -35,6 +42,10 @@ extension EscalationSource {
             case .admissionPolicies:
                 guard case .none(let reason) = approvals.trust().trust else { return [] }
                 return [.notInForce(reason, to: routes.map(\.route), now: now)]
+            case .controller:
+                let deployment = ObjectReference(
+                    apiVersion: "apps/v1", kind: "Deployment", namespace: namespace, name: "interlock")
+                return stuck().escalations(about: .controller, deployment, to: routes.map(\.route))
             }
         }
         subjects = {
@@ -42,7 +53,7 @@ extension EscalationSource {
                 + cluster.agents.store.objects.map { .agent($0.key) }
                 + cluster.policies.store.objects.map { .policy($0.key) }
                 + cluster.ledgers.store.objects.map { .ledger($0.key) }
-                + [.admissionPolicies]
+                + [.admissionPolicies, .controller]
         }
         hasReceivers = { !cluster.escalationRoutes.isEmpty }
     }
@@ -62,11 +73,14 @@ private struct ClusterEscalations: Sendable {
     let context: ControllerContext
     let approvals: ApprovalVerifier
     let admission: AdmissionService
+    let stuck: @Sendable () -> [StuckItem]
 
     fileprivate typealias Routes = [(policy: CompiledPolicy, route: EscalationRoute)]
 
     fileprivate func escalations(ofTask key: ObjectKey, _ routes: Routes, _ now: Timestamp) -> [EscalationOccasion] {
-        guard let cached = context.cluster.tasks.store[key], cached.mayHaveEscalations,
+        let stuck = stuck()
+        guard let cached = context.cluster.tasks.store[key],
+            cached.mayHaveEscalations || cached.phase == nil && !stuck.isEmpty,
             let task = cached.value
         else {
             return []
@@ -98,6 +112,8 @@ private struct ClusterEscalations: Sendable {
                 || !isAgentKnown && $0.policy.spec?.match.agents != nil
         }
         return task.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
+            + stuck.escalations(
+                about: .task(key), ObjectReference(AgentTask.kind, task.metadata), to: matching.map(\.route))
     }
 
     fileprivate func escalations<Resource: GuardedResource>(
@@ -112,7 +128,11 @@ private struct ClusterEscalations: Sendable {
         let request = request(metadata, changes: [change], provenance: provenance)
         let matching = routes.filter { $0.policy.mayBeAbout(request) }
         let occasions = resource.escalations(to: matching.map(\.route), requester: provenance.requester, now: now)
-        if let pool = resource as? GPUNodePool { return occasions + pool.noticeEscalations(to: matching.map(\.route)) }
+        if let pool = resource as? GPUNodePool {
+            return occasions + pool.noticeEscalations(to: matching.map(\.route))
+                + stuck().escalations(
+                    about: .pool(pool.key), ObjectReference(Resource.kind, metadata), to: matching.map(\.route))
+        }
         guard let agent = resource as? AgentConfig else { return occasions }
         return occasions + agent.pauseEscalations(to: matching.map(\.route), now: now)
             // A policy's circuit breaker counts the agent's tasks, even if the policy does not match the agent itself.

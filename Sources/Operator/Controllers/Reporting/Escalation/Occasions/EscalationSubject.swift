@@ -11,7 +11,10 @@ enum EscalationSubject: Sendable, Hashable {
     case ledger(ObjectKey)
     /// The admission policies of the cluster.
     case admissionPolicies
+    /// This process.
+    case controller
 
     /// The admission policies are not one object, so they have no UID of their own.
     static let admissionPoliciesUID = "admission"
+    static let controllerUID = "controller"
 }

@@ -1,0 +1,63 @@
+import KubeCore
+import Summaries
+
+/// Turns periodic observations into the list of what is stuck. Values in, values out.
+///
+/// It reports only what two consecutive observations show, so that the controller has one period to catch up after a
+/// start, a failover or a clock that was set forward.
+struct HealthMachine: Sendable {
+    struct Observation: Sendable {
+        var now: Timestamp
+        /// Of a monotonic clock.
+        var uptime: Duration
+        var isLeading = false
+        var areCachesUsable = true
+        /// The reconciles that have succeeded; nil where they are not counted, or none is expected.
+        var reconciles: Int?
+        var hasLostCertificate = false
+        var objects: [StuckItem] = []
+    }
+
+    private struct Identity: Hashable {
+        let reason: StuckReason
+        let subject: String
+
+        init(_ item: StuckItem) { (reason, subject) = (item.reason, item.subject) }
+    }
+
+    /// The leader counts spend every minute, also in an empty cluster.
+    static let longestSilence = Duration.seconds(150)
+    static let clockTolerance = Duration.seconds(30)
+
+    private(set) var report = ControllerReport()
+    private(set) var stuck: [StuckItem] = []
+    private var suspectedFaults: [ControllerReport.Fault: Timestamp] = [:]
+    private var suspectedObjects: Set<Identity> = []
+    private var progress: (reconciles: Int, at: Duration)?
+    private var latestTime: Timestamp?
+
+    mutating func observe(_ observation: Observation) {
+        let found = faults(in: observation)
+        report.faults = suspectedFaults.filter { found.contains($0.key) }
+        suspectedFaults = found.reduce(into: [:]) { $0[$1] = suspectedFaults[$1] ?? observation.now }
+        stuck = (report.stuck + observation.objects.filter { suspectedObjects.contains(Identity($0)) }).sorted()
+        suspectedObjects = Set(observation.objects.map(Identity.init))
+    }
+
+    private mutating func faults(in observation: Observation) -> [ControllerReport.Fault] {
+        if observation.reconciles != progress?.reconciles {
+            progress = observation.reconciles.map { ($0, observation.uptime) }
+        }
+        let latest = max(latestTime ?? observation.now, observation.now)
+        latestTime = latest
+        var faults: [ControllerReport.Fault] = []
+        if observation.isLeading, !observation.areCachesUsable {
+            faults.append(.cachesUnusable)
+        } else if let progress, observation.uptime - progress.at >= Self.longestSilence {
+            faults.append(.noProgress)
+        }
+        if latest - observation.now > Self.clockTolerance { faults.append(.clockSetBack) }
+        if observation.hasLostCertificate { faults.append(.certificateLost) }
+        return faults
+    }
+}
