@@ -56,9 +56,11 @@ def optional(key, value, indent):
 
 
 def placed(text):
-    """The objects are in the namespace of the release, and know its service account."""
+    """The objects are in the namespace of the release, and know its service account and its admission settings."""
     if "{{" in text:
         raise Changed("a manifest contains {{, which is Helm's")
+    text = re.sub(
+        r'^(  - name: (\w+)\n    expression:) "\[\]"$', r"\1 {{ .Values.\2 | default list | toRawJson | toRawJson }}", text, flags=re.M)
     return text.replace("interlock-system", NAMESPACE).replace(
         "['ai-agents']", '{{ include "interlock.agentGroupsInCEL" . }}')
 
@@ -117,10 +119,12 @@ def pod(text):
     text = before(
         text, start,
         '        {{- with include "interlock.podLabels" . }}\n        {{ . }}\n        {{- end }}\n'
-        + optional("annotations", 'include "interlock.podAnnotations" . | fromYaml', 6))
+        + optional("annotations", ".Values.podAnnotations", 6))
     text = after(
         text, start,
         optional("nodeSelector", ".Values.nodeSelector", 6)
+        + "      {{- if .Values.hostNetwork }}\n      hostNetwork: true\n"
+        + "      dnsPolicy: ClusterFirstWithHostNet\n      {{- end }}\n"
         + "      {{- with .Values.priorityClassName }}\n      priorityClassName: {{ . }}\n      {{- end }}\n")
     text = after(
         text, block(text, "securityContext", 6),
@@ -133,15 +137,18 @@ def pod(text):
         f'      affinity:\n        {{{{- include "interlock.affinity" (list . (fromYaml `\n{affinity}`)) | nindent 8 }}}}\n')
     text = with_value(text, "tolerations", 6)
     text = with_more(text, "volumes", 6, "interlock.volumes")
-    source = "        secret: {secretName: interlock-webhook, optional: true}\n"
+    source = "        secret: {secretName: interlock-webhook-tls, optional: true}\n"
     return replace(
         text, source,
-        "        {{- if and .HasWebhook .Values.webhook.existingSecret }}\n"
-        "        secret: {secretName: {{ quote .Values.webhook.existingSecret }}, optional: false}\n"
+        "        {{- if .OwnCertificate }}\n"
+        "        secret: {secretName: {{ quote .OwnCertificate }}, optional: false}\n"
         f"        {{{{- else }}}}\n{source}        {{{{- end }}}}\n")
 
 
 def container(text):
+    text = replace(text, "containerPort: 10250\n", "containerPort: {{ .WebhookPort }}\n")
+    text = replace(text, 'value: "10250"\n', "value: {{ quote .WebhookPort }}\n")
+    text = replace(text, "containerPort: 8080\n", "containerPort: {{ int .Values.metricsPort }}\n")
     text = with_value(text, "resources", 8, "(.Values.resources | default $kept.resources)")
     text = with_more(text, "ports", 8, "interlock.ports")
     text = with_more(text, "volumeMounts", 8, "interlock.mounts")
@@ -156,8 +163,9 @@ def container(text):
 
 def configuration(text: str) -> str:
     """A webhook configuration gets the annotations of the values, and each of its webhooks gets the CA bundle."""
-    text = before(placed(text), "webhooks:\n", optional("annotations", ".Values.webhook.annotations", 2))
-    bundle = '    {{- with include "interlock.caBundle" . }}\n    caBundle: {{ b64enc . }}\n    {{- end }}\n'
+    annotations = optional("annotations", 'include "interlock.webhookAnnotations" . | fromYaml', 2)
+    text = before(placed(text), "webhooks:\n", annotations)
+    bundle = '    {{- with .Values.webhook.caBundle }}\n    caBundle: {{ b64enc . }}\n    {{- end }}\n'
     head, *webhooks = re.split(r"^(?=- name: \S+\.interlock\.dev$)", text, flags=re.M)
     if not webhooks:
         raise Changed("the manifest of the webhook has no webhooks; correct packaging/chart.py")
@@ -173,9 +181,9 @@ def webhook(text: str) -> str:
 
 
 def writes(text: str) -> str:
-    path = "      path: /proof/"
-    text = replace(configuration(text), path + "\n", path + '{{ include "interlock.proofSecret" . }}\n')
-    return only_if(".Values.guardWrites", text)
+    head, name, proof = configuration(text).partition("- name: proof.interlock.dev\n")
+    path = "      {{- with .Values.webhook.proofSecret }}\n      path: /proof/{{ . }}\n      {{- end }}\n"
+    return only_if(".Values.guardWrites", head + name + before(proof, "      port: 443\n", path))
 
 
 def kueue(text):
@@ -219,7 +227,7 @@ def templates():
     return {
         "crds.yaml": definitions("---\n".join(read("crds"))),
         "rbac.yaml": roles("---\n".join(map(placed, read("rbac")))),
-        "lease.yaml": placed((MANIFESTS / "deployment/lease.yaml").read_text()),
+        "lease.yaml": only_if(".Values.createLease", placed((MANIFESTS / "deployment/lease.yaml").read_text())),
         "controller.yaml": deployment(controller),
         "validating.yaml": "---\n".join(map(placed, read("admission/validating"))),
         "mutating.yaml": only_if(".Stamps.policy", "---\n".join(map(placed, read("admission/mutating")))),

@@ -15,12 +15,17 @@ check_chart() {
     check "the journal's volume is a claim that stays, unless values say otherwise" chart_journal_volume
     check "the example's patch adds the same journal as its values" patch_equals_values
     check "the webhook is installed where the MutatingAdmissionPolicy is not" chart_webhook_choice
-    check "the webhook's certificate fits its Service, and a new one starts new pods" chart_certificate
+    check "two renders are equal byte for byte on every supported version" chart_is_deterministic
+    check "cert-manager issues the certificate that the pods mount, for the webhook's Service" chart_cert_manager
+    check "the webhook's port moves everywhere, and avoids the kubelet's with hostNetwork" chart_ports
+    check "the lists of the values reach the admission policies as JSON" chart_admission_settings
+    check "a PodDisruptionBudget selects the controller's pods" chart_disruption_budget
+    check "the examples for Argo CD and Flux render" gitops_examples
     check "the webhook can use a certificate of the user" chart_own_certificate
-    check "guardWrites is off by default, and brings its Service and certificate to every cluster" chart_writes_choice
+    check "guardWrites is off by default, and brings its Service to every cluster" chart_writes_choice
     check "both webhooks for direct writes match the same requests, with the release's groups and namespace" chart_writes_match
-    check "the webhooks for direct writes trust the chart's certificate, or that of the user" chart_writes_certificate
-    check "the proof's secret is random, unless a value sets it" chart_proof_secret
+    check "the webhooks for direct writes can trust a certificate of the user" chart_writes_certificate
+    check "the proof's secret is left to the controller, unless a value sets it" chart_proof_secret
     check "POD_IP stays beside the variables of values, and occurs once" chart_environment
     check "all objects are part of Interlock, and only the controller's pods have its name" chart_labels
     check "NetworkPolicies let in whom values name, and everybody to the webhook" chart_network
@@ -32,9 +37,8 @@ check_chart() {
 check_chart_upgrades() {
     make_chart
     check "Pod Security restricted admits the pods of all parts" all_parts_are_admitted
-    check "an upgrade keeps the certificate, and renews it in its last year" certificate_is_renewed
-    check "a certificate of another tool is taken over as it is" certificate_is_adopted
-    check "an upgrade keeps the proof's secret, unless it is too short or a value replaces it" proof_secret_is_kept
+    check "an upgrade keeps the CA bundle and the proof's secret that the controller set" trust_is_kept
+    check "an upgrade keeps port 9443, and is refused if it forgets the policy editors" settings_are_kept
     check "an upgrade that forgets the journal or its bucket is refused" forgotten_journal
     check "a journal that was patched in stays, until values take it over" patched_journal
 }
@@ -59,7 +63,7 @@ sorted() {
 }
 
 chart_equals_manifests() {
-    render >"$work/rendered.yaml"
+    render --set podDisruptionBudget.enabled=false >"$work/rendered.yaml"
     kubectl kustomize manifests >"$work/manifests.yaml"
     # The namespace is the release's. The annotation keeps the definitions. The pull policy is the API server's default.
     sorted "$work/manifests.yaml" | awk -v RS='---\n' -v ORS='---\n' '!/^apiVersion: v1\nkind: Namespace\n/' >"$work/expected"
@@ -84,6 +88,7 @@ affinity: {nodeAffinity: {}}
 priorityClassName: important
 podAnnotations: {team: platform}
 serviceMonitor: {enabled: true, labels: {release: prometheus}, interval: 7s}
+prometheusRule: {enabled: true}
 crds: {install: false}
 mutation: false
 VALUES
@@ -91,7 +96,7 @@ VALUES
     for expected in 'image: registry.example.com/interlock@sha256:12' 'imagePullPolicy: Always' '- name: registry' 'replicas: 0' \
         "g in ['bots', 'it\\'s']" '- --agent-group=bots' "- --agent-group=it's" '- --workers=8' 'value: http://proxy:3128' \
         'memory: 7Gi' 'pool: system' '- key: system' 'nodeAffinity: {}' 'priorityClassName: important' 'team: platform' \
-        'kind: ServiceMonitor' 'release: prometheus' 'interval: 7s'; do
+        'kind: ServiceMonitor' 'release: prometheus' 'interval: 7s' 'kind: PrometheusRule' 'alert: InterlockLimitNotLowered'; do
         grep -qF -- "$expected" "$work/valued.yaml" || { echo "missing: $expected"; return 1; }
     done
     for expected in 'kind: CustomResourceDefinition' 'kind: MutatingAdmissionPolicy' ai-agents podAntiAffinity control-plane; do
@@ -181,7 +186,12 @@ spans.enabled extraArgs={--otlp-listen=0.0.0.0:4318},networkPolicy.metricsFrom[0
 console.url console.enabled=true
 networkPolicy.enabled mcp.enabled=true,networkPolicy.enabled=false,mcp.from[0].ipBlock.cidr=192.0.2.0/24
 webhook.existingSecret webhook.caBundle=-----BEGIN CERTIFICATE-----
-webhook.caBundle webhook.enabled=true,webhook.existingSecret=mine
+webhook.certManager webhook.certManager=true,webhook.existingSecret=mine
+kubelet hostNetwork=true,webhook.port=10250
+ReadWriteMany hostNetwork=true,$JOURNAL
+spans.from hostNetwork=true,spans.enabled=true,spans.from[0].ipBlock.cidr=192.0.2.0/24
+metricsPort webhook.port=8080
+webhook.port webhook.port=9000,extraArgs={--webhook-listen=0.0.0.0:9001}
 CASES
 }
 
@@ -267,7 +277,7 @@ patch_equals_values() {
 }
 
 chart_webhook_choice() {
-    local both="MutatingAdmissionPolicy MutatingWebhookConfiguration Secret"
+    local both="MutatingAdmissionPolicy MutatingWebhookConfiguration"
     kinds() { sed -n 's/^kind: \(MutatingAdmissionPolicy\|MutatingWebhookConfiguration\|Secret\)$/\1/p' | sort -u | xargs; }
     same 1.34 "${both#* }" "$(helm template interlock "$work/chart" --kube-version 1.34.0 --set crds.install=false | kinds)"
     same 1.36 MutatingAdmissionPolicy "$(render | kinds)"
@@ -276,20 +286,60 @@ chart_webhook_choice() {
     same neither "" "$(render --set mutation=false,webhook.enabled=false | kinds)"
 }
 
-chart_certificate() {
-    local day=86400 digest='{.spec.template.metadata.annotations.interlock\.dev/webhook-certificate}' end expires
-    render --namespace guard --set webhook.enabled=true,crds.install=false >"$work/webhook.yaml"
-    of_kind Secret '{.data.tls\.crt}' <"$work/webhook.yaml" | base64 -d >"$work/tls.crt"
-    of_kind Secret '{.data.tls\.key}' <"$work/webhook.yaml" | base64 -d >"$work/tls.key"
-    of_kind MutatingWebhookConfiguration '{.webhooks[0].clientConfig.caBundle}' <"$work/webhook.yaml" | base64 -d >"$work/ca.crt"
-    same ca.crt "$(cat "$work/ca.crt")" "$(of_kind Secret '{.data.ca\.crt}' <"$work/webhook.yaml" | base64 -d)"
-    openssl verify -purpose sslserver -verify_hostname interlock-webhook.guard.svc -CAfile "$work/ca.crt" "$work/tls.crt"
-    same key "$(openssl x509 -in "$work/tls.crt" -noout -pubkey)" "$(openssl pkey -in "$work/tls.key" -pubout)"
-    openssl x509 -in "$work/tls.crt" -noout -checkend $((3649 * day))
-    end=$(date +%s --date "$(openssl x509 -in "$work/tls.crt" -noout -enddate | cut -d = -f 2)")
-    expires=$(date +%s --date "$(of_kind Secret '{.metadata.annotations.interlock\.dev/expires}' <"$work/webhook.yaml")")
-    same "days between the annotation and the certificate's end" 0 $(((end - expires) / day))
-    same digest "$(sha256sum <"$work/tls.crt" | cut -d ' ' -f 1)" "$(of_kind Deployment "$digest" <"$work/webhook.yaml")"
+chart_is_deterministic() {
+    local minor values=(--values "$(all_parts)" --set crds.install=false)
+    for minor in 30 31 32 33 34 35 36; do
+        helm template interlock "$work/chart" --kube-version "1.$minor.0" "${values[@]}" >"$work/first.yaml"
+        helm template interlock "$work/chart" --kube-version "1.$minor.0" "${values[@]}" | cmp - "$work/first.yaml"
+    done
+    render >"$work/first.yaml"
+    render | cmp - "$work/first.yaml"
+}
+
+chart_cert_manager() {
+    local secret
+    render --namespace guard --set webhook.enabled=true,guardWrites=true,webhook.certManager=true,crds.install=false >"$work/issued.yaml"
+    secret=$(of_kind Deployment '{.spec.template.spec.volumes[0].secret.secretName}' <"$work/issued.yaml")
+    of_kind Certificate '{.metadata.name} {.spec.secretName} {.spec.dnsNames[*]}' <"$work/issued.yaml" |
+        grep -Fx "interlock-webhook $secret interlock-webhook.guard.svc"
+    same injection "guard/interlock-webhook guard/interlock-webhook" \
+        "$(of_kind '[A-Za-z]*WebhookConfiguration' '{.metadata.annotations.cert-manager\.io/inject-ca-from}' <"$work/issued.yaml" | xargs)"
+}
+
+chart_ports() {
+    ports() { field controller Deployment '{..containerPort} {..env[1].value} {..hostNetwork} {..dnsPolicy}' "$@" | xargs; }
+    same default "8080 10250 10250" "$(ports)"
+    same value "8080 9000 9000" "$(ports --set webhook.port=9000)"
+    same flag "8080 9000 9000" "$(ports --set-json 'extraArgs=["--webhook-listen=[::]:9000"]')"
+    same hostNetwork "9090 9443 9443 true ClusterFirstWithHostNet" "$(ports --set hostNetwork=true,metricsPort=9090)"
+    same listen '--listen=[::]:9090' "$(pod 'spec.containers[0].args[*]' --set metricsPort=9090 | grep -o -- '--listen=[^ ]*')"
+}
+
+chart_admission_settings() {
+    render --show-only templates/validating.yaml --set-json 'policyEditorGroups=["a: \"b\""]' \
+        --set 'syncAccounts={system:serviceaccount:a:b},foreignAnnotations={a/b},foreignLabels={c}' >"$work/settings.yaml"
+    setting() { of_kind ValidatingAdmissionPolicy "{.spec.variables[?(@.name=='$1')].expression}" <"$work/settings.yaml" | tr -d '\n'; }
+    same editors '["a: \"b\""]' "$(setting policyEditorGroups)"
+    same accounts '["system:serviceaccount:a:b"]' "$(setting syncAccounts)"
+    same keys '["a/b"]["a/b"] ["c"]["c"]' "$(setting foreignAnnotations) $(setting foreignLabels)"
+    refused syncAccounts render --set 'syncAccounts={alice}'
+    refused foreignLabels render --set 'foreignLabels={interlock.dev/pool}'
+}
+
+chart_disruption_budget() {
+    same budget "1 $(field controller Deployment '{.spec.selector}')" \
+        "$(field poddisruptionbudget PodDisruptionBudget '{.spec.maxUnavailable} {.spec.selector}')"
+}
+
+gitops_examples() {
+    of_kind Application '{.spec.source.helm.valuesObject}' <examples/gitops/argocd/interlock.yaml >"$work/argo.json"
+    render --values "$work/argo.json" >"$work/argo.yaml"
+    same "Leases under Argo CD" "" "$(sed -n '/^kind: Lease$/p' "$work/argo.yaml")"
+    of_kind HelmRelease '{.spec.values}' <examples/gitops/flux/interlock.yaml >"$work/flux.json"
+    same image registry.example.com/interlock "$(pod 'spec.containers[0].image' --values "$work/flux.json" | cut -d : -f 1)"
+    kubectl kustomize examples/gitops/kustomize >"$work/kustomized.yaml"
+    grep -x 'kind: MutatingWebhookConfiguration' "$work/kustomized.yaml"
+    grep -F '["platform-admins"' "$work/kustomized.yaml"
 }
 
 chart_own_certificate() {
@@ -303,8 +353,8 @@ chart_own_certificate() {
 }
 
 chart_writes_choice() {
-    local guarded="Secret/interlock-webhook Service/interlock-webhook ValidatingWebhookConfiguration/interlock-writes"
-    local stamped="MutatingWebhookConfiguration/interlock-stamps Secret/interlock-webhook Service/interlock-webhook"
+    local guarded="Service/interlock-webhook ValidatingWebhookConfiguration/interlock-writes"
+    local stamped="MutatingWebhookConfiguration/interlock-stamps Service/interlock-webhook"
     local both="MutatingWebhookConfiguration/interlock-stamps $guarded"
     parts() { of_kind '[A-Za-z]*' '{.kind}/{.metadata.name}' | sed -n '/WebhookConfiguration\/\|\/interlock-webhook$/p' | LC_ALL=C sort | xargs; }
     older() { helm template interlock "$work/chart" --kube-version 1.34.0 --set crds.install=false "$@"; }
@@ -336,11 +386,6 @@ chart_writes_match() {
 
 chart_writes_certificate() {
     local own=webhook.existingSecret=mine pem='-----BEGIN CERTIFICATE-----' bundles='{.webhooks[*].clientConfig.caBundle}' ca
-    render --set guardWrites=true,crds.install=false >"$work/writes.yaml"
-    ca=$(of_kind Secret '{.data.ca\.crt}' <"$work/writes.yaml")
-    same caBundle "$ca $ca" "$(of_kind ValidatingWebhookConfiguration "$bundles" <"$work/writes.yaml")"
-    same digest "$(of_kind Secret '{.data.tls\.crt}' <"$work/writes.yaml" | base64 -d | sha256sum | cut -d ' ' -f 1)" \
-        "$(of_kind Deployment '{.spec.template.metadata.annotations.interlock\.dev/webhook-certificate}' <"$work/writes.yaml")"
     ca=$(printf %s "$pem" | base64)
     same "own caBundle" "$ca $ca" "$(writes "$bundles" --set "$own,webhook.caBundle=$pem")"
     own=$own,webhook.annotations.inject=issuer
@@ -352,10 +397,8 @@ PROOF_PATH='{.webhooks[1].clientConfig.service.path}'
 PROOF_SECRET=0123456789abcdef0123456789abcdef
 
 chart_proof_secret() {
-    local path fixed=guardWrites=true,webhook.existingSecret=mine,webhook.annotations.inject=issuer,webhook.proofSecret=$PROOF_SECRET
-    path=$(writes "$PROOF_PATH")
-    grep -Ex '/proof/[0-9a-f]{40}' <<<"$path"
-    [ "$path" != "$(writes "$PROOF_PATH")" ]
+    local fixed=guardWrites=true,webhook.existingSecret=mine,webhook.annotations.inject=issuer,webhook.proofSecret=$PROOF_SECRET
+    same default "" "$(writes "$PROOF_PATH")"
     same value "/proof/$PROOF_SECRET" "$(writes "$PROOF_PATH" --set "$fixed")"
     same occurrences 1 "$(render --set "$fixed" | grep -c $PROOF_SECRET)"
     same "two renderings" "$(render --set "$fixed" | cksum)" "$(render --set "$fixed" | cksum)"
@@ -365,7 +408,7 @@ chart_proof_secret() {
 
 chart_environment() {
     local values=(--set aws.region=eu-west-1 --set-json 'extraEnv=[{"name": "POD_IP", "value": "a"}, {"name": "TEAM", "value": "b"}]')
-    same names "POD_IP AWS_REGION TEAM" "$(pod 'spec.containers[0].env[*].name' "${values[@]}")"
+    same names "POD_IP INTERLOCK_WEBHOOK_PORT AWS_REGION TEAM" "$(pod 'spec.containers[0].env[*].name' "${values[@]}")"
     same source status.podIP "$(pod 'spec.containers[0].env[0].valueFrom.fieldRef.fieldPath' "${values[@]}")"
 }
 
@@ -382,11 +425,11 @@ chart_network() {
     local rules='{range .spec.ingress[*]}{.ports[*].port}={.from};{end}' all
     local peer='[{"podSelector":{"matchLabels":{"app":"a"}}}]'
     all=$(all_parts)
-    same defaults '9443=;8080=;4318=[{"namespaceSelector":{}}];' "$(field networkpolicy NetworkPolicy "$rules" --values "$all")"
-    same controller "9443=;8080=$peer;4318=$peer;" \
+    same defaults '10250=;8080=;4318=[{"namespaceSelector":{}}];' "$(field networkpolicy NetworkPolicy "$rules" --values "$all")"
+    same controller "10250=;8080=$peer;4318=$peer;" \
         "$(field networkpolicy NetworkPolicy "$rules" --values "$all" --set-json "spans.from=$peer,networkPolicy.metricsFrom=$peer")"
-    # Replicas forward reviews to the leader, so port 9443 is open to all and egress is not limited.
-    same "only guardWrites" "Ingress 9443=;8080=$peer;" \
+    # Replicas forward reviews to the leader, so port 10250 is open to all and egress is not limited.
+    same "only guardWrites" "Ingress 10250=;8080=$peer;" \
         "$(field networkpolicy NetworkPolicy "{.spec.policyTypes[*]} $rules" --set guardWrites=true --set-json "networkPolicy.metricsFrom=$peer")"
     same console '8080=[{"podSelector":{}}];' "$(field console NetworkPolicy "$rules" --values "$all")"
     same mcp "8090=$peer;" "$(field mcp NetworkPolicy "$rules" --values "$all" --set-json "mcp.from=$peer")"
@@ -426,59 +469,20 @@ all_parts_are_admitted() {
     same Deployments 4 "$(wc -l <"$work/admitted")"
 }
 
-certificate_is_renewed() {
-    local before
-    entry() { live secret/interlock-webhook "{.data.$1\\.crt}" | base64 -d; }
-    # With the manager of Helm, as if the time had passed.
-    expire_in() {
-        kubectl get secret interlock-webhook --namespace interlock-system --output yaml |
-            sed "s|\(interlock.dev/expires:\) .*|\1 \"$(date --utc +%FT%TZ --date "$1 days")\"|" |
-            kubectl apply --server-side --field-manager helm --force-conflicts --filename -
-    }
-    entry tls >"$work/first.crt"
-    before=$(live deployment/interlock '{.spec.template}')
-    expire_in 366
+trust_is_kept() {
+    local configuration=validatingwebhookconfiguration/interlock-writes path=/proof/${PROOF_SECRET}01234567
+    kubectl patch $configuration --as system:serviceaccount:interlock-system:interlock --type json --patch '[
+        {"op": "add", "path": "/webhooks/1/clientConfig/service/path", "value": "'"$path"'"},
+        {"op": "add", "path": "/webhooks/1/clientConfig/caBundle", "value": "Y2E="}]'
     upgrade
-    same certificate "$(cat "$work/first.crt")" "$(entry tls)"
-    same pods "$before" "$(live deployment/interlock '{.spec.template}')"
-    for _ in 1 2; do
-        entry tls >"$work/old.crt"
-        expire_in 364
-        upgrade
-        entry tls >"$work/new.crt"
-        live mutatingwebhookconfiguration/interlock-stamps '{.webhooks[0].clientConfig.caBundle}' | base64 -d >"$work/ca.crt"
-        same CAs 2 "$(grep -c BEGIN "$work/ca.crt")"
-        openssl verify -CAfile "$work/ca.crt" "$work/old.crt" "$work/new.crt"
-        openssl verify -CAfile <(openssl x509 -in "$work/ca.crt") "$work/new.crt"
-    done
-    refused "verification failed" openssl verify -CAfile "$work/ca.crt" "$work/first.crt"
-    refused "another name" upgrade --reuse-values --set webhook.existingSecret=interlock-webhook
+    same trust "$path Y2E=" "$(live $configuration "$PROOF_PATH {.webhooks[1].clientConfig.caBundle}")"
 }
 
-certificate_is_adopted() {
-    local before
-    kubectl delete secret interlock-webhook --namespace interlock-system
-    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -days 1000 -keyout "$work/other.key" -out "$work/other.crt"
-    kubectl create secret generic interlock-webhook --namespace interlock-system --type kubernetes.io/tls \
-        --from-file "tls.key=$work/other.key" --from-file={tls,ca}".crt=$work/other.crt"
-    kubectl annotate secret interlock-webhook --namespace interlock-system "interlock.dev/expires=$(date --utc +%FT%TZ --date '1000 days')"
-    before=$(live secret/interlock-webhook '{.data}')
-    upgrade --take-ownership
-    same Secret "$before" "$(live secret/interlock-webhook '{.data}')"
-    same caBundle "$(cat "$work/other.crt")" \
-        "$(live mutatingwebhookconfiguration/interlock-stamps '{.webhooks[0].clientConfig.caBundle}' | base64 -d)"
-}
-
-proof_secret_is_kept() {
-    local before configuration=validatingwebhookconfiguration/interlock-writes
-    before=$(live $configuration "$PROOF_PATH")
-    upgrade
-    same path "$before" "$(live $configuration "$PROOF_PATH")"
-    upgrade --reuse-values --set webhook.proofSecret=$PROOF_SECRET
-    same value "/proof/$PROOF_SECRET" "$(live $configuration "$PROOF_PATH")"
-    kubectl patch $configuration --type json --patch '[{"op": "replace", "path": "/webhooks/1/clientConfig/service/path", "value": "/proof/short"}]'
-    upgrade --reuse-values --set webhook.proofSecret= --force-conflicts
-    live $configuration "$PROOF_PATH" | grep -Ex '/proof/[0-9a-f]{40}'
+settings_are_kept() {
+    upgrade --reuse-values --set 'webhook.port=9443,policyEditorGroups={admins}'
+    refused policyEditorGroups upgrade --values "$(all_parts)"
+    upgrade --values "$(all_parts)" --set-json 'policyEditorGroups=[]'
+    same port 9443 "$(live deployment/interlock '{.spec.template.spec.containers[0].ports[1].containerPort}')"
 }
 
 forgotten_journal() {

@@ -13,6 +13,7 @@ check_cluster() {
     fi
     make_chart
     start_server
+    check "install finds the refusal of a platform before its first write" refused_by_platform
     check "install, kubectl and Helm follow each other without conflicts" any_order
     start_server
     check "install keeps what users set" settings_after by_install
@@ -53,7 +54,7 @@ stamping_kind() {
 by_install() { "$INTERLOCK" install --apply; }
 by_kubectl() {
     local folder=manifests
-    if ! has_mutation; then folder=manifests/without-mutation; fi
+    if ! has_mutation; then folder=manifests/with-webhook; fi
     kubectl apply --server-side -k "$folder"
 }
 by_helm() {
@@ -64,6 +65,43 @@ by_helm() {
 settings() {
     kubectl get deployment interlock --namespace interlock-system --output \
         jsonpath='{.spec.replicas} {.spec.template.spec.containers[0].image} {.spec.template.spec.containers[0].args} {.spec.template.spec.containers[0].resources}'
+}
+
+refused_by_platform() {
+    local status=0
+    cat >"$work/platform.yaml" <<'POLICY'
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: platform}
+spec:
+  matchConstraints:
+    resourceRules:
+    - {apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: [mutatingwebhookconfigurations]}
+  validations: [{expression: "false", message: this platform allows no mutating admission}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: platform}
+spec: {policyName: platform, validationActions: [Deny]}
+POLICY
+    # No policy can refuse the MutatingAdmissionPolicy that such a server would get.
+    if has_mutation; then return; fi
+    # until_webhook STATUS: waits until a dry run of the webhook's configuration ends with this status.
+    until_webhook() {
+        for _ in {1..100}; do
+            status=0
+            sed '1,/^---$/d' manifests/webhook/webhook.yaml | kubectl create --dry-run=server --filename - || status=$?
+            if [ "$status" -eq "$1" ]; then return; fi
+            sleep 0.2
+        done
+        return 1
+    }
+    kubectl create --filename "$work/platform.yaml"
+    until_webhook 1
+    refused --sync-account by_install
+    same definitions "" "$(kubectl get customresourcedefinitions --output name)"
+    kubectl delete --filename "$work/platform.yaml"
+    until_webhook 0
 }
 
 any_order() {

@@ -8,7 +8,7 @@ MANIFESTS = pathlib.Path(__file__).resolve().parent.parent / "manifests"
 # Objects come after what they need, and the controller after the admission policies.
 FIRST = ["crds/interlock.dev.yaml", "deployment/namespace.yaml"]
 LAST = ["deployment/controller.yaml"]
-# The webhooks need a certificate, and a published file cannot contain one.
+# The file is for Kubernetes 1.36, which needs no webhook.
 LEFT_OUT = "webhook/"
 
 

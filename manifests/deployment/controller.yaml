@@ -67,12 +67,15 @@ spec:
         - name: POD_IP
           valueFrom:
             fieldRef: {apiVersion: v1, fieldPath: status.podIP}
+        # The same as the port named webhook. The API server of a private GKE cluster reaches 10250 without a firewall rule.
+        - name: INTERLOCK_WEBHOOK_PORT
+          value: "10250"
         ports:
         - name: http
           containerPort: 8080
           protocol: TCP
         - name: webhook
-          containerPort: 9443
+          containerPort: 10250
           protocol: TCP
         volumeMounts:
         - name: webhook
@@ -105,9 +108,9 @@ spec:
           capabilities:
             drop: [ALL]
       volumes:
-      # Only clusters with a webhook have this Secret: those without MutatingAdmissionPolicy, and those that guard direct writes.
+      # For a certificate of your own, as from cert-manager. Without this Secret, the controller generates one.
       - name: webhook
-        secret: {secretName: interlock-webhook, optional: true}
+        secret: {secretName: interlock-webhook-tls, optional: true}
 ---
 apiVersion: v1
 kind: Service

@@ -1,5 +1,5 @@
-# The controller never reads Secrets. Of GuardPolicies and PriceBooks it writes only the status, so an attacker who controls the
-# controller still cannot change the rules.
+# The controller reads no Secret but its own certificate. Of GuardPolicies and PriceBooks it writes only the status, so an attacker who
+# controls the controller still cannot change the rules.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -133,11 +133,16 @@ rules:
   - mutatingadmissionpolicies
   - mutatingadmissionpolicybindings
   verbs: [get, list, watch]
-# Its path proves that the review of an agent's write comes from the API server.
+# To set the CA bundle of its webhooks, and the secret path which proves that a review comes from the API server. The admission
+# policy interlock-controller-kinds refuses all other changes.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations]
+  resourceNames: [interlock-stamps]
+  verbs: [get, patch]
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
   resourceNames: [interlock-writes]
-  verbs: [get]
+  verbs: [get, patch]
 # To check that an approver has the verb approve.
 - apiGroups: [authorization.k8s.io]
   resources: [subjectaccessreviews]
@@ -241,6 +246,41 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: interlock-election
+subjects:
+- kind: ServiceAccount
+  name: interlock
+  namespace: interlock-system
+---
+# The controller creates the Secret by server-side apply, so that the verb create is limited to one name, too.
+# For: the controller
+# Bind: the installation binds it
+# Allows: to create and renew the certificate of its webhooks
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: interlock-certificate
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: [interlock-webhook-generated]
+  verbs: [get, create, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: interlock-certificate
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: interlock-certificate
 subjects:
 - kind: ServiceAccount
   name: interlock

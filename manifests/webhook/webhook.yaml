@@ -1,5 +1,5 @@
 # For clusters without MutatingAdmissionPolicy: the controller writes the annotations of admission/mutating/stamps.yaml. The validating
-# policies check them all the same. The installer adds the Secret interlock-webhook with a certificate, and its issuer as caBundle.
+# policies check them all the same. The controller sets the caBundle.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
 # Optional: the controller judges the writes that agents send to the API server themselves (docs/guides/direct-writes.md). The
-# installer adds the caBundle, and appends a random secret to the path /proof/.
+# controller sets the caBundle, and the path of the second webhook: /proof/ and a random secret.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -55,7 +55,6 @@ webhooks:
     service:
       name: interlock-webhook
       namespace: interlock-system
-      path: /proof/
       port: 443
   rules:
   - apiGroups: ["*"]

@@ -1,4 +1,4 @@
-# For clusters without MutatingAdmissionPolicy. Add the webhook afterwards: interlock install --apply --webhook
+# Neither the MutatingAdmissionPolicy nor the webhook. GitOps tools then need sync accounts: docs/guides/installing.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,10 +1,12 @@
 /// When the webhook's certificate must be replaced, and what users are told about it.
 package enum CertificateRenewal {
-    /// From this time before its expiry, each installation replaces it and `interlock doctor` warns.
+    /// The Secret in which the controller keeps the certificate that it generates.
+    package static let secretName: String = "interlock-webhook-generated"
+    /// From this time before its expiry, the controller replaces a generated certificate.
     package static let renewalTime: Duration = .seconds(365 * 86_400)
     /// From this time before its expiry, the controller warns. cert-manager renews its certificates two days earlier.
     package static let warningTime: Duration = .seconds(28 * 86_400)
-    package static let remedy: String = "run helm upgrade or interlock install --apply --webhook"
+    package static let remedy: String = "renew it if it is your own; otherwise the controller's log says why it cannot"
 
     package static func message(timeLeft: Duration) -> String {
         timeLeft <= .zero

@@ -37,10 +37,11 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 21)
+        #expect(policies.count == 23)
         for policy in policies {
-            #expect(policy[path: "spec", "failurePolicy"] == "Fail")
             let name = policy[path: "metadata", "name"]
+            // That one protects nothing, and must not block every namespace when the definition of pools is missing.
+            #expect(policy[path: "spec", "failurePolicy"] == (name == "interlock-namespaces" ? "Ignore" : "Fail"))
             let binding = rendered.first {
                 $0["kind"]?.stringValue == (policy["kind"]?.stringValue ?? "") + "Binding"
                     && $0[path: "spec", "policyName"] == name
@@ -75,7 +76,7 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 38)
+        #expect(without.count == 42)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 

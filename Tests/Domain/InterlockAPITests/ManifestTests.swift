@@ -35,13 +35,15 @@ struct ManifestTests {
         return grants
     }
 
-    @Test("no role says * anywhere, and none reads secrets")
+    @Test("no role says * anywhere, and none reads a Secret but the webhook's certificate")
     func leastPrivilege() throws {
         for document in try Self.documents(in: "rbac") {
             for rule in document["rules"]?.arrayValue ?? [] {
                 for member in ["apiGroups", "resources", "verbs"] {
-                    #expect(!Self.texts(rule[member]).contains { $0.contains("*") || $0 == "secrets" }, "\(rule)")
+                    #expect(!Self.texts(rule[member]).contains { $0.contains("*") }, "\(rule)")
                 }
+                guard Self.texts(rule["resources"]).contains("secrets") else { continue }
+                #expect(document["kind"] == "Role" && rule["resourceNames"] == ["interlock-webhook-generated"])
             }
         }
     }

@@ -149,6 +149,32 @@ struct InstallTests {
         }
     }
 
+    @Test("settings and the webhook's port stay until a flag changes them")
+    func admissionSettings() async throws {
+        try await withCluster { session in
+            try await install(
+                session, "--policy-editor-group", "admins", "--foreign-label", "a", "--webhook-port", "9443")
+            try await install(session, "--foreign-label", "")
+            #expect(try await session.names(of: .policyEditorGroups) == ["admins"])
+            #expect(try await session.names(of: .foreignLabels) == [])
+            let container = try await deployment(session)[path: "spec", "template", "spec", "containers"]?[0]
+            #expect(container?["ports"]?[1]?["containerPort"] == 9_443 && container?["env"]?[1]?["value"] == "9443")
+        }
+    }
+
+    @Test(
+        "the controller accepts a valid list in a setting, and no other expression",
+        arguments: [
+            (#"["a"]"#, true), (#"["interlock.dev/pool"]"#, false), ("object.metadata.labels.map(k, k)", false),
+        ])
+    func settingComparison(expression: String, isAccepted: Bool) throws {
+        let shipped = try #require(try Manifests.all().first { AdmissionSetting.foreignLabels.names(in: $0) != nil })
+        let state = PolicyComparison.state(of: [[try #require(ExpectedPolicy(shipped))]]) { _ in
+            shipped.replacing("[]", with: .string(expression))
+        }
+        if case .inForce = state { #expect(isAccepted) } else { #expect(!isAccepted) }
+    }
+
     @Test("what others added to an admission policy goes")
     func tampered() async throws {
         try await withCluster { session in

@@ -1,6 +1,9 @@
 # Annotations of pools, AgentConfigs and ScheduledTasks name the user who last changed the spec, the generation of this change, and all other
 # users who changed the spec since the last admission. A write to the scale subresource cannot set annotations, so its author is
 # unknown.
+#
+# Sync accounts may change a spec without these annotations. Everybody else must then record every new generation, so that a
+# generation without an author can only be theirs.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -18,12 +21,17 @@ spec:
     - apiGroups: [interlock.dev]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [gpunodepools, agentconfigs, scheduledtasks]
+      resources: [gpunodepools, gpunodepools/scale, agentconfigs, scheduledtasks]
       scope: "*"
   matchConditions:
   - name: anybody-but-the-controller
     expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock'
   variables:
+  # A setting of the installation, as a JSON list of the user names of service accounts.
+  - name: syncAccounts
+    expression: "[]"
+  - name: isScale
+    expression: request.?subResource.orValue('') == 'scale'
   - name: before
     expression: "oldObject == null ? {} : oldObject.metadata.?annotations.orValue({})"
   # The other expressions are too slow for more annotations, so such a write is refused.
@@ -40,7 +48,7 @@ spec:
     expression: |-
       '"' + variables.groups.replace('\\', '\\\\').replace('"', '\\"').replace('\n', '\\n') + '"'
   - name: isNew
-    expression: oldObject == null || object.spec != oldObject.spec
+    expression: "!variables.isScale && (oldObject == null || object.spec != oldObject.spec)"
   - name: generation
     expression: "oldObject == null ? '1' : string(int(oldObject.metadata.generation) + 1)"
   # Other users who changed the spec since the last admission; * is an unknown user of the scale subresource.
@@ -69,7 +77,37 @@ spec:
     expression: |-
       ['interlock.dev/changed-by', 'interlock.dev/changed-by-groups', 'interlock.dev/changed-generation',
        'interlock.dev/also-changed-by']
+  # The annotations of a pending change must stay, because they name people who may not approve it.
+  - name: isSync
+    expression: |-
+      variables.user in variables.syncAccounts && (variables.keys.all(k, variables.after[?k] == variables.before[?k])
+        || (variables.isSettled && variables.keys.all(k, !(k in variables.after))))
+  - name: namesOwnAccount
+    expression: |-
+      variables.user in variables.syncAccounts
+      && variables.after[?'interlock.dev/synced-by'].orValue(variables.syncAccounts[0]) == variables.user
+  - name: isUnrecorded
+    expression: variables.keys.all(k, !(k in variables.after) || variables.after[?k] == variables.before[?k])
+  - name: noWebhook
+    expression: |-
+      'the Interlock webhook did not answer or is not installed; retry when the controller is ready, or run interlock doctor. '
   validations:
+  - expression: |-
+      size(variables.syncAccounts) == 0 || (!variables.isScale
+        && (variables.isNew || object.metadata.generation == oldObject.metadata.generation))
+    message: this installation has sync accounts, so writes that record no author, such as kubectl scale, are refused; edit the spec itself
+    reason: Forbidden
+  - expression: "!variables.isSync || !variables.isNew || variables.namesOwnAccount"
+    message: the annotation interlock.dev/synced-by must be the user name of this sync account
+    messageExpression: |-
+      'this sync account needs the annotation interlock.dev/synced-by: "' + variables.user + '"; add it to the manifest'
+    reason: Forbidden
+  - expression: |-
+      size(variables.syncAccounts) == 0 || variables.isScale || variables.isSettled
+      || (variables.after[?'interlock.dev/plan'] == variables.before[?'interlock.dev/plan']
+        && (variables.namesOwnAccount || variables.after[?'interlock.dev/synced-by'] == variables.before[?'interlock.dev/synced-by']))
+    message: the annotations interlock.dev/plan and interlock.dev/synced-by identify the author of the pending change; leave them as they are
+    reason: Forbidden
   - expression: "!variables.isLarge"
     message: an Interlock object may have at most 512 annotations
     reason: Invalid
@@ -77,31 +115,31 @@ spec:
     message: your user name or one of your groups has a line break in it, so you cannot be recorded; ask your cluster administrator
     reason: Forbidden
   - expression: |-
-      !variables.isNew || variables.after[?'interlock.dev/changed-by'] == optional.of(variables.user)
+      !variables.isNew || variables.isSync || variables.after[?'interlock.dev/changed-by'] == optional.of(variables.user)
     message: the annotation interlock.dev/changed-by must be your own user name
     messageExpression: |-
       'interlock.dev/changed-by' in variables.after && !(variables.after[?'interlock.dev/changed-by'] == variables.before[?'interlock.dev/changed-by'])
       ? 'interlock.dev/changed-by is ' + variables.after['interlock.dev/changed-by'] + ', but you are ' + variables.user
         + '; leave the annotation out'
-      : 'the author of this change is missing; set the annotations interlock.dev/changed-by: "' + variables.user
+      : variables.noWebhook + 'Without a webhook, set the annotations interlock.dev/changed-by: "' + variables.user
         + '", interlock.dev/changed-by-groups: ' + variables.shownGroups + ', interlock.dev/changed-generation: "'
         + variables.generation + '"' + (variables.others == '' ? ''
           : ' and interlock.dev/also-changed-by: "' + variables.others.replace('\n', '\\n') + '"')
-        + '; interlock doctor says why the cluster did not set them'
     reason: Forbidden
   - expression: |-
-      !variables.isNew || (variables.after[?'interlock.dev/changed-by-groups'] == optional.of(variables.groups)
+      !variables.isNew || variables.isSync || (variables.after[?'interlock.dev/changed-by-groups'] == optional.of(variables.groups)
         && variables.after[?'interlock.dev/changed-generation'] == optional.of(variables.generation)
         && variables.after[?'interlock.dev/also-changed-by'].orValue('') == variables.others)
     message: the annotations interlock.dev/changed-by-groups, changed-generation and also-changed-by must match this change
     messageExpression: |-
-      'this change needs the annotations interlock.dev/changed-by-groups: ' + variables.shownGroups
+      (variables.isUnrecorded ? variables.noWebhook + 'Without a webhook, ' : '')
+      + 'this change needs the annotations interlock.dev/changed-by-groups: ' + variables.shownGroups
       + ', interlock.dev/changed-generation: "' + variables.generation + '" and '
       + (variables.others == '' ? 'no interlock.dev/also-changed-by'
         : 'interlock.dev/also-changed-by: "' + variables.others.replace('\n', '\\n') + '"')
       + '; leave them out where the API server sets them'
     reason: Forbidden
-  - expression: variables.isNew || variables.keys.all(k, variables.after[?k] == variables.before[?k])
+  - expression: variables.isNew || variables.isSync || variables.keys.all(k, variables.after[?k] == variables.before[?k])
     message: >-
       the annotations interlock.dev/changed-by, changed-by-groups, changed-generation and also-changed-by change only with the
       spec; leave them as they are

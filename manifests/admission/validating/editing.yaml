@@ -70,3 +70,60 @@ metadata:
 spec:
   policyName: interlock-editing
   validationActions: [Deny]
+---
+# Some cloud roles can write every custom resource, and RBAC cannot deny. An installation can therefore restrict GuardPolicies and
+# PriceBooks to named groups. Holders of the verb halt can still start and end halts.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-policy-editors
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: [interlock.dev]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: [guardpolicies, pricebooks]
+      scope: "*"
+  variables:
+  # A setting of the installation, as a JSON list. Empty restricts nobody.
+  - name: policyEditorGroups
+    expression: "[]"
+  - name: isOnlyHalt
+    expression: |-
+      request.resource.resource == 'guardpolicies'
+      && [dyn(object), dyn(oldObject)].all(o, o == null || (o.metadata.name.matches('^interlock-halt(-|$)')
+        && o.spec.?enforcement.orValue('Enforce') == 'Enforce' && o.spec.?shadowChanges.orValue('Report') == 'Report'
+        && o.spec.all(k, k in ['halt', 'match', 'matchConditions', 'enforcement', 'shadowChanges'])))
+      && (object == null || dyn(object.spec).?halt.orValue(false) || size(dyn(object.spec).?match.orValue({})) == 0)
+  # The garbage collector completes a deletion that an editor started.
+  - name: completesDeletion
+    expression: oldObject != null && has(oldObject.metadata.deletionTimestamp) && (object == null || object.spec == oldObject.spec)
+  validations:
+  - expression: |-
+      size(variables.policyEditorGroups) == 0 || request.userInfo.?groups.orValue([]).exists(g, g in variables.policyEditorGroups)
+      || variables.completesDeletion
+      || (variables.isOnlyHalt && authorizer.group('interlock.dev').resource('guardpolicies').check('halt').allowed())
+    message: only members of the policy editor groups may change GuardPolicies and PriceBooks
+    messageExpression: |-
+      'only members of ' + variables.policyEditorGroups.map(g, string(g)).join(', ') + ' may change ' + request.resource.resource
+      + ' in this cluster; ask one of them'
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-policy-editors
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-policy-editors
+  validationActions: [Deny]

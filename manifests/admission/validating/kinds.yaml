@@ -55,8 +55,35 @@ spec:
     expression: |-
       !(request.operation == 'UPDATE' && request.resource.group == '' && request.resource.resource == 'nodes'
         && request.?subResource.orValue('') == '')
+  variables:
+  # The Secret with the certificate of its webhooks. With another type, Kubernetes could fill it with the token of a service account.
+  - name: isOwnCertificate
+    expression: |-
+      request.resource.group == '' && request.resource.resource == 'secrets' && request.operation != 'DELETE'
+      && request.namespace == 'interlock-system' && object.metadata.name == 'interlock-webhook-generated'
+      && dyn(object).type == 'kubernetes.io/tls' && !has(object.metadata.annotations)
+  - name: isOwnConfiguration
+    expression: |-
+      request.resource.group == 'admissionregistration.k8s.io' && request.operation == 'UPDATE'
+      && request.resource.resource + '/' + request.name
+        in ['mutatingwebhookconfigurations/interlock-stamps', 'validatingwebhookconfigurations/interlock-writes']
+  - name: before
+    expression: dyn(oldObject).?webhooks.orValue([])
+  - name: after
+    expression: dyn(object).?webhooks.orValue([])
+  # It may set the CA bundle and the secret path of the proof, but not which requests a webhook receives, or where they are sent.
+  - name: changesOnlyTrust
+    expression: |-
+      ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(k, dyn(object.metadata)[?k] == dyn(oldObject.metadata)[?k])
+      && variables.after.map(w, w.name) == variables.before.map(w, w.name)
+      && variables.after.all(w, variables.before.exists(o, o.name == w.name
+        && w.all(k, k == 'clientConfig' || w[?k] == o[?k]) && o.all(k, k in w)
+        && w.clientConfig.?url == o.clientConfig.?url
+        && ['name', 'namespace', 'port'].all(k, w.clientConfig.?service[?k] == o.clientConfig.?service[?k])
+        && (w.clientConfig.?service.?path == o.clientConfig.?service.?path
+          || (w.name == 'proof.interlock.dev' && w.clientConfig.?service.?path.orValue('').matches('^/proof/[0-9a-f]{40}$')))))
   validations:
-  - expression: "false"
+  - expression: variables.isOwnCertificate || (variables.isOwnConfiguration && variables.changesOnlyTrust)
     message: Interlock may never write this kind, because it protects the cluster
     messageExpression: |-
       'Interlock may never write ' + request.resource.resource + ', because they protect the cluster; a person has to change them'
@@ -151,6 +178,11 @@ spec:
       && !(request.resource.resource in ['nodegroups', 'containernodepools', 'managedclustersagentpools']
         && request.resource.group in ['eks.services.k8s.aws', 'container.cnrm.cloud.google.com', 'containerservice.azure.com'])
       && request.resource.resource != 'events'
+  # The policy interlock-controller-kinds limits it to one Secret.
+  - name: not-its-certificate
+    expression: |-
+      !(request.resource.group == '' && request.resource.resource == 'secrets'
+        && request.?name.orValue('') == 'interlock-webhook-generated')
   variables:
   - name: labels
     expression: "(object == null ? oldObject : object).metadata.?labels.orValue({})"

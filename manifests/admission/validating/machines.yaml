@@ -30,6 +30,11 @@ spec:
   - name: the-controller
     expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock'
   variables:
+  # Settings of the installation, as JSON lists: the keys that other mutating webhooks add to the controller's writes.
+  - name: foreignAnnotations
+    expression: "[]"
+  - name: foreignLabels
+    expression: "[]"
   - name: labelled
     expression: |-
       ['interlock.dev/pool', 'interlock.dev/pool-namespace'].all(key, key in oldObject.metadata.?labels.orValue({}))
@@ -87,11 +92,13 @@ spec:
       [
         [dyn('spec.'), dyn(oldObject.?spec.orValue({})), dyn(object.?spec.orValue({}))],
         [dyn('spec.' + variables.inner + '.'), dyn(oldObject.?spec[?variables.inner].orValue({})), dyn(object.?spec[?variables.inner].orValue({}))],
-        [dyn('the annotation '), dyn(variables.before), dyn(variables.after)]
+        [dyn('the annotation '), dyn(variables.before), dyn(variables.after)],
+        [dyn('the label '), dyn(oldObject.metadata.?labels.orValue({})), dyn(object.metadata.?labels.orValue({}))]
       ].map(maps, (maps[2].filter(k, !(maps[2][?k] == maps[1][?k])) + maps[1].filter(k, !(k in maps[2]))).map(k, maps[0] + k))
   - name: allowed
     expression: |-
       ['the annotation kubectl.kubernetes.io/last-applied-configuration', 'spec.' + variables.inner]
+      + variables.foreignAnnotations.map(k, 'the annotation ' + k) + variables.foreignLabels.map(k, 'the label ' + k)
       + (variables.isGroup ? ['the annotation interlock.dev/pool-uid'] : variables.marks.map(k, 'the annotation ' + k))
       + {
         'nodepools': ['spec.limits'],
@@ -103,8 +110,12 @@ spec:
       }[request.resource.resource]
   - name: others
     expression: |-
-      (variables.changed[0] + variables.changed[1] + variables.changed[2]).filter(field, !(field in variables.allowed))
-      + ['labels', 'finalizers', 'ownerReferences'].filter(k, !(object.metadata[?k] == oldObject.metadata[?k])).map(k, 'metadata.' + k)
+      (variables.changed[0] + variables.changed[1] + variables.changed[2] + variables.changed[3]).filter(field, !(field in variables.allowed))
+      + ['finalizers', 'ownerReferences'].filter(k, !(object.metadata[?k] == oldObject.metadata[?k])).map(k, 'metadata.' + k)
+  - name: refused
+    expression: |-
+      variables.others.min() + (variables.others.min().startsWith('the ') && !variables.others.min().contains('interlock.dev/')
+        ? '; if another webhook adds it, list it in foreignAnnotations or foreignLabels of the installation' : '')
   validations:
   - expression: "!variables.isClaim || (request.operation == 'DELETE' && (variables.isOwn || variables.governs))"
     message: the controller may delete only NodeClaims of GPUNodePools, and change none
@@ -121,14 +132,14 @@ spec:
   - expression: "!variables.isForeignUpdate || size(variables.others) == 0"
     message: the controller may change only the limits of a NodePool that it did not create
     messageExpression: |-
-      'the controller may change only the limits of a NodePool that it did not create, and not ' + variables.others.min()
+      'the controller may change only the limits of a NodePool that it did not create, and not ' + variables.refused
     reason: Forbidden
   - expression: "!variables.isGroup || request.operation == 'UPDATE'"
     message: the controller may neither create nor delete a managed node group
     reason: Forbidden
   - expression: "!variables.isGroup || request.operation != 'UPDATE' || size(variables.others) == 0"
     message: the controller may change only the size of a managed node group
-    messageExpression: "'the controller may change only the size of a managed node group, and not ' + variables.others.min()"
+    messageExpression: "'the controller may change only the size of a managed node group, and not ' + variables.refused"
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -167,6 +178,11 @@ spec:
   - name: the-controller
     expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock'
   variables:
+  # Settings of the installation, as JSON lists: the keys that other mutating webhooks add to the controller's writes.
+  - name: foreignAnnotations
+    expression: "[]"
+  - name: foreignLabels
+    expression: "[]"
   - name: before
     expression: dyn(oldObject).?spec.orValue({})
   - name: after
@@ -184,7 +200,11 @@ spec:
       && variables.after.?taints.orValue([]).filter(t, t.key != 'interlock.dev/leaving')
         == variables.before.?taints.orValue([]).filter(t, t.key != 'interlock.dev/leaving')
       && variables.own.all(t, t.effect == 'NoSchedule')
-      && ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(k, dyn(object.metadata)[?k] == dyn(oldObject.metadata)[?k])
+      && [
+        [dyn(variables.foreignLabels), dyn(variables.labels), dyn(object.metadata.?labels.orValue({}))],
+        [dyn(variables.foreignAnnotations), dyn(oldObject.metadata.?annotations.orValue({})), dyn(object.metadata.?annotations.orValue({}))]
+      ].all(m, m[1].all(k, k in m[0] || m[1][?k] == m[2][?k]) && m[2].all(k, k in m[0] || k in m[1]))
+      && ['finalizers', 'ownerReferences'].all(k, dyn(object.metadata)[?k] == dyn(oldObject.metadata)[?k])
     message: the controller may change only the NoSchedule taint interlock.dev/leaving of a Node
     reason: Forbidden
   - expression: |-

@@ -28,6 +28,7 @@
 {{- $set = merge $set (dict "--journal-bucket" $bucket.url "--journal-region" $bucket.region "--journal-endpoint" $bucket.endpoint) -}}
 {{- end -}}
 {{- end -}}
+{{- if ne (int $values.metricsPort) 8080 }}{{ $_ := set $set "--listen" (printf "[::]:%d" (int $values.metricsPort)) }}{{ end -}}
 {{- if $values.spans.enabled }}{{ $_ := set $set "--otlp-listen" "[::]:4318" }}{{ end -}}
 {{- range include "interlock.secrets" . | fromYamlArray -}}
 {{- if .flag }}{{ $_ := set $set .flag (list .folder .key | compact | join "/") }}{{ end -}}

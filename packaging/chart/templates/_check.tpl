@@ -4,7 +4,36 @@
 
 {{- with $values.webhook -}}
 {{- if and .caBundle (not .existingSecret) -}}
-{{- fail "webhook.caBundle does not fit the certificate that the chart makes; set webhook.existingSecret, too" -}}
+{{- fail "webhook.caBundle does not fit the certificate that is generated; set webhook.existingSecret, too" -}}
+{{- end -}}
+{{- if and .certManager .existingSecret -}}
+{{- fail "webhook.certManager creates its own Secret; remove it, or webhook.existingSecret" -}}
+{{- end -}}
+{{- end -}}
+
+{{- $ports := list .WebhookPort (int $values.metricsPort) 8081 4318 -}}
+{{- if ne (len $ports) (len (uniq $ports)) -}}
+{{- fail "webhook.port and metricsPort must differ from each other, and from the controller's ports 8081 and 4318" -}}
+{{- end -}}
+{{- if $values.hostNetwork -}}
+{{- if has 10250 $ports -}}
+{{- fail "with hostNetwork, port 10250 belongs to the kubelet; set another webhook.port or metricsPort" -}}
+{{- end -}}
+{{- if and (include "interlock.journalClaimOfOneNode" .) (not (has (toString $values.replicas) (list "0" "1"))) -}}
+{{- fail "with hostNetwork, each controller needs its own node; set journal.volume.accessMode=ReadWriteMany, or replicas=1" -}}
+{{- end -}}
+{{- if or $values.networkPolicy.metricsFrom (and $values.spans.enabled $values.spans.from) -}}
+{{- fail "NetworkPolicies do not apply with hostNetwork; remove networkPolicy.metricsFrom and spans.from" -}}
+{{- end -}}
+{{- end -}}
+
+{{- /* `interlock install` can set the list, too, and an upgrade without the value would silently lift the restriction. */ -}}
+{{- if kindIs "invalid" $values.policyEditorGroups -}}
+{{- $policy := lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicy" "" "interlock-policy-editors" | default dict -}}
+{{- range dig "spec" "variables" list $policy -}}
+{{- if and (eq .name "policyEditorGroups") (ne .expression "[]") -}}
+{{- fail (printf "only %s may edit policies now; set policyEditorGroups to these groups, or to [] to end that" .expression) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 

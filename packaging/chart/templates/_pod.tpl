@@ -133,12 +133,3 @@ by their name, they would follow older pods to different nodes.
 {{- define "interlock.podLabels" -}}
 {{- if include "interlock.journalClaimOfOneNode" . }}interlock.dev/journal: one-node{{ end -}}
 {{- end -}}
-
-{{/* A new certificate starts new pods, because the kubelet takes a minute to update a mounted Secret. */}}
-{{- define "interlock.podAnnotations" -}}
-{{- $annotations := deepCopy .Values.podAnnotations -}}
-{{- if and .HasWebhook (not .Values.webhook.existingSecret) -}}
-{{- $_ := set $annotations "interlock.dev/webhook-certificate" ((include "interlock.certificate" . | fromYaml).cert | sha256sum) -}}
-{{- end -}}
-{{- toJson $annotations -}}
-{{- end -}}

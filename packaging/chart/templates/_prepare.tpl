@@ -3,6 +3,8 @@ Every template begins with this, because any of them may be rendered first. It c
   .Live        the controller's Deployment and container in the cluster; empty without one
   .Stamps      whether the MutatingAdmissionPolicy (policy) and the webhook (webhook) are installed
   .HasWebhook  whether any webhook is installed, which needs the Service and the certificate
+  .WebhookPort     its port in the pods
+  .OwnCertificate  the Secret of the user or of cert-manager; empty if the controller generates the certificate
 */}}
 {{- define "interlock.prepare" -}}
 {{- if not (hasKey . "Live") -}}
@@ -18,6 +20,9 @@ Every template begins with this, because any of them may be rendered first. It c
 {{- $webhook := kindIs "invalid" .Values.webhook.enabled | ternary (not $policy) .Values.webhook.enabled -}}
 {{- $_ := set . "Stamps" (dict "policy" $policy "webhook" $webhook) -}}
 {{- $_ := set . "HasWebhook" (or $webhook .Values.guardWrites) -}}
+{{- $_ := set . "WebhookPort" (include "interlock.webhookPort" . | int) -}}
+{{- $secret := .Values.webhook.certManager | ternary "interlock-webhook-cert-manager" .Values.webhook.existingSecret -}}
+{{- $_ := set . "OwnCertificate" (.HasWebhook | ternary $secret "") -}}
 {{- include "interlock.check" . -}}
 {{- end -}}
 {{- end -}}

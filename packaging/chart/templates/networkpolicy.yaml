@@ -14,8 +14,8 @@ spec:
   ingress:
   # The webhooks, for the API server and for replicas that forward reviews to the leader.
   # No selector finds the API server in every cluster.
-  - ports: [{port: 9443, protocol: TCP}]
-  - ports: [{port: 8080, protocol: TCP}]
+  - ports: [{port: {{ .WebhookPort }}, protocol: TCP}]
+  - ports: [{port: {{ int .Values.metricsPort }}, protocol: TCP}]
     {{- with $policy.metricsFrom }}
     from: {{ toJson . }}
     {{- end }}

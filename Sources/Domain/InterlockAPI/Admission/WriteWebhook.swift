@@ -14,6 +14,12 @@ package enum WriteWebhook {
     package static let path: String = "/writes"
     /// The secret follows it.
     package static let proofPath: String = "/proof/"
+    package static let proofName: String = "proof.interlock.dev"
+
+    /// 160 random bits, in lower case because the API server accepts no other paths.
+    package static func newSecret() -> String {
+        (0..<20).map { _ in String(UInt16.random(in: 256..<512), radix: 16).dropFirst() }.joined()
+    }
 
     /// The secret in a configuration; nil if it has none that is long enough.
     package static func secret(in configuration: JSONValue?) -> String? {

@@ -13,6 +13,10 @@ public struct ApprovalProof: SchemaObject {
     public var setAside: [String] = []
     /// A digest of the requester's identity, once it is proven.
     public var requester: String?
+    /// The sync account that made the pending edits whose annotations name no author.
+    package var syncAccount: String?
+    /// The annotation `interlock.dev/plan` when the spec was last admitted. Another value means that a task wrote since.
+    package var settledPlan: String?
 
     public init() {}
 
@@ -26,5 +30,8 @@ public struct ApprovalProof: SchemaObject {
             "setAside", \.setAside,
             "Approvals from before that time. They do not count until the approver writes them again.", .setItems),
         .optional("requester", \.requester, "Digest of the requester's identity, once it is proven."),
+        .optional("syncAccount", \.syncAccount, "Sync account that made the pending edits that name no author."),
+        .optional(
+            "settledPlan", \.settledPlan, "Plan of the last task that wrote the object before the spec was admitted."),
     ]
 }

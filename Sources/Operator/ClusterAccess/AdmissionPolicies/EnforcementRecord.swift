@@ -26,12 +26,17 @@ package struct EnforcementRecord: Sendable, Hashable {
 
     package var reference: ResourceReference { ResourceReference(kind: .configMap, key: key) }
 
+    private var syncAccounts: JSONValue? {
+        versions.syncAccounts.isEmpty ? nil : .string(versions.syncAccounts.joined(separator: "\n"))
+    }
+
     /// - Parameter earlier: the proof of the versions that these replaced without a break. It goes on.
     package func manifest(continuing earlier: PoliciesInForce? = nil) -> JSONValue {
         var data: JSONObject = [
             "policies": .string(versions.digest),
             "versions": .string(versions.all.map(\.line).joined(separator: "\n")),
         ]
+        data["syncAccounts"] = syncAccounts
         data["proof"] = earlier.map { .string($0.digest) }
         data["since"] = earlier?.since.json
         return [
@@ -65,7 +70,9 @@ package struct EnforcementRecord: Sendable, Hashable {
     /// The proof in the record of other versions, if these versions replaced them without a break; nil otherwise.
     package func predecessor(in configMap: JSONValue) -> PoliciesInForce? {
         guard let earlier = configMap[path: "data", "versions"]?.stringValue.flatMap(PolicyVersions.init(lines:)),
-            versions.directlyFollow(earlier)
+            versions.directlyFollow(earlier),
+            // An earlier change without an author must not be attributed to an account that was named later.
+            configMap[path: "data", "syncAccounts"] == syncAccounts
         else { return nil }
         return EnforcementRecord(namespace: namespace, versions: earlier).policiesInForce(by: configMap)
     }

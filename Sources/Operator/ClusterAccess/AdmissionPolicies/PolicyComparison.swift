@@ -49,6 +49,7 @@ package enum PolicyComparison {
         of variant: [ExpectedPolicy], found: (ExpectedPolicy) -> JSONValue?
     ) -> EnforcementState {
         var versions: [PolicyVersion] = []
+        var syncAccounts: [String] = []
         for expected in variant {
             guard let object = found(expected) else {
                 return .notInForce(
@@ -63,14 +64,15 @@ package enum PolicyComparison {
                         message: "\(expected.title) \(alteration); \(remedy)"))
             }
             versions.append(PolicyVersion(expected, object))
+            syncAccounts += AdmissionSetting.syncAccounts.names(in: object) ?? []
         }
-        return .inForce(PolicyVersions(versions))
+        return .inForce(PolicyVersions(versions, syncAccounts: syncAccounts))
     }
 
     /// Completes a sentence that begins with the object's name; nil if the object is as expected.
     private static func alteration(of object: JSONValue, from expected: ExpectedPolicy) -> String? {
         if object[path: "metadata", "deletionTimestamp"] != nil { return "is being deleted" }
-        let found = NormalizedPolicySpec.spec(of: object)
+        let found = NormalizedPolicySpec.spec(of: AdmissionSetting.emptied(in: object))
         guard let change = JSONDifference.between(before: expected.spec, after: found).first else { return nil }
         let field = "spec" + dotted(change.path)
         switch (change.from, change.to) {

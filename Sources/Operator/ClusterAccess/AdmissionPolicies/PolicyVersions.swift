@@ -67,8 +67,11 @@ package struct PolicyVersions: Sendable, Hashable {
     package let all: [PolicyVersion]
     /// Identifies exactly these versions.
     package let digest: String
+    /// The value of `AdmissionSetting.syncAccounts` in these versions.
+    package let syncAccounts: [String]
 
-    package init(_ versions: [PolicyVersion]) {
+    package init(_ versions: [PolicyVersion], syncAccounts: [String] = []) {
+        self.syncAccounts = syncAccounts
         all = versions.sorted { $0.line < $1.line }
         digest = ContentDigest.sha256(.array(all.map { .string($0.line) }))
     }

@@ -56,6 +56,7 @@ extension GuardedObject {
     /// Whether the requester is proven. Until the controller has checked them, the annotations are accepted.
     private var isRequesterProven: Bool {
         if let proof = approvals?.proof, proof.requester == nil { return false }
+        if approvals?.proof?.syncAccount != nil { return true }
         guard kind != AgentTask.kind, let generation = metadata.annotations[InterlockKey.changedGeneration] else {
             return true
         }

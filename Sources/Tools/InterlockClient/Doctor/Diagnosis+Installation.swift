@@ -1,4 +1,3 @@
-import ClusterAccess
 import JSON
 import KubeCEL
 import KubeCore
@@ -86,44 +85,6 @@ enum Diagnosis {
                 "\(holder) has not renewed its lease since \(renewed), so nothing is admitted", remedy: remedy)
         }
         return .ok("\(holder) leads")
-    }
-
-    /// - Parameters:
-    ///   - configuration: the MutatingWebhookConfiguration; nil if there is none.
-    ///   - answer: of a dry run that creates a task without annotations.
-    ///   - isOwnCertificate: whether users bring the certificate. It may last far less than a year.
-    static func stamps(_ configuration: JSONValue?, answer: AdmissionProbe.Answer, isOwnCertificate: Bool = false)
-        -> [DoctorFinding]
-    {
-        if answer == .cannotTell {
-            let message = "you may not create tasks in namespace default, so no dry run can test it"
-            return [DoctorFinding(state: .unknown, message: message, remedy: "run it as a cluster admin")]
-        }
-        guard let configuration else {
-            if answer == .holds { return [.ok("none is needed: the API server records who writes")] }
-            return [
-                .warning(
-                    "nothing records who writes, so kubectl and GitOps tools need annotations written by hand",
-                    remedy: "run interlock install --apply --webhook")
-            ]
-        }
-        let bundle = configuration["webhooks"]?[0]?[path: "clientConfig", "caBundle"]
-        guard let left = WebhookManifests.timeLeft(ofBase64: bundle) else {
-            return [.problem("its configuration has no certificate", remedy: CertificateRenewal.remedy)]
-        }
-        let expiry = CertificateRenewal.message(timeLeft: left)
-        if left <= .zero { return [.problem(expiry, remedy: CertificateRenewal.remedy)] }
-        guard answer == .holds else {
-            return [
-                .problem(
-                    "it does not answer, so kubectl cannot write tasks, pools and agents; Interlock's commands still work",
-                    remedy: "make a pod of the controller ready, and let the API server reach its port 9443")
-            ]
-        }
-        guard isOwnCertificate || left > CertificateRenewal.renewalTime else {
-            return [.warning(expiry, remedy: CertificateRenewal.remedy)]
-        }
-        return [.ok("it records who writes; \(expiry)")]
     }
 
     static func journal(of deployment: ControllerDeployment) -> DoctorFinding {

@@ -77,7 +77,9 @@ extension Diagnosis {
             findings.insert(
                 .problem(
                     "agents cannot write: \(answer)",
-                    remedy: "check that the controller runs, and that the API server reaches its port 9443"), at: 0)
+                    remedy:
+                        "check that the controller runs, and that the API server reaches the port named webhook of its pods"
+                ), at: 0)
         } else {
             findings.insert(.ok("the controller judges the writes of agents"), at: 0)
         }

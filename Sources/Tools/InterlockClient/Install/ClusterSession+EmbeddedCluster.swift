@@ -32,7 +32,9 @@ extension ClusterSession {
         ])
         _ = try await install(
             configuration.changingWebhooks { webhook in
-                let path = webhook[path: "clientConfig", "service", "path"]?.stringValue ?? ""
+                let path =
+                    webhook[path: "clientConfig", "service", "path"]?.stringValue ?? WriteWebhook.proofPath
+                    + WriteWebhook.newSecret()
                 return webhook.merging(patch: [
                     "clientConfig": [
                         "service": .null, "url": .string("https://127.0.0.1:\(port)\(path)"),

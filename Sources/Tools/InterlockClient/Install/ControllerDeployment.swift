@@ -34,12 +34,32 @@ package struct ControllerDeployment: Sendable, Hashable {
         }
     }
 
-    /// Whether users mount a certificate of their own for the webhook, as one of cert-manager. They then renew it, too.
-    var hasOwnCertificate: Bool {
-        (object[path: "spec", "template", "spec", "volumes"]?.arrayValue ?? []).contains {
-            $0["name"] == "webhook" && $0[path: "secret", "secretName"] != .string(WebhookManifests.secretName)
+    /// The Secret that the pods mount for the webhooks. If it is optional and missing, the controller generates a certificate.
+    var mountedCertificate: (secret: String, isOptional: Bool)? {
+        let source = volumes.first { $0["name"] == "webhook" }?["secret"]
+        return source?["secretName"]?.stringValue.map { ($0, source?["optional"] == true) }
+    }
+
+    /// The container port of the webhooks. Setting it also tells the controller to listen there.
+    var webhookPort: Int64? {
+        get { port(named: "webhook") }
+        set {
+            guard let newValue else { return }
+            set("containerPort", to: .integer(newValue), of: "webhook", in: "ports")
+            set("value", to: .string(String(newValue)), of: "INTERLOCK_WEBHOOK_PORT", in: "env")
         }
     }
+
+    private func port(named name: JSONValue) -> Int64? {
+        container["ports"]?.arrayValue?.first { $0["name"] == name }?["containerPort"]?.integerValue
+    }
+
+    private mutating func set(_ key: String, to value: JSONValue, of name: JSONValue, in list: String) {
+        let items = container[list]?.arrayValue ?? []
+        container[list] = .array(items.map { $0["name"] == name ? $0.merging(patch: .object([key: value])) : $0 })
+    }
+
+    private var volumes: [JSONValue] { object[path: "spec", "template", "spec", "volumes"]?.arrayValue ?? [] }
 
     /// Takes over what users set in the installed Deployment, so that a new installation does not reset it.
     ///
@@ -47,6 +67,11 @@ package struct ControllerDeployment: Sendable, Hashable {
     mutating func keepSettings(of installed: ControllerDeployment) {
         if !Self.isShipped(image: installed.image) { image = installed.image }
         if !installed.arguments.isEmpty { arguments = installed.arguments }
+        // Firewall rules name the installed ports.
+        webhookPort = installed.webhookPort
+        if let port = installed.port(named: "http") {
+            set("containerPort", to: .integer(port), of: "http", in: "ports")
+        }
     }
 
     /// Whether it is the image that the manifests name, in this or another version.

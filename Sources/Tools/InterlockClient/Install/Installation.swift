@@ -1,3 +1,4 @@
+import ClusterAccess
 import InterlockAPI
 import JSON
 import KubeCore
@@ -10,6 +11,8 @@ package struct Installation: Sendable {
         case webhook
     }
 
+    package typealias Settings = [AdmissionSetting: [String]]
+
     package let part: Part
     /// Empty for those that are installed, or the default.
     package let agentGroups: [String]
@@ -19,6 +22,10 @@ package struct Installation: Sendable {
     package let image: String?
     /// Whether the controller judges the writes that agents make themselves; nil to leave that as it is installed.
     package var guardsWrites: Bool?
+    /// The lists in the admission policies. Missing ones stay as they are installed.
+    package var settings: Settings = [:]
+    /// Nil for the installed port, or the default.
+    package var webhookPort: Int?
 
     package init(part: Part, agentGroups: [String], hasMutation: Bool, controllerNamespace: String?, image: String?) {
         self.part = part
@@ -39,19 +46,22 @@ package struct Installation: Sendable {
         if part == .webhook { return try WebhookManifests(namespace: namespace).all }
         let all = try Manifests.all(agentGroups: groups, mutation: mutates && hasMutation, namespace: namespace)
         return all.map { object in
-            guard var deployment = ControllerDeployment(object) else { return object }
+            guard var deployment = ControllerDeployment(object) else {
+                return settings.reduce(object) { $1.key.setting($1.value, in: $0) }
+            }
             if let installed { deployment.keepSettings(of: installed) }
             deployment.agentGroups = groups
             if let image { deployment.image = image }
+            if let webhookPort { deployment.webhookPort = Int64(webhookPort) }
             return deployment.object
         }
     }
 
-    /// What `install` prints. With a webhook, it contains a new private key.
+    /// What `install` prints.
     package func printed(in namespace: String) throws -> [JSONValue] {
         guard guardsWrites == true, part != .definitions else { return try manifests(in: namespace) }
         let webhook = try WebhookManifests(namespace: namespace)
-        let others = part == .webhook ? webhook.all : try manifests(in: namespace) + [webhook.secret, webhook.service]
+        let others = part == .webhook ? webhook.all : try manifests(in: namespace) + [webhook.service]
         return others + [webhook.writes(of: agentGroups(besides: nil))]
     }
 
@@ -63,6 +73,7 @@ package struct Installation: Sendable {
     /// - Returns: the objects, without those that contain a secret.
     package func apply(with session: ClusterSession, report: (String) -> Void) async throws -> [JSONValue] {
         let plan = try await plan(for: session)
+        try await session.checkAcceptance(of: plan.objects)
         var awaitsPolicies = false
         for object in plan.objects {
             if awaitsPolicies, !AdmissionManifests.isPart(object) {
@@ -85,7 +96,7 @@ package struct Installation: Sendable {
         if plan.objects.contains(where: { $0["kind"] == .string(WriteWebhook.kind.kind) }) {
             report("agents can write only while the controller runs, and only what a GuardPolicy allows or audits")
         }
-        return plan.objects.filter { $0["kind"] != "Secret" && $0["kind"] != .string(WriteWebhook.kind.kind) }
+        return plan.objects.filter { $0["kind"] != .string(WriteWebhook.kind.kind) }
     }
 
     private struct Plan {
@@ -112,36 +123,30 @@ package struct Installation: Sendable {
         let installed =
             part == .webhook
             ? try await session.controllerDeployment(in: namespace) : try await deployment(in: namespace, of: session)
-        var plan = Plan(
-            objects: part == .webhook ? [] : try manifests(in: namespace, installed: installed, mutates: mutates))
-        let unused = try WebhookManifests(namespace: namespace)
-        if guarding != nil, !guards { plan.obsolete = [unused.writes(of: [])] }
-        guard installed?.hasOwnCertificate != true else {
-            if part == .webhook {
-                throw ClientError(
-                    .conflict, "the controller mounts a certificate of your own for its webhook; renew that one")
-            }
-            guard guardsWrites == true, guarding == nil else { return plan }
-            throw ClientError(
-                .conflict,
-                "the controller mounts a certificate of your own; set guardWrites in the values of the chart instead")
+        var complete = self
+        for setting in AdmissionSetting.allCases where settings[setting] == nil {
+            complete.settings[setting] = try await session.names(of: setting)
         }
+        var plan = Plan(
+            objects: part == .webhook
+                ? [] : try complete.manifests(in: namespace, installed: installed, mutates: mutates))
+        let webhook = try WebhookManifests(namespace: namespace)
+        if guarding != nil, !guards { plan.obsolete = [webhook.writes(of: [])] }
         let stamps = part == .webhook ? !(mutates && guards) : hasMutation && !mutates
-        if hasMutation, !stamps { plan.obsolete += guards ? [unused.configuration] : unused.all.reversed() }
+        if hasMutation, !stamps { plan.obsolete += guards ? [webhook.configuration] : webhook.all.reversed() }
         guard stamps || guards else { return plan }
-        // Pods that find the Secret at their start need not wait for the kubelet to mount it.
-        let webhook = try await webhook(in: namespace, of: session)
         let deployment = plan.objects.firstIndex { ControllerDeployment($0) != nil } ?? plan.objects.endIndex
-        plan.objects.insert(contentsOf: [webhook.secret, webhook.service], at: deployment)
-        if stamps { plan.objects.append(webhook.configuration) }
-        if guards { plan.objects.append(webhook.writes(of: agentGroups(besides: installed), installed: guarding)) }
+        plan.objects.insert(webhook.service, at: deployment)
+        if stamps {
+            let stamping = try await session.find(
+                ManifestKind.webhookConfiguration, namespace: nil, name: WebhookManifests.configurationName)
+            plan.objects.append(WebhookManifests.keepingTrust(of: stamping, in: webhook.configuration))
+        }
+        if guards {
+            let writes = webhook.writes(of: agentGroups(besides: installed))
+            plan.objects.append(WebhookManifests.keepingTrust(of: guarding, in: writes))
+        }
         return plan
-    }
-
-    private func webhook(in namespace: String, of session: ClusterSession) async throws -> WebhookManifests {
-        try WebhookManifests(
-            namespace: namespace,
-            installed: try await session.find(.secret, namespace: namespace, name: WebhookManifests.secretName))
     }
 
     /// The installed Deployment. Throws if its agent groups would be kept, and the admission policies have others.

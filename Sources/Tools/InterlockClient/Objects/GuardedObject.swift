@@ -146,7 +146,7 @@ package struct GuardedObject: Sendable {
         state = Self.state(of: pool.status.conditions)
         message = pool.status.message
         // The API server does not record who deletes an object.
-        requester = pool.metadata.isBeingDeleted ? nil : Self.requester(of: pool.metadata)
+        requester = pool.metadata.isBeingDeleted ? nil : Self.requester(of: pool.metadata, pool.status.approvals)
         plan = pool.status.plan
         verdict = pool.status.verdict
         approvals = pool.status.approvals
@@ -166,7 +166,7 @@ package struct GuardedObject: Sendable {
         metadata = config.metadata
         state = Self.state(of: config.status.conditions)
         message = config.status.message
-        requester = Self.requester(of: config.metadata)
+        requester = Self.requester(of: config.metadata, config.status.approvals)
         plan = config.status.plan
         verdict = config.status.verdict
         approvals = config.status.approvals
@@ -197,9 +197,11 @@ package struct GuardedObject: Sendable {
             ?? Timestamp(parsing: metadata.creationTimestamp ?? "")
     }
 
-    private static func requester(of metadata: ObjectMeta) -> String? {
-        guard !isChangedByUnknown(metadata) else { return nil }
-        return metadata.annotations[InterlockKey.changedBy] ?? metadata.annotations[InterlockKey.requestedBy]
+    private static func requester(of metadata: ObjectMeta, _ approvals: ApprovalStatus?) -> String? {
+        let syncAccount = approvals?.proof?.syncAccount
+        guard !isChangedByUnknown(metadata) else { return syncAccount }
+        return metadata.annotations[InterlockKey.changedBy] ?? syncAccount
+            ?? metadata.annotations[InterlockKey.requestedBy]
     }
 
     /// Whether the annotations name the editor of an earlier generation, as after `kubectl scale`.
@@ -209,7 +211,7 @@ package struct GuardedObject: Sendable {
 
     /// Whether it waits with an edit whose author nobody knows. Where duties are separated, no approval counts then.
     package var hasUnknownEditor: Bool {
-        isWaiting && kind != AgentTask.kind && !metadata.isBeingDeleted
+        isWaiting && kind != AgentTask.kind && !metadata.isBeingDeleted && approvals?.proof?.syncAccount == nil
             && (Self.isChangedByUnknown(metadata) || coEditors.contains("*"))
     }
 }

@@ -5,7 +5,15 @@ import KubeCore
 extension GuardedObject {
     /// Other users who changed the pending edit.
     var coEditors: [String] {
-        kind == AgentTask.kind ? [] : metadata.annotations[InterlockKey.alsoChangedBy].map(StampedGroups.groups) ?? []
+        guard kind != AgentTask.kind else { return [] }
+        let listed = metadata.annotations[InterlockKey.alsoChangedBy].map(StampedGroups.groups) ?? []
+        guard approvals?.proof?.syncAccount != nil else { return listed }
+        // A sync account leaves the annotations of the edit before it.
+        let stamped = metadata.annotations[InterlockKey.changedGeneration].flatMap { Int($0) } ?? 0
+        guard stamped > admittedBy?.generation ?? 0, let last = metadata.annotations[InterlockKey.changedBy] else {
+            return []
+        }
+        return (listed + [last]).filter { $0 != "*" && $0 != requester }
     }
 }
 

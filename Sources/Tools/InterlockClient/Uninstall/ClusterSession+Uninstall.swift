@@ -47,7 +47,7 @@ extension ClusterSession {
         }
         // First, so that no write waits for a webhook that is gone.
         let webhooks = try WebhookManifests(namespace: namespace)
-        try await remove([webhooks.writes(of: [])] + webhooks.all.reversed(), report)
+        try await remove([webhooks.writes(of: [])] + webhooks.all.reversed() + webhooks.secrets, report)
         try await remove(shipped.filter(isDeployment), report)
         try await waitUntilStopped(in: namespace, report)
         // Bindings are installed after their policies, so the reverse order deletes them first.

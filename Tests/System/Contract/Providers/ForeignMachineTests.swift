@@ -103,7 +103,7 @@ extension ContractSuite {
                             "it adopts one", .controller, .merge(kind, "foreign", ["metadata": ["labels": own]]),
                             .deniedByAny([
                                 GovernedNodePools.refusal(of: "foreign"),
-                                GovernedNodePools.onlyLimits("metadata.labels"),
+                                GovernedNodePools.onlyLimits("the label interlock.dev/pool"),
                             ])))
                 }
                 for kind in [ResourceKind.nodePool, .nodeClaim] {

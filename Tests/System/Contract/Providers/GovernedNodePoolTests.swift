@@ -1,3 +1,4 @@
+import Controllers
 import InterlockAPI
 import JSON
 import KubeClient
@@ -46,7 +47,10 @@ extension ContractSuite {
                 let edits: [(String, JSONValue)] = [
                     ("spec.weight", ["spec": ["weight": 5]]),
                     ("spec.template", ["spec": ["template": ["metadata": ["labels": [PoolKey.name: "pool"]]]]]),
-                    ("metadata.labels", ["metadata": ["labels": [PoolKey.name: "pool", PoolKey.namespace: "ml"]]]),
+                    (
+                        "the label interlock.dev/pool",
+                        ["metadata": ["labels": [PoolKey.name: "pool", PoolKey.namespace: "ml"]]]
+                    ),
                     ("metadata.finalizers", ["metadata": ["finalizers": ["example.com/hold"]]]),
                     ("metadata.ownerReferences", ["metadata": ["ownerReferences": [owner]]]),
                     (
@@ -72,6 +76,26 @@ extension ContractSuite {
                         "another NodeClaim", .delete(.nodeClaim, "other"), refusal: Self.claimRefusal(of: "other")),
                 ]
                 for row in rows { try await check(row) }
+            }
+        }
+
+        @Test("its write may contain the annotations and labels of other webhooks that the installation lists")
+        func foreignKeys() async throws {
+            try await GovernedNodePoolFixture.open { fixture in
+                try await fixture.grant()
+                func write(_ part: String, _ key: String) -> WriteRequest {
+                    .merge(.nodePool, "gpu", ["metadata": .object([part: .object([key: "a"])])])
+                }
+                let listed = Self.row("a listed annotation", write("annotations", "example.com/by"))
+                try await fixture.admission.with(
+                    [.foreignAnnotations: ["example.com/by"], .foreignLabels: ["team"]], changing: listed
+                ) {
+                    try await fixture.admission.check(listed)
+                    try await fixture.admission.check(Self.row("a listed label", write("labels", "team")))
+                    let refusal = Self.onlyLimits("the annotation team" + AdmissionRow.foreignKeyRemedy)
+                    try await fixture.admission.check(
+                        Self.row("another key", write("annotations", "team"), refusal: refusal))
+                }
             }
         }
 

@@ -67,7 +67,9 @@ extension ContractSuite {
                 refused(
                     "the annotation interlock.dev/instance-type",
                     .annotate(kind, "group", ["interlock.dev/instance-type": "cheap"])),
-                refused("metadata.labels", .merge(kind, "group", ["metadata": ["labels": ["a": "b"]]])),
+                refused(
+                    "the label a" + AdmissionRow.foreignKeyRemedy,
+                    .merge(kind, "group", ["metadata": ["labels": ["a": "b"]]])),
                 AdmissionRow(
                     "deletion", .controller, .delete(kind, "group"),
                     .deniedByRoles(policy, "the controller may neither create nor delete a managed node group")),

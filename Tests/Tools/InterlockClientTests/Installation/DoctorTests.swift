@@ -56,15 +56,34 @@ struct DoctorTests {
     }
 
     @Test(
-        "a webhook that does not answer or has expired is a problem, and one in its last year gets a warning",
-        arguments: [(3_650, true, "ok"), (3_650, false, "problem"), (200, true, "warning"), (0, true, "problem")])
-    func webhook(days: Int, answers: Bool, state: String) throws {
-        let authority = try ServerCertificates(named: "w", hosts: ["w"], days: days).authority
-        let configuration: JSONValue = [
-            "webhooks": [["clientConfig": ["caBundle": .string(Base64.encode(authority.utf8))]]]
-        ]
+        "a missing or expired certificate is a problem, and one that was not renewed in time gets a warning",
+        arguments: [(3_650, nil), (200, "warning"), (0, "problem"), (nil, "problem")] as [(Int?, String?)])
+    func certificate(days: Int?, state: String?) throws {
+        let name = "interlock-webhook-generated"
+        let secret = try days.map { days -> JSONValue in
+            let made = try ServerCertificates(named: "w", hosts: ["w"], days: days)
+            return ["data": ["tls.crt": .string(Base64.encode(made.certificate.utf8))]]
+        }
+        let fault = Diagnosis.fault(of: .init(in: secret, named: name))
+        #expect(fault?.state.rawValue == state)
+        #expect((fault?.message.contains(name) == true) == (days == nil))
+    }
+
+    @Test("a webhook that does not answer is a problem, whose remedy names the installed port")
+    func webhook() {
+        let configuration: JSONValue = ["webhooks": [["clientConfig": ["caBundle": "Y2E="]]]]
+        #expect(Diagnosis.stamps(configuration, answers: true, timeLeft: nil, port: 9_000).state == .ok)
+        let silent = Diagnosis.stamps(configuration, answers: false, timeLeft: nil, port: 9_000)
+        #expect(silent.state == .problem && silent.remedy?.contains("port 9000") == true)
+    }
+
+    @Test("on GKE it names the IAM roles that can edit policies, until the installation restricts that")
+    func policyEditors() {
+        let open = Diagnosis.policyEditors(groups: [], gitVersion: "v1.34.1-gke.100", server: "")
+        #expect(open.map(\.state) == [.warning] && open[0].message.contains("container.developer"))
         #expect(
-            Diagnosis.stamps(configuration, answer: answers ? .holds : .notYet("")).map(\.state.rawValue) == [state])
+            Diagnosis.policyEditors(groups: ["admins"], gitVersion: "v1.34.1-gke.100", server: "").map(\.state) == [.ok]
+        )
     }
 
     private func binding(_ role: String, _ subject: JSONValue, in namespace: String? = "shop") -> JSONValue {

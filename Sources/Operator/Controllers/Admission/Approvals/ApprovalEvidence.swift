@@ -19,7 +19,9 @@ extension ApprovalVerifier {
     func provenance<Resource: CustomResource>(
         of resource: Resource, _ subject: Provenance.Subject, _ earlier: ApprovalStatus?
     ) -> Provenance {
-        Provenance(trust(), of: resource.metadata, earlier: earlier, subject: subject)
+        Provenance(
+            trust(), of: resource.metadata, earlier: earlier, subject: subject,
+            admitted: subject == .editor ? (resource as? any GuardedResource)?.lastAdmission : nil)
     }
 
     /// Reads all approvals and denials on an object, and asks the API server about their authors.

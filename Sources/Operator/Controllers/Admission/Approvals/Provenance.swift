@@ -35,13 +35,30 @@ struct Provenance: Sendable, Hashable {
     /// Why the requester is unknown although the object names one.
     private(set) var unknownRequesterReason: String?
 
-    init(_ basis: TrustBasis, of metadata: ObjectMeta, earlier: ApprovalStatus?, subject: Subject) {
+    init(
+        _ basis: TrustBasis, of metadata: ObjectMeta, earlier: ApprovalStatus?, subject: Subject,
+        admitted: AdmittedBy? = nil
+    ) {
         proof = earlier?.proof
         versions = basis.policies?.versions
         trust = basis.trust
         if case .none(let reason) = trust { trust = .none(reason: "approvals do not count: \(reason)") }
         if let policies = basis.policies { setAsideOldApprovals(on: metadata, policies) }
+        let synced = subject == .editor ? syncedEdit(of: metadata, after: admitted) : nil
+        var metadata = metadata
+        if let synced { metadata.annotations = synced.annotations }
         findRequester(subject, metadata: metadata, basis: basis)
+        proof?.syncAccount = requester == nil ? nil : synced?.account
+    }
+
+    /// Also records the last admitted write of a task, to tell later ones from those of a sync account.
+    private mutating func syncedEdit(of metadata: ObjectMeta, after admitted: AdmittedBy?) -> SyncedEdit? {
+        guard let accounts = versions?.syncAccounts, !accounts.isEmpty else { return nil }
+        let plan = metadata.annotations[InterlockKey.plan]
+        if admitted?.generation == metadata.generation || admitted?.digest == plan { proof?.settledPlan = plan }
+        return SyncedEdit(
+            of: metadata, accounts: accounts, admittedGeneration: admitted?.generation ?? 0,
+            settledPlan: proof?.settledPlan)
     }
 
     /// Sets the present approvals aside if the object is read for the first time under these policies.
@@ -65,6 +82,7 @@ struct Provenance: Sendable, Hashable {
         next.generation = metadata.generation
         next.setAside = Array(Set(present)).sorted()
         next.requester = proof?.requester
+        next.settledPlan = proof?.settledPlan
         proof = next
     }
 

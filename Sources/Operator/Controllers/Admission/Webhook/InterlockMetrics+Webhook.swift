@@ -3,6 +3,7 @@ extension InterlockMetrics {
 
     static let webhookHelp = [
         // gauge
-        webhookCertificateLeft: "Time until the webhook's certificate expires; NaN without a webhook."
+        webhookCertificateLeft:
+            "Time until the webhook's certificate expires; 0 if it is missing or unusable, NaN without a webhook."
     ]
 }

@@ -1,6 +1,7 @@
 import HTTPServer
 import InterlockAPI
 import JSON
+import KubeClient
 import KubeCore
 import KubeRuntime
 import Logging
@@ -11,14 +12,15 @@ import Synchronization
 /// The mutating webhook for clusters without MutatingAdmissionPolicy. Every process serves it, also without leading. Its port
 /// also serves the webhook for the writes of agents.
 ///
-/// It listens while its folder has a certificate, and follows the folder, so that neither the first certificate nor a
+/// It listens while it has a certificate, from its folder or from `CertificateKeeper`. Neither the first certificate nor a
 /// renewed one needs a restart.
 public final class StampWebhook: Service {
     public static let path = "/stamps"
     /// Where it keeps the limits of NodePools that pools govern.
     public static let limitsPath: String = "/limits"
-    /// Events regard the Secret, which a person has to replace.
+    /// Events regard the generated Secret, because the name of a mounted one is unknown here.
     private let secret: ObjectReference
+    private let namespace: String
     private let folder: String
     private let address: (host: String, port: Int)
     private let events: EventRecorder?
@@ -33,6 +35,15 @@ public final class StampWebhook: Service {
     private struct State {
         var problem: String? = "the certificate has not been read yet"
         var port: Int?
+        var certificateProblem: String?
+        var keeper: CertificateKeeper?
+    }
+
+    /// The last results of `CertificateKeeper`.
+    private struct Generated {
+        var certificate: WebhookCertificate?
+        var failure: String?
+        var rounds: Int = 0
     }
 
     private struct Listener {
@@ -61,7 +72,9 @@ public final class StampWebhook: Service {
         logger: Logger, metrics: any MetricsFactory, writes: WriteHandler?
     ) {
         self.writes = writes
-        secret = ObjectReference(apiVersion: "v1", kind: "Secret", namespace: namespace, name: "interlock-webhook")
+        self.namespace = namespace
+        secret = ObjectReference(
+            apiVersion: "v1", kind: "Secret", namespace: namespace, name: CertificateRenewal.secretName)
         self.folder = folder
         address = (host, port)
         self.events = events
@@ -71,17 +84,25 @@ public final class StampWebhook: Service {
         expiry.set(Double.nan)
     }
 
-    /// Why it does not listen although it has a certificate; nil if it listens, or has none.
+    /// Why it does not listen although it should; nil if it listens, or the cluster needs no webhook.
     public var problem: String? { state.withLock { $0.problem } }
+    /// Nil unless the cluster has a webhook whose certificate is missing, unusable or expired.
+    package var certificateProblem: String? { state.withLock { $0.certificateProblem } }
     /// Nil while it does not listen.
     public var port: Int? { state.withLock { $0.port } }
+
+    /// Makes it generate a certificate while its folder has none, and complete the webhook configurations. Call it before `run`.
+    package func manageCertificate(with client: APIClient) {
+        state.withLock { $0.keeper = CertificateKeeper(client: client, namespace: namespace, logger: logger) }
+    }
 
     public func run() async {
         await cancelWhenGracefulShutdown { [self] in
             var listener: Listener?
             var warnedAt: Duration?
+            var generated = Generated()
             repeat {
-                await follow(&listener)
+                await follow(&listener, &generated)
                 report(listener?.certificate, warnedAt: &warnedAt)
             } while await pause()
             await listener?.server.shutdown()
@@ -94,19 +115,43 @@ public final class StampWebhook: Service {
         return true
     }
 
-    /// Listens with the certificate that the folder has now.
-    private func follow(_ listener: inout Listener?) async {
+    /// After a failure, the last certificate stays in use.
+    private func refresh(_ generated: inout Generated, mounted: WebhookCertificate?) async {
+        generated.rounds += 1
+        // Every round in the first minute, because an installation can create the configurations after the pods.
+        guard let keeper = state.withLock(\.keeper), generated.rounds < 30 || generated.rounds.isMultiple(of: 4) else {
+            return
+        }
         do {
-            let certificate = try WebhookCertificate(folder: folder)
+            generated.certificate = try await keeper.reconcile(mounted: mounted)
+            generated.failure = nil
+        } catch {
+            let message = """
+                cannot maintain the Secret \(namespace)/\(CertificateRenewal.secretName) and the webhooks' CA bundle: \
+                \(error); run interlock doctor
+                """
+            if generated.failure != message, !Task.isCancelled { logger.error("\(message)") }
+            generated.failure = message
+        }
+    }
+
+    /// Listens with the certificate that the folder has now, or else with the generated one.
+    private func follow(_ listener: inout Listener?, _ generated: inout Generated) async {
+        var source = folder
+        do {
+            let mounted = try WebhookCertificate(folder: folder)
+            await refresh(&generated, mounted: mounted)
+            if mounted == nil { source = "the Secret \(namespace)/\(CertificateRenewal.secretName)" }
+            let certificate = mounted ?? generated.certificate
             if certificate != listener?.certificate {
                 await listener?.server.shutdown()
                 listener = nil
                 state.withLock { $0.port = nil }
                 if let certificate { listener = try await listen(with: certificate) }
             }
-            state.withLock { $0.problem = nil }
+            state.withLock { $0.problem = certificate == nil ? generated.failure : nil }
         } catch {
-            let message = "the webhook cannot use the certificate in \(folder): \(error)"
+            let message = "the webhook cannot use the certificate in \(source) on port \(address.port): \(error)"
             if problem != message { logger.error("\(message)") }
             state.withLock { $0.problem = message }
         }
@@ -131,7 +176,12 @@ public final class StampWebhook: Service {
     /// - Parameter warnedAt: the time that was left at the last warning. People are warned once an hour.
     private func report(_ certificate: WebhookCertificate?, warnedAt: inout Duration?) {
         // A certificate that cannot be read here has not been accepted for listening, either.
-        guard let left = try? certificate?.timeLeft() else { return expiry.set(Double.nan) }
+        let left = try? certificate?.timeLeft()
+        state.withLock { state in
+            state.certificateProblem =
+                left.map { $0 > .zero ? nil : CertificateRenewal.message(timeLeft: $0) } ?? state.problem
+        }
+        guard let left else { return expiry.set(problem == nil ? Double.nan : 0) }
         expiry.set(Double(left.components.seconds))
         guard left < CertificateRenewal.warningTime else { return warnedAt = nil }
         if let warnedAt, warnedAt - left < .seconds(3_600) { return }

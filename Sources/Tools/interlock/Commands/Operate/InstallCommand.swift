@@ -11,7 +11,7 @@ struct InstallCommand: AsyncParsableCommand {
             Prints YAML for kubectl or a Git repository: CustomResourceDefinitions, roles, admission policies and the controller's \
             Deployment. With the admission policies, the API server proves who requested, changed and approved something.
 
-            --apply uses server-side apply. It waits until the API server serves the definitions and enforces the policies. \
+            --apply uses server-side apply, after a dry run. It waits until the API server serves the definitions and enforces the policies. \
             Before Kubernetes 1.36, it installs a webhook in place of the mutating policy. Printed manifests are those for 1.36; \
             for earlier versions, print them --without-mutation, and add the --webhook.
 
@@ -26,10 +26,7 @@ struct InstallCommand: AsyncParsableCommand {
     @Flag(
         help: ArgumentHelp(
             "Only the mutating webhook, for clusters without MutatingAdmissionPolicy.",
-            discussion: """
-                For installations by kustomize, and to renew its certificate. Without --apply, the output contains a new private \
-                key: keep it out of Git.
-                """))
+            discussion: "The controller generates and renews its certificate."))
     var webhook = false
 
     @Flag(help: "Apply the manifests to the cluster instead of printing them.")
@@ -60,8 +57,7 @@ struct InstallCommand: AsyncParsableCommand {
             "Judge the writes that agents make themselves, with kubectl, Helm or any other client.",
             discussion: """
                 Installs a validating webhook for the agent groups. Agents can then write only while the controller runs. \
-                With --apply, the default is what is installed. Without --apply, the output contains a new private key: keep \
-                it out of Git.
+                With --apply, the default is what is installed.
                 """))
     var guardWrites: Bool?
 
@@ -81,11 +77,25 @@ struct InstallCommand: AsyncParsableCommand {
             valueName: "name"))
     var image: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Port of the webhooks in the controller's pods.",
+            discussion: "Default: 10250, or with --apply the installed port.", valueName: "port"))
+    var webhookPort: Int?
+
+    @OptionGroup var admission: AdmissionSettingOptions
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
         if agentGroup.contains(where: \.isEmpty) { throw ValidationError("--agent-group must not be empty") }
+        if let webhookPort, !(1_024...65_535).contains(webhookPort) || [8_080, 8_081].contains(webhookPort) {
+            throw ValidationError("--webhook-port must be between 1024 and 65535, and neither 8080 nor 8081")
+        }
+        if crds || webhook, webhookPort != nil || !admission.settings.isEmpty {
+            throw ValidationError(
+                "--crds and --webhook include neither the Deployment nor the admission policies; remove the flag")
+        }
         if webhook, crds || withoutMutation {
             throw ValidationError(
                 "--webhook selects other manifests than --crds and --without-mutation; use one of them")
@@ -97,6 +107,7 @@ struct InstallCommand: AsyncParsableCommand {
             part: crds ? .definitions : webhook ? .webhook : .all, agentGroups: agentGroup,
             hasMutation: !withoutMutation, controllerNamespace: controllerNamespace, image: image)
         installation.guardsWrites = guardWrites
+        (installation.settings, installation.webhookPort) = (admission.settings, webhookPort)
         return installation
     }
 

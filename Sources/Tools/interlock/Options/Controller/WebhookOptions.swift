@@ -7,7 +7,7 @@ struct WebhookOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Folder with tls.crt and tls.key. The webhook listens while they are there.",
+            "Folder with tls.crt and tls.key. Without them, a controller in a pod generates a certificate.",
             discussion: "Default: \(folderInPod) in a pod, and no webhook elsewhere.", valueName: "folder"),
         completion: .directory)
     var webhookDir: String?
@@ -15,7 +15,8 @@ struct WebhookOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Address of the webhook.",
-            discussion: "Default: port 9443, of all addresses in a pod and of localhost elsewhere.",
+            discussion:
+                "Default: port $INTERLOCK_WEBHOOK_PORT or 9443, of all addresses in a pod and of localhost elsewhere.",
             valueName: "host:port"))
     var webhookListen: String?
 
@@ -25,8 +26,10 @@ struct WebhookOptions: ParsableArguments {
             guard webhookListen == nil else { throw CommandExit.error("--webhook-listen needs --webhook-dir") }
             return nil
         }
+        // A variable, because upgrades keep the flags of a Deployment.
+        let standard = ConnectionOptions.environment["INTERLOCK_WEBHOOK_PORT"] ?? "9443"
         let (host, port) = try ListenAddress.read(
-            webhookListen ?? (isInPod ? "[::]:9443" : "127.0.0.1:9443"), of: "--webhook-listen")
+            webhookListen ?? (isInPod ? "[::]:\(standard)" : "127.0.0.1:\(standard)"), of: "--webhook-listen")
         return (folder, host, port)
     }
 

@@ -20,7 +20,10 @@ extension AdmissionRow {
 
     private static let carolsGroups = #""contract-editors\nsystem:authenticated""#
 
-    private static let doctor = "; interlock doctor says why the cluster did not set them"
+    private static let noWebhook = """
+        the Interlock webhook did not answer or is not installed; retry when the controller is ready, or \
+        run interlock doctor. Without a webhook,\u{20}
+        """
 
     /// The messages with the missing annotations, if the API server does not add them itself.
     static let withoutMutation: [AdmissionRow] = [
@@ -28,9 +31,9 @@ extension AdmissionRow {
             "a task without a requester", .carol, .create(AgentTask.kind, AdmissionObjects.task("t")),
             .denied(
                 "interlock-requester",
-                "the requester is missing; set the annotations interlock.dev/requested-by: \"carol\" and "
+                noWebhook + "set the annotations interlock.dev/requested-by: \"carol\" and "
                     + "interlock.dev/requested-by-groups: "
-                    + carolsGroups + doctor)),
+                    + carolsGroups)),
         .init(
             "a task without the requester's groups", .carol,
             .create(AgentTask.kind, AdmissionObjects.task("t", annotations: [InterlockKey.requestedBy: "carol"])),
@@ -58,9 +61,8 @@ extension AdmissionRow {
             "a pool without an author", .carol, .create(GPUNodePool.kind, AdmissionObjects.pool("p")),
             .denied(
                 "interlock-changes",
-                "the author of this change is missing; set the annotations interlock.dev/changed-by: \"carol\", "
-                    + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"1\""
-                    + doctor)),
+                noWebhook + "set the annotations interlock.dev/changed-by: \"carol\", "
+                    + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"1\"")),
         .init(
             "a pool with its author", .carol,
             .create(GPUNodePool.kind, AdmissionObjects.pool("p", annotations: stamps(.carol, 1))), .allowed()),
@@ -68,9 +70,9 @@ extension AdmissionRow {
             "a change without an author", .erin, changing(3, [:]),
             .denied(
                 "interlock-changes",
-                "the author of this change is missing; set the annotations interlock.dev/changed-by: \"erin\", "
+                noWebhook + "set the annotations interlock.dev/changed-by: \"erin\", "
                     + "interlock.dev/changed-by-groups: \(carolsGroups), interlock.dev/changed-generation: \"2\" and "
-                    + "interlock.dev/also-changed-by: \"carol\"" + doctor)),
+                    + "interlock.dev/also-changed-by: \"carol\"")),
         .init("a change with all annotations", .erin, changing(3, stamps(.erin, 2, besides: "carol")), .allowed()),
         .init("a change by the same user", .carol, changing(3, stamps(.carol, 2)), .allowed()),
         .init(

@@ -1,0 +1,53 @@
+import Gate
+import InterlockAPI
+import KubeCore
+
+/// Pending edits by a sync account, which need no annotations.
+///
+/// While an installation has sync accounts, the policy `interlock-changes` refuses every other user's generation without an
+/// author. Only the controller's writes for tasks and the start of a deletion remain, and both are visible in the metadata.
+struct SyncedEdit: Sendable, Hashable {
+    /// Names the account, unless it is the first. The API server checks it.
+    static let accountKey: String = "interlock.dev/synced-by"
+
+    let account: String
+    /// The annotations that the edits would have with mutating admission.
+    let annotations: [String: String]
+
+    /// Nil if every pending edit names its author, or if one that does not may be somebody else's.
+    ///
+    /// - Parameter settledPlan: see `ApprovalProof`.
+    init?(of metadata: ObjectMeta, accounts: [String], admittedGeneration: Int, settledPlan: String?) {
+        var annotations = metadata.annotations
+        let stamped = annotations[InterlockKey.changedGeneration].flatMap { Int($0) } ?? 0
+        guard let account = annotations[Self.accountKey] ?? accounts.first, accounts.contains(account),
+            !metadata.isBeingDeleted, metadata.generation > admittedGeneration, stamped <= metadata.generation,
+            [nil, settledPlan].contains(annotations[InterlockKey.plan])
+        else { return nil }
+        var others = annotations[InterlockKey.alsoChangedBy].map(StampedGroups.groups) ?? []
+        if stamped == metadata.generation {
+            guard others.contains("*") else { return nil }
+        } else {
+            // A sync must not hide the people whose edits are still pending.
+            let last = annotations[InterlockKey.changedBy].map { [$0] } ?? []
+            others = stamped > admittedGeneration ? others + last : []
+            let namespace = account.split(separator: ":").dropFirst(2).first ?? ""
+            annotations[InterlockKey.changedBy] = account
+            annotations[InterlockKey.changedByGroups] =
+                "system:serviceaccounts\nsystem:serviceaccounts:\(namespace)\nsystem:authenticated"
+            annotations[InterlockKey.changedGeneration] = String(metadata.generation)
+        }
+        others = others.flatMap { $0 == "*" ? accounts : [$0] }.filter { $0 != annotations[InterlockKey.changedBy] }
+        annotations[InterlockKey.alsoChangedBy] = others.isEmpty ? nil : others.joined(separator: "\n")
+        (self.account, self.annotations) = (account, annotations)
+    }
+}
+
+extension GuardedResource {
+    /// The last admission. It includes the current generation if that has restored the admitted spec.
+    var lastAdmission: AdmittedBy? {
+        var admission = status.admittedBy
+        if status.admittedBase == spec { admission?.generation = metadata.generation }
+        return admission
+    }
+}

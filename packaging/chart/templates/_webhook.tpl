@@ -1,0 +1,26 @@
+{{/*
+The port of the webhooks in the pods. Private GKE clusters allow 10250 without a firewall rule, but on the node's network it is the
+kubelet's. An installation on 9443, the port of version 0.2.0, stays there, because its firewall rules name that port.
+*/}}
+{{- define "interlock.webhookPort" -}}
+{{- $port := .Values.hostNetwork | ternary 9443 10250 -}}
+{{- range .Live.container.ports -}}
+{{- if and (eq (toString .name) "webhook") (eq (int .containerPort) 9443) }}{{ $port = 9443 }}{{ end -}}
+{{- end -}}
+{{- $value := int .Values.webhook.port -}}
+{{- range include "interlock.flagsOf" .Values.extraArgs | fromYamlArray -}}
+{{- if eq .name "--webhook-listen" -}}
+{{- $port = last .words | splitList ":" | last | int -}}
+{{- if and $value (ne $value $port) }}{{ fail "--webhook-listen in extraArgs has another port than webhook.port; remove the flag" }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- $value | default $port -}}
+{{- end -}}
+
+{{- define "interlock.webhookAnnotations" -}}
+{{- $annotations := deepCopy .Values.webhook.annotations -}}
+{{- if .Values.webhook.certManager -}}
+{{- $_ := set $annotations "cert-manager.io/inject-ca-from" (printf "%s/interlock-webhook" .Release.Namespace) -}}
+{{- end -}}
+{{- toJson $annotations -}}
+{{- end -}}
