@@ -93,6 +93,20 @@ struct RetryTests {
         #expect(await codes.stream.reduce(into: [Int?]()) { $0.append($1) } == [503, 503, 200])
     }
 
+    @Test("a retry after a broken connection counts as a transport retry, and one after an error status does not")
+    func transportRetries() async throws {
+        let retries = AsyncStream<Int>.makeStream()
+        try await ScriptedAPI.with {
+            $0.observer = { retries.continuation.yield($0.transportRetries) }
+        } script: { index, _ in
+            index == 0 ? .disconnection : index == 1 ? .json(503, "") : .json(200, "{}")
+        } _: { api in
+            _ = try await api.client.get(.configMap, namespace: "n", name: "x")
+        }
+        retries.continuation.finish()
+        #expect(await retries.stream.reduce(into: [Int]()) { $0.append($1) } == [0, 1, 0])
+    }
+
     /// An answer to every request.
     struct Refusal: Sendable {
         var code: Int

@@ -98,6 +98,16 @@ struct MetricsTests {
         #expect(text.contains("rest_client_requests_total{code=\"<error>\",host=\"h:6443\",method=\"PATCH\"} 1\n"))
     }
 
+    @Test("the counter of transport retries exists before the first retry")
+    func transportRetries() {
+        let registry = PrometheusRegistry()
+        let requests = RESTClientMetrics(metrics: registry)
+        for count in [0, 2] {
+            requests.record(transportRetries: count, host: "h:6443")
+            #expect(registry.exposition().contains("rest_client_transport_retries_total{host=\"h:6443\"} \(count)\n"))
+        }
+    }
+
     @Test("requests are timed by method, without watches; unknown methods and codes share a series")
     func requestDurations() {
         let registry = PrometheusRegistry()

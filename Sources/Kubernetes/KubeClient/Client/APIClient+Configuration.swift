@@ -71,6 +71,8 @@ public struct ObservedRequest: Sendable, Hashable {
     public let code: Int?
     /// For a watch, until its first byte.
     public let duration: Duration
+    /// How often this attempt repeated the request because a connection had failed or timed out.
+    package let transportRetries: Int
 }
 
 /// Called for every attempt of every request, on the requesting task; must be quick.

@@ -3,27 +3,31 @@ import KubeCore
 import Text
 
 extension APIClient {
-    /// Retries `attempt` as `RetryPolicy` decides.
-    func retrying<Answer>(
-        _ call: Call, _ attempt: () async throws(APIError) -> Answer
-    ) async throws(APIError) -> Answer {
+    /// Sends the request, and retries it as `RetryPolicy` decides.
+    func retrying(_ call: Call) async throws(APIError) -> [UInt8] {
+        let retries = TransportRetries()
         var count = 1
         while true {
             do throws(APIError) {
-                return try await attempt()
+                return try await attempt(call, retries)
             } catch {
                 guard let wait = configuration.retry.wait(after: count, error: error, mayChange: call.mayChange) else {
                     throw error
                 }
                 count += 1
+                if error.transport != nil { retries.noteRetry() }
                 try await pause(wait, call.operation)
             }
         }
     }
 
-    func attempt(_ call: Call) async throws(APIError) -> [UInt8] {
-        let check = fenceCheck(call)
-        return try await authorized(call) { (request) async throws(HTTPError) in
+    private func attempt(_ call: Call, _ retries: TransportRetries) async throws(APIError) -> [UInt8] {
+        let fence = fenceCheck(call)
+        let check: HTTPSendCheck = {
+            retries.noteSend()
+            return fence?()
+        }
+        return try await authorized(call, retries: retries) { (request) async throws(HTTPError) in
             let response = try await http.send(request, check: check)
             return (response.status, response.headers, response.body, response.body)
         }
@@ -34,7 +38,8 @@ extension APIClient {
     ///
     /// `send` returns status, headers, the body of an error, and the answer.
     func authorized<Answer>(
-        _ call: Call, _ send: (HTTPRequest) async throws(HTTPError) -> (Int, HTTPHeaders, [UInt8], Answer)
+        _ call: Call, retries: TransportRetries? = nil,
+        _ send: (HTTPRequest) async throws(HTTPError) -> (Int, HTTPHeaders, [UInt8], Answer)
     ) async throws(APIError) -> Answer {
         var mayRenew = true
         while true {
@@ -42,7 +47,7 @@ extension APIClient {
             let identity = try await identity(for: call.operation)
             try checkFence(call)
             do throws(APIError) {
-                let (code, headers, body, answer) = try await observed(call, try request(call, identity), send)
+                let (code, headers, body, answer) = try await observed(call, try request(call, identity), retries, send)
                 warnings.report(headers)
                 if 200...299 ~= code { return answer }
                 throw APIError(
@@ -56,7 +61,7 @@ extension APIClient {
     }
 
     private func observed<Answer>(
-        _ call: Call, _ request: HTTPRequest,
+        _ call: Call, _ request: HTTPRequest, _ retries: TransportRetries?,
         _ send: (HTTPRequest) async throws(HTTPError) -> (Int, HTTPHeaders, [UInt8], Answer)
     ) async throws(APIError) -> (Int, HTTPHeaders, [UInt8], Answer) {
         let start = ContinuousClock.now
@@ -64,7 +69,7 @@ extension APIClient {
             configuration.observer?(
                 ObservedRequest(
                     operation: call.operation, method: call.method, host: host, code: code,
-                    duration: ContinuousClock.now - start))
+                    duration: ContinuousClock.now - start, transportRetries: retries?.take() ?? 0))
         }
         do throws(HTTPError) {
             let result = try await send(request)

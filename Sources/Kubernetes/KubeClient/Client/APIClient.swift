@@ -101,6 +101,6 @@ extension APIClient {
 
     /// Like `perform`, without parsing the answer.
     func body(of call: Call) async throws(APIError) -> [UInt8] {
-        try await retrying(call) { () async throws(APIError) in try await self.attempt(call) }
+        try await retrying(call)
     }
 }

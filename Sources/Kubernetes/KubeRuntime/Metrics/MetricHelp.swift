@@ -34,6 +34,9 @@ public enum MetricHelp {
         "controller_runtime_max_concurrent_reconciles": "Workers that a controller has.",
         // counter: code, method, host
         "rest_client_requests_total": "Requests to the API server by status code, method and host.",
+        // counter: host
+        "rest_client_transport_retries_total":
+            "Requests that were sent again because a connection failed or timed out, without watches.",
         // histogram: verb, host
         "rest_client_request_duration_seconds": "How long requests to the API server took, without watches.",
         // histogram: verb, host

@@ -13,6 +13,7 @@ public final class RESTClientMetrics: Sendable {
     private struct State {
         var counters: [Series: Counter] = [:]
         var timers: [Series: Metrics.Timer] = [:]
+        var transportRetries: [String: Counter] = [:]
     }
 
     /// Other methods count as `OTHER`.
@@ -32,7 +33,20 @@ public final class RESTClientMetrics: Sendable {
             self.record(
                 code: request.code, method: request.method, host: request.host, verb: request.operation.verb,
                 duration: request.duration)
+            self.record(transportRetries: request.transportRetries, host: request.host)
         }
+    }
+
+    /// Also records zero, because `increase()` misses the first retry of a series that did not exist before.
+    package func record(transportRetries count: Int, host: String) {
+        let counter = state.withLock { state in
+            if let counter = state.transportRetries[host] { return counter }
+            let counter = Counter(
+                label: "rest_client_transport_retries_total", dimensions: [("host", host)], factory: factory)
+            state.transportRetries[host] = counter
+            return counter
+        }
+        counter.increment(by: count)
     }
 
     /// Counts one attempt, and measures its duration unless it is a watch.

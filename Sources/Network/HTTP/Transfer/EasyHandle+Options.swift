@@ -1,6 +1,10 @@
 import CCurl
 
 extension EasyHandle {
+    /// Twice the size of a TLS record. From 64 KiB on, freeing the buffer makes the allocator trim its memory after each
+    /// request.
+    static let bufferBytes = 32 << 10
+
     /// Sets how to reach the host.
     ///
     /// - Parameter proxy: empty for a direct connection.
@@ -18,9 +22,7 @@ extension EasyHandle {
         set(CURLOPT_TCP_KEEPINTVL, 15)
         set(CURLOPT_DNS_CACHE_TIMEOUT, 30)
         set(CURLOPT_MAXAGE_CONN, 90)
-        // Twice the size of a TLS record. From 64 KiB on, freeing the buffer makes the allocator trim its memory after
-        // each request.
-        set(CURLOPT_BUFFERSIZE, 32 << 10)
+        set(CURLOPT_BUFFERSIZE, Self.bufferBytes)
         // Cleartext HTTP/2 breaks on connection reuse in 7.88 (curl #10634), so only TLS connections use it.
         set(CURLOPT_HTTP_VERSION, origin.isSecure ? il_http_version_2_over_tls : il_http_version_1_1)
         set(CURLOPT_PIPEWAIT, origin.isSecure)

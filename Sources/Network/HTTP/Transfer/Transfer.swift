@@ -18,6 +18,8 @@ final class Transfer {
     var idleLimit: Duration?
     /// Whether data has arrived since the loop's last check.
     var hasReceived = false
+    /// When to send a `ConnectionPing`, unless more data arrives.
+    var pingTime: ContinuousClock.Instant?
     /// For the cancellation of a stream by its reader.
     private var loop: TransferLoop?
     private var isStreamStarted = false
@@ -58,6 +60,7 @@ final class Transfer {
         easy.set(CURLOPT_ERRORBUFFER, UnsafeMutableRawPointer(errorText))
         easy.setConnection(configuration, proxy: proxy, origin: order.origin, limits: order.limits)
         easy.setMessage(order.request, isStream: isStream)
+        if case .ping = order.recipient { easy.set(CURLOPT_REQUEST_TARGET, "*") }
         if loop.isPaced { easy.set(CURLOPT_HTTP_VERSION, il_http_version_1_1) }
         guard setURL(serverName: configuration.tls.serverName) else {
             return HTTPError(
@@ -154,6 +157,7 @@ final class Transfer {
 
     private func takeBody(_ bytes: UnsafeRawBufferPointer) -> Bool {
         switch order.recipient {
+        case .ping: return true
         case .unary:
             guard bytes.count <= order.maximumBodyBytes - body.count else {
                 stop = .bodyTooLarge(limit: order.maximumBodyBytes)

@@ -29,16 +29,32 @@ final class TransferDriver {
         while true {
             for command in loop.takeCommands() { take(command) }
             if isStopping { break }
-            var count: Int32 = 0
-            curl_multi_perform(multi.pointer, &count)
+            let rest = perform()
             collectEnded()
-            deliverStreams()
+            handleReceived()
             checkLimits()
             if loop.isPaced, running.isEmpty, waiting.isEmpty { break }
             var descriptors: Int32 = 0
-            curl_multi_poll(multi.pointer, nil, 0, pollTimeout, &descriptors)
+            curl_multi_poll(multi.pointer, nil, 0, min(rest, pollTimeout), &descriptors)
         }
         stop()
+    }
+
+    /// Runs all transfers once, and returns the longest sleep that is safe afterwards, in milliseconds.
+    ///
+    /// libcurl can have the rest of an HTTP/2 response in its own buffers while neither the socket nor a timer signals
+    /// it. The transfer would then wait for an unrelated timer, usually that of its connect limit:
+    /// - Before 8.4, a pass that handles a timer also discards the timers that it sets for the same transfer within its
+    ///   first millisecond (curl #11937). So the timer that was next before the pass still limits the sleep after it.
+    /// - 7.88 sets no timer when it resumes a stream whose buffer was full. So a pass that delivered data is repeated.
+    private func perform() -> Int32 {
+        var timer = -1
+        curl_multi_timeout(multi.pointer, &timer)
+        var count: Int32 = 0
+        curl_multi_perform(multi.pointer, &count)
+        guard count > 0 else { return .max }
+        if running.values.contains(where: { $0.hasReceived && $0.head.version == .http2 }) { return 0 }
+        return timer < 0 ? .max : Int32(clamping: timer)
     }
 
     private func take(_ command: TransferLoop.Command) {
@@ -124,6 +140,7 @@ final class TransferDriver {
 
     private func complete(_ transfer: Transfer, _ error: HTTPError?) {
         switch transfer.order.recipient {
+        case .ping: break
         case .unary(let continuation):
             if let error { return continuation.resume(returning: .failure(error)) }
             let head = transfer.head
@@ -142,15 +159,17 @@ final class TransferDriver {
         }
     }
 
-    private func deliverStreams() {
-        if case .unary = loop.kind { return }
+    private func handleReceived() {
         for transfer in running.values where transfer.hasReceived {
+            transfer.hasReceived = false
             if case .stream(_, let buffer) = transfer.order.recipient { deliver(transfer, buffer) }
+            guard ConnectionPing.mayBeNeeded(for: transfer) else { continue }
+            transfer.pingTime = .now + ConnectionPing.delay
+            checkAgain(at: transfer.pingTime)
         }
     }
 
     private func deliver(_ transfer: Transfer, _ buffer: StreamBuffer) {
-        transfer.hasReceived = false
         if let version = transfer.takeVersion() {
             admission.observe(version, from: transfer.order.origin)
             admit(transfer.order.origin)
@@ -178,7 +197,15 @@ extension TransferDriver {
         for (id, transfer) in running {
             let (passed, next) = transfer.check(now: now)
             if let passed { end(id, .timeout(passed)) } else { checkAgain(at: next) }
+            if passed == nil { pingIfSilent(transfer, now: now) }
         }
+    }
+
+    private func pingIfSilent(_ transfer: Transfer, now: Instant) {
+        guard let time = transfer.pingTime, time <= now else { return checkAgain(at: transfer.pingTime) }
+        transfer.pingTime = nil
+        let ping = ConnectionPing.order(for: transfer.order)
+        if running[ping.id] == nil, waiting[ping.id] == nil { take(.start(ping)) }
     }
 
     private var pollTimeout: Int32 {

@@ -5,6 +5,8 @@ struct TransferOrder: Sendable {
     enum Recipient: Sendable {
         case unary(CheckedContinuation<Result<HTTPResponse, HTTPError>, Never>)
         case stream(CheckedContinuation<Result<HTTPResponseStream, HTTPError>, Never>, StreamBuffer)
+        /// Nobody waits for the response to a `ConnectionPing`.
+        case ping
     }
 
     let id: UInt64
@@ -23,6 +25,7 @@ struct TransferOrder: Sendable {
         switch recipient {
         case .unary(let continuation): continuation.resume(returning: .failure(error))
         case .stream(let continuation, _): continuation.resume(returning: .failure(error))
+        case .ping: break
         }
     }
 }

@@ -56,8 +56,8 @@ struct ReadableInformers: InformerFactory {
     }
 }
 
-/// Fills a cache by a list instead of a watch. Somebody waits for a preview, and of several watches that begin at once on a new
-/// connection, one can be silent for ten seconds.
+/// Fills a cache by a list instead of a watch. Lists use the connection that is already open, while each watch that
+/// begins with the existing objects needs its own.
 private struct ListedObjects: ObjectSource {
     let source: APIObjectSource
 
