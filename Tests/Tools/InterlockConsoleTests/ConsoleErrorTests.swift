@@ -1,4 +1,5 @@
 import HTTPServer
+import InterlockClient
 import KubeClient
 import Testing
 
@@ -28,6 +29,29 @@ struct ConsoleErrorTests {
         arguments: [(401, 401), (403, 403), (404, 404), (409, 409), (422, 400), (503, 502)])
     func ofServer(code: Int, expected: Int) async throws {
         #expect(try await status(of: "/halt", form: "reason=test", ifServerSays: code) == expected)
+    }
+
+    @Test("of two forwarded tokens, the console uses one that the API server accepts, and names those that it refuses")
+    func tokens() async throws {
+        let server = HTTPServer(configuration: .init(host: "127.0.0.1", port: 0)) { request in
+            guard let user = request.bearerToken, user != "opaque" else { return .text(401, "no") }
+            return .text(201, #"{"status":{"userInfo":{"username":"\#(user)"}}}"#)
+        }
+        let connection = APIClient.Configuration(server: "http://127.0.0.1:\(try await server.start().port)")
+        let access = try ForwardedAccess(origin: "https://console.example", connection: connection)
+        func user(_ bearer: String, _ forwarded: String) async throws -> String {
+            let headers: HTTPHeaderFields = [
+                "Authorization": "Bearer \(bearer)", "X-Forwarded-Access-Token": forwarded,
+            ]
+            let request = try HTTPServer.Request(method: "GET", target: "/", headers: headers)
+            return try await access.withSession(of: request) { try await $0.caller().user }
+        }
+        for (bearer, forwarded) in [("alice", "opaque"), ("opaque", "alice"), ("alice", "bob"), ("alice", "")] {
+            #expect(try await user(bearer, forwarded) == "alice")
+        }
+        let message = await #expect(throws: ClientError.self) { try await user("", "opaque") }?.message ?? ""
+        #expect(message.contains("refused the token in X-Forwarded-Access-Token.") && !message.contains("opaque"))
+        await server.shutdown()
     }
 
     @Test("a form without a reason is the visitor's mistake, and an unknown action is not found")

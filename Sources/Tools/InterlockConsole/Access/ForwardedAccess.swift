@@ -24,7 +24,7 @@ struct ForwardedAccess: ConsoleVisitors {
 
     /// The visitor's token is the secret: no other site knows it, and every replica of the console does.
     func formToken(for request: HTTPServer.Request) -> String {
-        let secret = Array((Self.token(in: request) ?? "").utf8)
+        let secret = Array(Self.tokens(in: request).map(\.value).joined(separator: "\n").utf8)
         return Hexadecimal.text(AuthenticationCode.sha256(Array("form of \(origin)".utf8), secret: secret))
     }
 
@@ -32,12 +32,15 @@ struct ForwardedAccess: ConsoleVisitors {
         guard request.headers["Host"].map({ $0 == host }) == true else {
             return (421, "This console has another address.")
         }
-        guard Self.token(in: request) != nil else {
+        guard !Self.tokens(in: request).isEmpty else {
             return (401, "You are not signed in. The proxy in front of the console must forward your Kubernetes token.")
         }
         guard request.method == "POST" else { return nil }
-        guard request.headers["Origin"] == origin, form["token"] == formToken(for: request) else {
+        guard request.headers["Origin"] == origin else {
             return (403, "This form was not sent by a page of this console. Load the page again.")
+        }
+        guard form["token"] == formToken(for: request) else {
+            return (403, "Nothing was changed, because your sign-in was renewed after this form was loaded. Try again.")
         }
         return nil
     }
@@ -46,12 +49,40 @@ struct ForwardedAccess: ConsoleVisitors {
         async throws
         -> Result
     {
-        try await ClusterSession.connected(by: connection.acting(with: Self.token(in: request) ?? ""), body)
+        let tokens = Self.tokens(in: request)
+        do {
+            let token = try await accepted(among: tokens.map(\.value))
+            return try await ClusterSession.connected(by: connection.acting(with: token), body)
+        } catch  where ClientError(error).kind == .unauthenticated {
+            throw ClientError(
+                .unauthenticated,
+                """
+                The API server refused the token in \(tokens.map(\.header).joined(separator: " and the one in ")). \
+                Sign in again. If that does not help, the proxy forwards the wrong token: OIDC needs the ID token \
+                (--pass-authorization-header of oauth2-proxy), and GKE the access token (--pass-access-token).
+                """)
+        }
     }
 
-    /// Proxies such as oauth2-proxy use either header.
-    private static func token(in request: HTTPServer.Request) -> String? {
-        request.headers["X-Forwarded-Access-Token"] ?? request.bearerToken
+    /// The first token that the API server accepts, or else the last. It is chosen in advance, so that the action of a
+    /// form never runs twice.
+    private func accepted(among tokens: [String]) async throws -> String {
+        for token in tokens.dropLast() {
+            do {
+                _ = try await ClusterSession.connected(by: connection.acting(with: token)) { try await $0.caller() }
+                return token
+            } catch  where ClientError(error).kind == .unauthenticated {
+                continue
+            }
+        }
+        return tokens.last ?? ""
+    }
+
+    /// A proxy can forward the ID token and the access token of one sign-in, and clusters differ in which they accept.
+    private static func tokens(in request: HTTPServer.Request) -> [(header: String, value: String)] {
+        let forwarded = "X-Forwarded-Access-Token"
+        return [("Authorization", request.bearerToken ?? ""), (forwarded, request.headers[forwarded] ?? "")]
+            .filter { !$0.1.isEmpty }
     }
 }
 

@@ -27,7 +27,11 @@ struct ConsoleServer: Sendable {
             return signIn(access, request, form)
         }
         if let file = ConsoleFile.response(to: request.path) { return file }
-        if let problem = visitors.problem(with: request, form) { return Self.error(problem.status, problem.message) }
+        if let problem = visitors.problem(with: request, form) {
+            // Another site must not be able to put its text on a page of the console.
+            let more = request.headers["Origin"] == visitors.origin ? Self.wayBack(from: form) : []
+            return ConsoleFrame.response(without: .error(problem.status, problem.message, more: more))
+        }
         do {
             return try await visitors.withSession(of: request) { session in
                 guard request.method == "POST" else { return try await page(request, session) }
