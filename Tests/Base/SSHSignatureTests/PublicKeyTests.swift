@@ -20,6 +20,7 @@ import Testing
         #expect(read.openSSH == key.openSSH)
         #expect(read.isHardware == key.isHardware)
         #expect(read == (try PublicKey(openSSH: read.openSSH + " a comment with words\r\n")))
+        #expect(read == (try PublicKey(openSSH: "\n" + read.openSSH + "\r\n \r\n\n")))
         #expect(read != (try PublicKey(openSSH: try SoftwareKey(kind).openSSH)))
     }
 

@@ -63,13 +63,7 @@ struct ReadingTests {
         try Data("journal \(journal.key.publicKey.openSSH)\n".utf8)
             .write(to: journal.url.appendingPathComponent("signers"))
 
-        // The commands of README.txt.
-        let commands = """
-            set -e; cd \(journal.url.path); tar xf task.tar
-            for list in */*.sums; do
-            ssh-keygen -Y verify -f signers -I journal -n journal@interlock.dev -s $list.sig < $list; done
-            cat */*.sums | sha256sum --check --ignore-missing
-            """
+        let commands = "set -e; cd \(journal.url.path); tar xf task.tar; grep '^ *for ' README.txt | sh -e"
         let checked = try await shell(commands)
         #expect(checked.ending == .exited(0), "\(String(decoding: checked.errors, as: UTF8.self))")
         let output = String(decoding: checked.output, as: UTF8.self)
@@ -77,8 +71,12 @@ struct ReadingTests {
         #expect(output.split(separator: "\n").filter { $0.hasPrefix("Good ") }.count == 2)
 
         let changed = try await shell(
-            "cd \(journal.url.path); sed -i s/agent/alice/ */7; cat */*.sums | sha256sum --check --ignore-missing")
-        #expect(changed.ending == .exited(1) && String(decoding: changed.output, as: UTF8.self).contains("/7: FAILED"))
+            """
+            cd \(journal.url.path); sed -i s/agent/alice/ */7; cp */2 \(journal.files[0])/99
+            grep '^ *for ' README.txt | sh
+            """)
+        let failures = String(decoding: changed.output, as: UTF8.self)
+        #expect(failures.contains("/7: FAILED") && failures.contains("/99: FAILED"))
     }
 
     @Test("the exported file of an incident is as its manual says")

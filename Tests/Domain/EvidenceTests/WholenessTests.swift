@@ -40,6 +40,25 @@ struct WholenessTests {
         #expect(String(decoding: archive.tar, as: UTF8.self).contains("Acts may be missing here"))
     }
 
+    @Test("a compressed file is named, and a directory with no other file is not a journal")
+    func compressed() throws {
+        let journal = try TemporaryJournal()
+        let name = "20200101T000000Z-00000000.jsonl.gz"
+        try Data().write(to: journal.url.appending(path: name))
+        let error = #expect(throws: EvidenceError.self) { try JournalFolder(reading: journal.url.path) }
+        #expect(error?.description.hasSuffix("has no journal files; decompress files such as \(name)") == true)
+        try journal.write(2)
+        #expect(try journal.read().damage.summary?.contains(name) == true)
+    }
+
+    @Test("a line just above the limit is reported with the limit")
+    func longLine() throws {
+        let journal = try TemporaryJournal()
+        try journal.write(2)
+        try journal.replace(journal.lines() + [String(repeating: "x", count: JournalReader.maximumLine + 1) + "\n"])
+        #expect(try journal.read().damage.summary?.contains("more than 16 MiB") == true)
+    }
+
     @Test("a file that cannot be read hides no other, and does not stop a writer")
     func unreadableFile() throws {
         let journal = try TemporaryJournal()

@@ -9,6 +9,7 @@ import os
 import pathlib
 import random
 import sys
+import tarfile
 from concurrent.futures import ThreadPoolExecutor
 
 import readers
@@ -147,6 +148,14 @@ def outputs(cluster, tried, taken):
     def why(task):
         complete(readers.visible(cluster.run("why", task["metadata"]["name"], *admin, codes=(0, 2, 3))), task)
 
+    def export(task):
+        name = task["metadata"]["name"]
+        path = str(cluster.folder / f"{name}.tar")
+        events = int(cluster.run("journal", "export", cluster.journal, name, "--output", path).split()[0])
+        with tarfile.open(path) as archive:
+            lines = readers.visible(archive.extractfile("acts.txt").read().decode()).splitlines()
+        assert len(lines) == events, f"it has {len(lines)} lines for {events} events"
+
     def report_page(source):
         assert "default-src 'none'" in readers.Page(source).policy, "it has no content policy"
 
@@ -171,6 +180,7 @@ def outputs(cluster, tried, taken):
     # Each command is a process, so the seed chooses some tasks.
     for task in RANDOM.sample(taken, 6):
         yield f"why {task['metadata']['name']}", lambda task=task: why(task)
+    yield "journal export", lambda: export(taken[0])
     for by in ["agent", "owner"]:
         for form, read in [("html", report_page), ("csv", rows), ("text", readers.visible)]:
             yield command(read, "report", cluster.journal, "--offline", "--by", by, "-o", form)

@@ -16,6 +16,16 @@ struct TerminalSafetyTests {
         "\u{9B}31m", "\u{7F}\u{8}", "zero\u{200B}width", "tag\u{E0041}",
     ]
 
+    @Test("even if a command does not escape it", arguments: hostile + ["\u{1B}[8mconcealed"], [false, true])
+    func unescaped(text: String, isColoured: Bool) {
+        let output = RecordedOutput()
+        let terminal = Terminal(isColoured: isColoured, isInteractive: false) { output.take($0) }
+        terminal.line(terminal.styled(text, .bold, .red))
+        terminal.lines([text, text])
+        let safe = printable(text)
+        #expect(output.text == "\(terminal.styled(safe, .bold, .red))\n\(safe)\n\(safe)\n")
+    }
+
     @Test("of tasks, in every command", arguments: hostile)
     func tasks(text: String) throws {
         let (json, count) = Infested.document(Self.fullTask().json, with: text) { json in

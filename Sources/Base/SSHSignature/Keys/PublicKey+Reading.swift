@@ -7,7 +7,7 @@ extension PublicKey {
     static let maximumBlob = 3_072
     private static let maximumApplication = 256
 
-    /// Parses `kind base64 [comment]`, as in a `.pub` file, with at most one line break at the end.
+    /// Parses `kind base64 [comment]`, as in a `.pub` file. Blank lines around it are ignored.
     ///
     /// Checks everything that is possible without a signature: both kinds are equal, nothing follows the key, points
     /// are on their curves, and no key is so weak that others can sign with it.
@@ -15,9 +15,9 @@ extension PublicKey {
         guard text.utf8.count <= Self.maximumText else {
             throw SSHSignatureError("the key is longer than \(Self.maximumText) characters")
         }
-        var line = text.utf8[...]
-        if line.last == UInt8(ascii: "\n") { line.removeLast() }
-        if line.last == UInt8(ascii: "\r") { line.removeLast() }
+        let space = " \t\r\n".utf8
+        var line = text.utf8.drop { space.contains($0) }
+        while let last = line.last, space.contains(last) { line.removeLast() }
         guard !line.contains(where: { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") || $0 == 0 }) else {
             throw SSHSignatureError("the key is more than one line; write it as: ssh-ed25519 AAAA…")
         }

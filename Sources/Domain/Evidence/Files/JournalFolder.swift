@@ -21,12 +21,12 @@ public struct JournalFolder: Sendable {
     }
 
     /// As `newName` makes it.
-    private static func isName(_ name: String) -> Bool {
+    static func isName(_ name: String) -> Bool {
         let parts = name.split(separator: "-")
         return parts.count == 2 && parts[0].count == 16 && parts[0].hasSuffix("Z") && parts[1].count == 8
     }
 
-    private static func entries(of path: String) throws(EvidenceError) -> [String] {
+    static func entries(of path: String) throws(EvidenceError) -> [String] {
         guard let folder = opendir(path) else { throw FileDescriptor.error(path, "cannot be read") }
         defer { closedir(folder) }
         var names: [String] = []

@@ -12,10 +12,13 @@ struct JournalReader {
     private var start = 0
     private var hasEnded = false
 
-    init(_ folder: JournalFolder, _ file: String) throws(EvidenceError) {
-        let paths = try folder.paths(of: file)
+    init(_ folder: JournalFolder, _ file: String, from position: JournalPosition = JournalPosition())
+        throws(EvidenceError)
+    {
+        let paths = try folder.paths(of: file).dropFirst(position.part)
         descriptor = try .reading(paths.first ?? folder.path(of: file))
         later = paths.dropFirst()
+        if position.offset > 0 { try descriptor.seek(to: position.offset) }
     }
 
     /// The next line with its line break, which the last one may lack; nil at the end.
@@ -23,6 +26,7 @@ struct JournalReader {
         var searched = start
         while true {
             if let end = Self.lineBreak(in: buffer, from: searched) {
+                guard end - start <= Self.maximumLine else { throw tooLong }
                 defer { start = end + 1 }
                 return buffer[start...end]
             }
@@ -33,9 +37,7 @@ struct JournalReader {
             buffer.removeSubrange(..<start)
             start = 0
             searched = buffer.count
-            guard buffer.count <= Self.maximumLine else {
-                throw EvidenceError("\(descriptor.path) has a line of more than \(Self.maximumLine >> 20) MiB")
-            }
+            guard buffer.count <= Self.maximumLine else { throw tooLong }
             while try descriptor.read(Self.chunk, into: &buffer) == 0 {
                 guard let next = later.popFirst() else {
                     hasEnded = true
@@ -44,6 +46,10 @@ struct JournalReader {
                 descriptor = try .reading(next)
             }
         }
+    }
+
+    private var tooLong: EvidenceError {
+        EvidenceError("\(descriptor.path) has a line of more than \(Self.maximumLine >> 20) MiB")
     }
 
     private static func lineBreak(in buffer: [UInt8], from start: Int) -> Int? {

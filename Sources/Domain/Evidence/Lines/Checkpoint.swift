@@ -9,6 +9,7 @@ public struct Checkpoint: Sendable, Hashable {
     public static let act = "Checkpoint"
     /// Binds signatures to journals: one that was made for something else does not verify.
     public static let namespace = "journal@interlock.dev"
+    static let lateRemark = ", as found after a crash,"
 
     public var at: Timestamp
     /// The first line whose hash is in the list. The last one is the line before the checkpoint.
@@ -19,7 +20,7 @@ public struct Checkpoint: Sendable, Hashable {
 
     /// The signed text.
     func statement(_ hashes: some Sequence<LineHash>, of file: String) -> String {
-        var text = "# Interlock's journal \(file)\(isLate ? ", as found after a crash," : "") at \(at.microTime)\n"
+        var text = "# Interlock's journal \(file)\(isLate ? Self.lateRemark : "") at \(at.microTime)\n"
         var number = from
         for hash in hashes {
             text += "\(hash.text)  \(file)/\(number)\n"

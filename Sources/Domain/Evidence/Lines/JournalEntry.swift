@@ -1,5 +1,6 @@
 import JSON
 import KubeCore
+import Text
 
 /// One act on the record: who did what to which object.
 public struct JournalEntry: Sendable, Hashable {
@@ -57,8 +58,10 @@ extension JournalObject: CustomStringConvertible {
 }
 
 extension JournalEntry {
-    /// As one line for people. It can contain texts of others.
-    public var summary: String {
+    /// Exactly one line for people. Line breaks in users' text become spaces, and control characters visible marks.
+    public var summary: String { TerminalText.line(unescapedSummary) }
+
+    var unescapedSummary: String {
         "\(at) \(act) \(object)" + (by.map { " by \($0)" } ?? "") + (message.isEmpty ? "" : ": \(message)")
     }
 

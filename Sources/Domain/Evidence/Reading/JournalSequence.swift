@@ -8,17 +8,22 @@ public struct JournalSequence {
     }
 
     /// What could not be read until now. Every reader must pass it on, after the last act.
-    public private(set) var damage = JournalDamage()
+    public private(set) var damage: JournalDamage
     private let folder: JournalFolder
     private let filter: JournalFilter
     private let needles: [[UInt8]]
+    private let starts: [String: JournalPosition]
     private var waiting: ArraySlice<String>
     private var open: [Source] = []
     private var recent = RecentActs()
 
-    init(_ folder: JournalFolder, _ filter: JournalFilter) throws(EvidenceError) {
+    init(_ folder: JournalFolder, _ filter: JournalFilter, from starts: [String: JournalPosition] = [:])
+        throws(EvidenceError)
+    {
         self.folder = folder
         self.filter = filter
+        self.starts = starts
+        damage = try JournalDamage(of: folder)
         needles = filter.needles
         waiting = try folder.files()[...]
     }
@@ -44,7 +49,7 @@ public struct JournalSequence {
                 return
             }
             waiting.removeFirst()
-            var reader = SalvagingReader(folder, file, &damage)
+            var reader = SalvagingReader(folder, file, from: starts[file] ?? JournalPosition(), &damage)
             if let next = Self.read(&reader, filter, needles: needles, damage: &damage) {
                 open.append(Source(reader: reader, next: next))
             }

@@ -11,9 +11,13 @@ struct SalvagingReader {
     /// Lines that could not be read since the last one that could.
     private var skipped = 0
 
-    init(_ folder: JournalFolder, _ file: String, _ damage: inout JournalDamage) {
+    init(
+        _ folder: JournalFolder, _ file: String, from start: JournalPosition = JournalPosition(),
+        _ damage: inout JournalDamage
+    ) {
         self.file = file
-        do { reader = try JournalReader(folder, file) } catch { damage.addUnreadableFile(error) }
+        (position, number) = (start.linesBefore, start.linesBefore)
+        do { reader = try JournalReader(folder, file, from: start) } catch { damage.addUnreadableFile(error) }
     }
 
     /// Nil at the end.

@@ -37,6 +37,7 @@ extension JournalFolder {
         let byFile = Dictionary(grouping: known, by: \.head.file)
         let lateSignatures = files.compactMap { openings[$0] }.lateSignatures()
         var result = JournalVerification()
+        result.findings = try compressedFiles().map { JournalFinding(.note, $0, "was not verified; decompress it") }
         var removal: (through: String, by: String)?
         for file in files {
             var check = FileCheck(

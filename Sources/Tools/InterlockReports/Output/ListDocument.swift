@@ -40,11 +40,11 @@ package struct ListDocument {
             lines.append(text)
             size += text.utf8.count
             guard size >= Self.portion else { return }
-            terminal.lines(lines)
+            terminal.document(lines.joined(separator: "\n"))
             (lines, size) = ([], 0)
         }
         if isYAML { writeYAML(add) } else { writeJSON(add) }
-        terminal.lines(lines)
+        if !lines.isEmpty { terminal.document(lines.joined(separator: "\n")) }
     }
 
     private func writeYAML(_ add: (String) -> Void) {

@@ -2,6 +2,9 @@ import Glibc
 import Text
 
 /// An output for users. It has colours and progress only on a terminal.
+///
+/// It escapes every line itself, so a user's text cannot add a line or control the terminal even if a caller forgets
+/// `printable`.
 package struct Terminal: Sendable {
     package enum Style: String, Sendable {
         case bold = "1"
@@ -51,22 +54,27 @@ package struct Terminal: Sendable {
     }
 
     package func line(_ text: String = "") {
-        sink(text + "\n")
+        sink(escaped(text) + "\n")
     }
 
     package func lines(_ lines: [String]) {
-        if !lines.isEmpty { line(lines.joined(separator: "\n")) }
+        if !lines.isEmpty { sink(lines.map(escaped).joined(separator: "\n") + "\n") }
+    }
+
+    /// Writes the JSON or YAML of `DocumentText`, which has the escapes of its own format.
+    package func document(_ text: String) {
+        sink(text + "\n")
     }
 
     /// Replaces the current line. Does nothing without a terminal.
     package func progress(_ text: String) {
         guard isInteractive else { return }
-        sink("\r\u{1B}[2K" + text)
+        sink("\r\u{1B}[2K" + escaped(text))
     }
 
     /// Clears the terminal first.
     package func redraw(_ lines: [String]) {
-        sink("\u{1B}[H\u{1B}[2J" + lines.joined(separator: "\n") + "\n")
+        sink("\u{1B}[H\u{1B}[2J" + lines.map(escaped).joined(separator: "\n") + "\n")
     }
 
     package func clearProgress() {
@@ -79,12 +87,33 @@ package struct Terminal: Sendable {
         return "\u{1B}[\(styles.map(\.rawValue).joined(separator: ";"))m\(text)\u{1B}[0m"
     }
 
+    /// One line in which only the sequences of `styled` remain active.
+    private func escaped(_ text: String) -> String {
+        guard isColoured else { return TerminalText.line(text) }
+        let parts = text.unicodeScalars.split(separator: "\u{1B}", omittingEmptySubsequences: false)
+        return parts.enumerated().map { index, part in
+            (index == 0 ? "" : Self.beginsWithStyle(part) ? "\u{1B}" : VisibleText.mark(for: "\u{1B}"))
+                + TerminalText.line(Substring(part))
+        }.joined()
+    }
+
+    private static func beginsWithStyle(_ text: Substring.UnicodeScalarView) -> Bool {
+        guard text.first == "[", let end = text.firstIndex(of: "m") else { return false }
+        return Substring(text[..<end].dropFirst()).split(separator: ";")
+            .allSatisfy { $0 == "0" || Style(rawValue: String($0)) != nil }
+    }
+
+    /// Writes a question to standard error, and leaves the cursor after it.
+    package static func prompt(_ text: String) {
+        write(TerminalText.lines(text).joined(separator: "\n"), to: 2)
+    }
+
     /// Writes an error message. Parts of it may come from other users, so it is made safe for the terminal.
     package static func writeError(_ text: String) {
         write(TerminalText.lines(text, limit: 20_000).joined(separator: "\n") + "\n", to: 2)
     }
 
-    package static func write(_ text: String, to descriptor: Int32) {
+    private static func write(_ text: String, to descriptor: Int32) {
         var text = text
         text.withUTF8 { bytes in
             var rest = UnsafeRawBufferPointer(bytes)

@@ -13,7 +13,7 @@ struct Confirmation: Sendable {
     static func standard() -> Confirmation {
         guard isatty(0) == 1, isatty(2) == 1 else { return Confirmation(ask: nil) }
         return Confirmation { question in
-            Terminal.write(question, to: 2)
+            Terminal.prompt(question)
             return readLine()
         }
     }

@@ -150,6 +150,27 @@ struct JournalReadersTests {
         }
     }
 
+    @Test("each reader fails for the directory above a journal, and suggests the right one")
+    func noJournal() async throws {
+        let scratch = try await OpenSSH()
+        let policy = try scratch.write(GuardPolicy.make("guard") { _ in }.json.text(), to: "policy.json")
+        let above = scratch.path("audit")
+        try FileManager.default.createDirectory(atPath: above + "/journal", withIntermediateDirectories: true)
+        _ = try scratch.write("", to: "audit/journal/20200101T000000Z-00000000.jsonl")
+        for arguments in [
+            ["journal", "show", above], ["report", above, "--offline"], ["replay", above, "--policy", policy],
+            ["journal", "export", above, "task", "--output", scratch.path("out.tar")],
+            ["journal", "verify", above, "--key", scratch.key + ".pub"],
+        ] {
+            let exit = await #expect(throws: CommandExit.self) {
+                var command = try #require(try Interlock.parseAsRoot(arguments) as? any AsyncParsableCommand)
+                try await command.run()
+            }
+            #expect(exit?.code.rawValue == 1, "\(arguments)")
+            #expect(exit?.message == "\(above) has no journal files; did you mean \(above)/journal?")
+        }
+    }
+
     @Test("report counts requests, denials, approvals and their time, by agent and by owner")
     func figures() async throws {
         try await withJournal { folder in

@@ -70,7 +70,7 @@ struct ConsoleCommand: AsyncParsableCommand {
 
     private func serveHere(_ session: ClusterSession) async throws {
         let console = try await RunningConsole(
-            for: session, port: port, journal: journal.map { JournalFolder($0) },
+            for: session, port: port, journal: journal.map { try JournalFolder(reading: $0) },
             cluster: try clusterName ?? connection.contextName())
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         await console.announce(on: terminal, opensBrowser: open)

@@ -49,7 +49,7 @@ extension PendingCommand {
                 let document: JSONValue =
                     change.item.map { ["type": "Waiting", "item": $0.document.value] }
                     ?? ["type": "Gone", "object": .string(change.name)]
-                terminal.line(
+                terminal.document(
                     output == .yaml
                         ? "---\n" + DocumentText.yaml(of: document) : DocumentText.of(document, indentation: 0))
             }

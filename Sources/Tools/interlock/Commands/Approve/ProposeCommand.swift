@@ -134,7 +134,7 @@ struct ProposeCommand: AsyncParsableCommand {
         case .found(let proposal, let change):
             let request = goal.request(proposal)
             output.output == .text
-                ? output.terminal.line(DocumentText.yaml(of: request.json)) : output.write(request.json)
+                ? output.terminal.document(DocumentText.yaml(of: request.json)) : output.write(request.json)
             let approval = change.approvals.needed.map(\.from).joined(separator: ", ")
             output.messages.line(
                 approval.isEmpty ? "It needs no approval." : "It needs the approval of \(printable(approval)).")

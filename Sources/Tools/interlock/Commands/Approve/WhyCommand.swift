@@ -45,7 +45,7 @@ struct WhyCommand: AsyncParsableCommand {
             } catch let error as ClientError {
                 guard error.kind == .notFound, let journal else { throw error }
                 let namespace = allNamespaces ? address.namespace : place ?? session.namespace
-                return try showActs(of: address.reference, in: namespace, JournalFolder(journal))
+                return try showActs(of: address.reference, in: namespace, JournalFolder(reading: journal))
             }
             try await show(found.reference, found.session, output.terminal)
         }
@@ -63,10 +63,11 @@ struct WhyCommand: AsyncParsableCommand {
                     "\(printable(reference.description)) was deleted. The journal has its audit events:")
             }
             count += 1
-            output.terminal.line(
-                output.output == .text
-                    ? JournalText.line(of: act.entry, output.terminal) : DocumentText.of(act.entry.json, indentation: 0)
-            )
+            if output.output == .text {
+                output.terminal.line(JournalText.line(of: act.entry, output.terminal))
+            } else {
+                output.terminal.document(DocumentText.of(act.entry.json, indentation: 0))
+            }
         }
         try acts.damage.exitUnlessWhole()
         guard count > 0 else {
@@ -80,7 +81,7 @@ struct WhyCommand: AsyncParsableCommand {
         -> JournalDamage
     {
         let (calls, damage) = try folder.calls(of: task)
-        if !calls.isEmpty { terminal.line("\nWhat the agent did, in its own words:") }
+        if !calls.isEmpty { terminal.lines(["", "What the agent did, in its own words:"]) }
         for call in calls { terminal.line("  " + JournalText.line(of: call, terminal)) }
         return damage
     }
@@ -92,7 +93,7 @@ struct WhyCommand: AsyncParsableCommand {
         var damage = JournalDamage()
         switch output.output {
         case .json, .yaml:
-            terminal.line(output.text(of: WhyDocument.json(for: object, broughtBy: task, reader: reader)))
+            terminal.document(output.text(of: WhyDocument.json(for: object, broughtBy: task, reader: reader)))
         case .text:
             let report = WhyReport(terminal: terminal, reader: reader)
             terminal.lines(report.lines(for: object, differences: await session.differences(of: object)))
@@ -101,7 +102,7 @@ struct WhyCommand: AsyncParsableCommand {
                 let differences = await session.differences(of: task)
                 terminal.lines([""] + WhyReport(terminal: terminal).lines(for: task, differences: differences))
             }
-            if let journal { damage = try showCalls(of: object, JournalFolder(journal), terminal) }
+            if let journal { damage = try showCalls(of: object, JournalFolder(reading: journal), terminal) }
         }
         let code: CommandStatus? =
             switch object.state {

@@ -14,6 +14,7 @@ struct JournalCommand: AsyncParsableCommand {
               interlock journal show ./journal --object agenttask/triple-h100 --since 30d
               interlock journal verify ./journal --key journal.pub
               interlock journal export ./journal triple-h100 -n shop --output triple-h100.tar
+              interlock journal verify triple-h100.tar --key journal.pub
             """,
         subcommands: [JournalShowCommand.self, JournalVerifyCommand.self, JournalExportCommand.self])
 }
@@ -23,7 +24,9 @@ struct JournalFolderArgument: ParsableArguments {
     @Argument(help: "Folder with the journal's files.", completion: .directory)
     var folder: String
 
-    var journal: JournalFolder { JournalFolder(folder) }
+    var journal: JournalFolder {
+        get throws { try JournalFolder(reading: folder) }
+    }
 
     /// Runs `body`. Errors become messages for the user.
     static func explaining<Result>(_ body: () throws -> Result) throws -> Result {

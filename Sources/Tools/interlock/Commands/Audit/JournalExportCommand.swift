@@ -10,7 +10,8 @@ struct JournalExportCommand: AsyncParsableCommand {
         abstract: "Write all audit events of one object to a file that others can check.",
         discussion: """
             The tar file has the audit events of the object, of its plans, and of the policies that decided, with the signatures of the \
-            installation. README.txt in it says how to check them with ssh-keygen and sha256sum. Other events stay private: only \
+            installation. interlock journal verify checks every file in it, and its README.txt says how to check the events with \
+            ssh-keygen and sha256sum. Other events stay private: only \
             their digests are included.
 
               interlock journal export ./journal triple-h100 -n shop --output triple-h100.tar

@@ -59,8 +59,8 @@ struct JournalShowCommand: AsyncParsableCommand {
             while let act = try acts.next() {
                 switch output {
                 case .text: terminal.line(JournalText.line(of: act.entry, terminal))
-                case .json: terminal.line(DocumentText.of(act.entry.json, indentation: 0))
-                case .yaml: terminal.lines(["---", DocumentText.yaml(of: act.entry.json)])
+                case .json: terminal.document(DocumentText.of(act.entry.json, indentation: 0))
+                case .yaml: terminal.document("---\n" + DocumentText.yaml(of: act.entry.json))
                 }
             }
             try acts.damage.exitUnlessWhole()

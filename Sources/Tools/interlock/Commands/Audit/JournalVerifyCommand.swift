@@ -1,7 +1,9 @@
 import ArgumentParser
 import Evidence
+import FoundationEssentials
 import InterlockClient
 import InterlockReports
+import KubeClient
 import SSHSignature
 
 struct JournalVerifyCommand: AsyncParsableCommand {
@@ -16,7 +18,11 @@ struct JournalVerifyCommand: AsyncParsableCommand {
               interlock journal verify ./journal --key journal.pub --remember journal.state
               interlock journal verify ./journal --key journal.pub --cluster
 
-            Exit codes: 1 if somebody changed the journal.
+            With the file of interlock journal export instead of a directory, it verifies every file in that archive.
+
+              interlock journal verify triple-h100.tar --key journal.pub
+
+            Exit codes: 1 if somebody changed the journal or the export.
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -39,6 +45,10 @@ struct JournalVerifyCommand: AsyncParsableCommand {
 
     func run() async throws {
         let key = try publicKey()
+        var isDirectory = false
+        if FileManager.default.fileExists(atPath: folder.folder, isDirectory: &isDirectory), !isDirectory {
+            return try verifyExport(at: folder.folder, key: key)
+        }
         let memory = remember.map(JournalMemory.init(path:))
         var known = try memory?.heads() ?? []
         if cluster {
@@ -54,10 +64,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
             }
         }
         terminal.clearProgress()
-        for finding in result.findings {
-            let style = finding.level == .problem ? Terminal.Style.red : .dim
-            terminal.line(terminal.styled(printable(finding.description), style))
-        }
+        show(result.findings, on: terminal)
         let unsigned = result.unsignedLines > 0 ? ", \(result.unsignedLines) not signed yet" : ""
         terminal.line("Lines: \(result.lines)\(unsigned). Files: \(result.files). Checkpoints: \(result.checkpoints).")
         guard result.isIntact else {
@@ -76,6 +83,31 @@ struct JournalVerifyCommand: AsyncParsableCommand {
             terminal.line("Whether its end was cut off is not known: use --cluster or --remember.")
         }
         try memory?.write(result.heads)
+    }
+
+    private func verifyExport(at path: String, key: PublicKey) throws {
+        guard !cluster, remember == nil, since == nil else {
+            throw ValidationError("--cluster, --remember and --since apply to a journal directory, not to an export")
+        }
+        let bytes = try JournalFolderArgument.explaining { try LocalFile.read(path, limit: 1 << 30) }
+        let result: ArchiveVerification
+        do throws(EvidenceError) {
+            result = try ArchiveVerification(of: bytes, key: key)
+        } catch {
+            throw CommandExit.error("\(printable(path)) \(error)")
+        }
+        let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        show(result.findings, on: terminal)
+        terminal.line("Audit events: \(result.events). Files: \(result.files).")
+        guard result.isIntact else { throw CommandExit.error("the export has files that cannot be trusted") }
+        terminal.line(terminal.styled("Every file matches what \(key.fingerprint) signed.", .green))
+        terminal.line("An export cannot show that no event was left out.")
+    }
+
+    private func show(_ findings: [JournalFinding], on terminal: Terminal) {
+        for finding in findings {
+            terminal.line(terminal.styled(printable(finding.description), finding.level == .problem ? .red : .dim))
+        }
     }
 
     private func publicKey() throws -> PublicKey {
