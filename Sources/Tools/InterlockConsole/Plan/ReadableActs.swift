@@ -7,6 +7,8 @@ import KubeCore
 struct ReadableActs {
     /// The last admission of each pool, by its UID.
     private var admissions: [String: String] = [:]
+    /// The time of the newest admission that was its pool's first here. An entry that was not read could hide it.
+    private(set) var newestFirstAdmission: Timestamp?
 
     /// Nil for an entry that would only mislead.
     mutating func act(of entry: JournalEntry) -> ObjectAct? {
@@ -15,7 +17,9 @@ struct ReadableActs {
         if entry.act == ActName.admitted, entry.object.kind == GPUNodePool.kind.kind {
             // Each lease and scale-down records the last admission again, with its author, who did nothing then.
             let admission = "\(entry.digest ?? "") \(entry.message)"
-            if admissions.updateValue(admission, forKey: entry.object.uid) == admission { return nil }
+            let previous = admissions.updateValue(admission, forKey: entry.object.uid)
+            if previous == admission { return nil }
+            if previous == nil { newestFirstAdmission = max(entry.at, newestFirstAdmission ?? entry.at) }
         }
         // The message of a verdict has the rules' conditions in CEL. The page of its object has them in words.
         let verdict = entry.details["verdict"]?["decision"]?.stringValue.map { decision in

@@ -19,6 +19,8 @@ struct ActivityLog {
     private(set) var matching: Int = 0
     /// The acts of the period, for the filter.
     private(set) var names: Set<String> = []
+    /// Whether the period has older events, which were not read.
+    private(set) var isPartial = false
     var warning: String?
     let since: Timestamp?
     private let address: PageAddress
@@ -35,7 +37,7 @@ struct ActivityLog {
         guard since.map({ act.at >= $0 }) ?? true, address["kind"].map({ $0 == object.kind }) ?? true else { return }
         names.insert(act.name)
         guard address["act"].map({ $0 == act.name }) ?? true,
-            words?.match([object.name, object.namespace, act.by, act.message]) ?? true
+            words?.match([object.name, object.namespace, act.name, act.by, act.message]) ?? true
         else { return }
         matching += 1
         entries.append(Entry(object: object, act: act))
@@ -45,13 +47,31 @@ struct ActivityLog {
     /// The latest first. Of acts at the same time, the one that was added last.
     var latest: [Entry] { Array(entries.sorted { $0.act.at < $1.act.at }.suffix(Self.mostKept).reversed()) }
 
-    /// Objects of the cluster, such as policies, concern every namespace.
+    /// Reads from the end of the journal, until the page is full or the period is covered.
     mutating func add(_ journal: JournalFolder, shows: (_ namespace: String) -> Bool) throws {
+        let (empty, rows) = (self, min(Paging.first(at: address), Self.mostKept) + Paging.size)
+        var tail = try JournalTail(journal)
+        while let horizon = try add(tail, shows: shows), since.map({ $0 <= horizon }) ?? true {
+            entries.removeAll { $0.act.at <= horizon }
+            // One more row shows that there is a next page.
+            if entries.count >= min(rows + 1, Self.mostKept) {
+                (isPartial, matching) = (true, entries.count)
+                return
+            }
+            self = empty
+            tail.extend()
+        }
+    }
+
+    /// Objects of the cluster, such as policies, concern every namespace.
+    ///
+    /// - Returns: the time after which the result equals that of the whole journal; nil if the whole journal was read.
+    private mutating func add(_ tail: JournalTail, shows: (_ namespace: String) -> Bool) throws -> Timestamp? {
         var filter = JournalFilter()
         // Earlier entries tell whether a later one only repeats them.
         filter.kind = address["kind"]
         var readable = ReadableActs()
-        var acts = try journal.acts(filter)
+        var acts = try tail.acts(filter)
         while let entry = try acts.next()?.entry {
             guard entry.object.namespace.isEmpty || shows(entry.object.namespace),
                 let act = readable.act(of: entry)
@@ -59,6 +79,7 @@ struct ActivityLog {
             add(act, of: entry.object)
         }
         warning = acts.damage.warning
+        return tail.horizon.map { max($0, readable.newestFirstAdmission ?? $0) }
     }
 
     /// What a status has a time for.

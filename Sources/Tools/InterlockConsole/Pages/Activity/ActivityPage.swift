@@ -17,6 +17,12 @@ struct ActivityPage {
         (GuardPolicy.kind.kind, "Policy"), (PriceBook.kind.kind, "Price list"),
     ]
 
+    /// The filter offers these even if the part of the journal that was read has none.
+    private static let mainActs = [
+        ActName.requested, ActName.approved, ActName.admitted, ActName.taskDenied, ActName.changeFailed,
+        ActName.checkFailed, ActName.rollingBack, ActName.writeRefused, ActName.policyChanged, ActName.deleted,
+    ]
+
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         var log = ActivityLog(at: visit.address, now: visit.now)
         if let journal = visit.journal, !visit.namespaces.names.isEmpty {
@@ -38,7 +44,7 @@ struct ActivityPage {
     }
 
     var page: ConsolePage {
-        let acts = log.names.union([address["act"]].compactMap(\.self)).sorted()
+        let acts = log.names.union([address["act"]].compactMap(\.self) + (log.isPartial ? Self.mainActs : [])).sorted()
         let filters = ConsoleForm.filters(
             at: address,
             [
@@ -72,17 +78,18 @@ struct ActivityPage {
         guard !entries.isEmpty else {
             return [ConsoleParts.empty("No event matches", "Choose a longer time, or remove a filter.")]
         }
-        let paging = Paging(total: entries.count, at: address)
+        let paging = Paging(total: entries.count, isPartial: log.isPartial, at: address)
         var days: [(title: String, moments: [ConsoleParts.Moment])] = []
         for entry in entries[paging.range] {
             let day = CalendarText.day(of: entry.act.at)
             if days.last?.title != day { days.append((day, [])) }
             days[days.count - 1].moments.append(moment(entry))
         }
-        let rest =
-            "These are the latest \(entries.count.groupedText) of \(log.matching.groupedText) events. A filter finds earlier ones."
+        let isCut = log.isPartial ? entries.count == ActivityLog.mostKept : log.matching > entries.count
+        let total = log.isPartial ? "" : " of \(log.matching.groupedText)"
+        let rest = "These are the latest \(entries.count.groupedText)\(total) events. A filter finds earlier ones."
         return days.map { ConsoleParts.card($0.title, aside: "UTC", [ConsoleParts.timeline($0.moments, now: now)]) } + [
-            paging.html, log.matching > entries.count ? ConsoleParts.quiet(rest) : "",
+            paging.html, isCut ? ConsoleParts.quiet(rest) : "",
         ]
     }
 
