@@ -14,6 +14,9 @@ extension PlanSummary {
             "budgets": .array(budgets.map(\.json)), "rules": .array(rules.map(\.json)), "approvals": approvals.json,
         ]
         object["cost"] = cost?.json
+        object["reviewDigest"] = reviewDigest?.json
+        object["source"] = source.map { $0.json.merging(patch: ["verified": false, "text": .string($0.text)]) }
+        if !owners.isEmpty { object["owners"] = JSONValue.array(owners.map(\.json)) }
         if !evictions.isEmpty { object["evictions"] = JSONValue.array(evictions.map { $0.json }) }
         return .object(object)
     }
@@ -44,6 +47,8 @@ extension PlanSummary.Term {
         switch self {
         case .permanent: ["kind": "Permanent", "text": .string(text)]
         case .lease(let length): ["kind": "Lease", "length": length.json, "text": .string(text)]
+        // Programs know only the other kinds, and Interlock itself does not end this change.
+        case .untilRestored(let owner): ["kind": "Permanent", "revertedBy": .string(owner), "text": .string(text)]
         case .jobs: ["kind": "Jobs", "text": .string(text)]
         }
     }

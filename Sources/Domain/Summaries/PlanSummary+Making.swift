@@ -47,6 +47,9 @@ extension PlanSummary {
             change.evictions.map { Evictions(change: change.name, pool: change.target, planned: $0) }
         }
         (headline, sentence) = Self.sentences(of: plan, explanation, in: source.namespace)
+        owners = Owner.all(of: plan)
+        self.source = plan.source
+        reviewDigest = plan.reviewDigest
         term = Term(plan, lease: explanation.lease)
         cost = plan.knownCost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
         // A plan of an earlier release has no reason.
@@ -106,6 +109,8 @@ extension PlanSummary.Term {
     fileprivate init(_ plan: PlanStatus, lease: DurationString?) {
         if let lease {
             self = .lease(lease)
+        } else if let tool = plan.revertingTool {
+            self = .untilRestored(by: tool)
         } else {
             let hasLasting = plan.changes.contains {
                 $0.operation != .run && $0.kind != .sandboxClaim && $0.impact != .none
@@ -128,6 +133,8 @@ extension PlanSummary.Undo {
             self.init(kind: .possible, text: "there is nothing to undo")
         } else if explanation.onFailure == .rollback {
             self.init(kind: .possible, text: "a failed change or check rolls it back")
+        } else if let tool = plan.revertingTool {
+            self.init(kind: .possible, text: "\(tool) reverts it, unless you also change its source")
         } else {
             self.init(kind: .possible, text: "another change can take it back; nothing does so by itself")
         }

@@ -10,7 +10,7 @@ extension PlanSummary.Cost {
         worstCasePeriod = term == .jobs ? nil : explanation.lease ?? explanation.worstCasePeriod
         let hasJobs = plan.changes.contains { $0.operation == .run }
         text = "\(hourlyDelta.signedText) \(currency) an hour"
-        if term != .permanent {
+        if term.isLimited {
             total = cost.worstCase.map { max($0, explanation.totalOfJobs ?? .zero) }
             text += total.map { ", at most \($0.text) in all" } ?? ", without a limit in all"
         } else if !hasJobs || explanation.worstCasePeriod != nil {
@@ -19,17 +19,17 @@ extension PlanSummary.Cost {
             monthlyDelta = monthly
             text += ", \(monthly.signedText) a month"
         }
-        if let jobs = explanation.hourlyOfJobs, term == .permanent {
+        if let jobs = explanation.hourlyOfJobs, !term.isLimited {
             notes.append("\(jobs.text) \(currency) an hour end with the Jobs, and are not in the month")
         }
-        if let jobs = explanation.totalOfJobs, term == .permanent {
+        if let jobs = explanation.totalOfJobs, !term.isLimited {
             notes.append("the Jobs cost at most \(jobs.text) \(currency) in all")
         }
         if let overlap = cost.hourlyOverlap {
             notes.append("old nodes cost up to \(overlap.text) \(currency) an hour beside their replacements")
         }
         notes += plan.changes.compactMap { change in change.sum.map { "\(change.target) in sum: \($0)" } }
-        notes += worstCaseNotes(assuming: cost.note, isTotal: term != .permanent)
+        notes += worstCaseNotes(assuming: cost.note, isTotal: term.isLimited)
     }
 
     /// Nil without such Jobs. They add nothing per hour, because the pool's nodes are paid for anyway.

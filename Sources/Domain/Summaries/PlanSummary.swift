@@ -21,6 +21,10 @@ package struct PlanSummary: Sendable, Hashable {
     /// Why the cost is unknown; nil if it is known, or the plan adds no GPUs.
     package var unknownCost: String?
     package var term: Term = .permanent
+    /// Who else manages what the plan changes.
+    package var owners: [Owner] = []
+    package var source: ChangeSource?
+    package var reviewDigest: String?
     package var budgets: [Budget] = []
     package var undo: Undo = Undo()
     /// Those that deny or ask come first.
@@ -73,6 +77,16 @@ package struct PlanSummary: Sendable, Hashable {
         case lease(DurationString)
         /// Only Jobs run, and they end.
         case jobs
+        /// The owner of a changed field, such as Flux, will write its own value again.
+        case untilRestored(by: String)
+
+        /// Whether Interlock ends the change, which limits its total cost.
+        package var isLimited: Bool {
+            switch self {
+            case .lease, .jobs: true
+            case .permanent, .untilRestored: false
+            }
+        }
 
         /// `permanent`, `for 6h`.
         package var text: String {
@@ -80,6 +94,7 @@ package struct PlanSummary: Sendable, Hashable {
             case .permanent: "permanent"
             case .lease(let length): "for \(length)"
             case .jobs: "until it ends"
+            case .untilRestored(let owner): "until \(owner) reverts it"
             }
         }
     }

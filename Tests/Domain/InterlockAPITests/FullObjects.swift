@@ -56,6 +56,9 @@ enum FullObjects {
               requestDigest: \(digest)
               beforeDigest: \(digest)
               autoscaled: true
+              owners: [{manager: helm, tool: Helm, restores: OnApply, fields: [/spec/replicas], object: MachinePool mp, remedy: remove it}]
+            reviewDigest: \(digest)
+            source: {generation: 4, syncedBy: Argo CD Application argocd/gpus, revision: 4f2c, author: alice, problem: none}
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
             previous:
             - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z"}
@@ -427,7 +430,8 @@ enum FullObjects {
 
     private static let admittedBy = """
         digest: "\(digest)", at: "2026-11-21T10:08:59Z", since: "2026-11-20T10:08:59Z", task: checkout-prod/t, taskUID: u, agent: a, change: more-h100, drains: [node],
-            requester: agent-bot, approved: true, generation: 4
+            requester: agent-bot, approved: true, generation: 4,
+            source: {generation: 4, syncedBy: Argo CD Application argocd/gpus, revision: 4f2c, author: alice, problem: none}
         """
 
     private static let pool = """

@@ -34,30 +34,30 @@ spec:
     kind: GitRepository
     name: platform
   # Flux checks observedGeneration first. Then the first true expression decides: inProgress, failed, current.
+  # An object that is being deleted is never current, even if Git has it again.
   healthCheckExprs:
   - apiVersion: interlock.dev/v1alpha1
     kind: AgentTask
-    inProgress: "!has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && c.reason != 'AwaitingApproval')"
+    inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && c.reason != 'AwaitingApproval')"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready')"
   - apiVersion: interlock.dev/v1alpha1
     kind: GPUNodePool
-    # A pool whose deletion waits for approval is not current, even if Git has it again.
     inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && !(c.reason in ['AwaitingApproval', 'Halted']))"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready')"
   - apiVersion: interlock.dev/v1alpha1
     kind: AgentConfig
-    inProgress: "!has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && !(c.reason in ['AwaitingApproval', 'Halted', 'RolloutPaused']))"
+    inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions) || status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' && !(c.reason in ['AwaitingApproval', 'Halted', 'RolloutPaused']))"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready')"
   - apiVersion: interlock.dev/v1alpha1
     kind: GuardPolicy
-    inProgress: "!has(status.conditions)"
+    inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions)"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')"
   - apiVersion: interlock.dev/v1alpha1
     kind: PriceBook
-    inProgress: "!has(status.conditions)"
+    inProgress: "has(metadata.deletionTimestamp) || !has(status.conditions)"
     failed: "status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')"
     current: "status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')"

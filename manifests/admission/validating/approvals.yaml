@@ -92,7 +92,10 @@ spec:
   - expression: "!variables.isLarge"
     message: an Interlock object may have at most 512 annotations
     reason: Invalid
-  - expression: oldObject != null || size(variables.changed) == 0
+  # A signature from a pull request is made before its object exists.
+  - expression: |-
+      oldObject != null || variables.changed.all(k, request.resource.resource != 'agenttasks'
+        && k.startsWith('signatures.interlock.dev/') && variables.after[k].contains('"task":"manifest"'))
     message: a new object may not have approvals, because it has no plan yet
     messageExpression: |-
       'a new object may not have approvals, because it has no plan yet; leave out ' + variables.changed.min()

@@ -40,6 +40,13 @@ public struct ApprovalAnnotation: Sendable, Hashable {
     /// A text that cannot be parsed counts as an approval here.
     public var answer: ApprovalAnswer { ApprovalStatement(text).answer }
 
+    /// The statement, if this is a signature that was made from files. It is not verified.
+    package var manifestStatement: PlanStatement? {
+        // `ApprovalParser` reports a signature that cannot be read.
+        guard form == .signature, let signed = try? SignedStatement(text) else { return nil }
+        return signed.statement.task == PlanStatement.manifest ? signed.statement : nil
+    }
+
     /// - Parameter author: for a slot. A plain key has its own author.
     public init(
         key: String, text: String, form: Form = .annotation, author: String? = nil, groups: [String]? = nil,

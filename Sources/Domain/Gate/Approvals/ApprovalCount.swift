@@ -43,7 +43,8 @@ struct ApprovalCount {
         let parser = ApprovalParser(
             digest: assessment.plan.digest, uid: assessment.uid, previous: assessment.plan.previous, trust: trust,
             now: now, earlier: earlier, used: used, signers: sets.flatMap(\.signers),
-            files: sets.flatMap(\.allowedSigners).withoutRepetition, signerFiles: signers)
+            files: sets.flatMap(\.allowedSigners).withoutRepetition, signerFiles: signers,
+            reviewDigest: assessment.plan.reviewDigest)
         // Sorted, so that the result does not depend on the order of annotations.
         approvals = Set(annotations).sorted(by: ApprovalAnnotation.precedes).map(parser.parse)
         people = IdentityMap(assessment.identities)

@@ -17,6 +17,8 @@ struct ApprovalParser {
     let signers: [Signer]
     let files: [AllowedSignersReference]
     let signerFiles: SignerFiles
+    /// Nil where no signature from a pull request can count.
+    var reviewDigest: String?
 
     func parse(_ annotation: ApprovalAnnotation) -> ParsedApproval {
         var approval = annotation.form == .signature ? parseSignature(annotation) : parseText(annotation)
@@ -106,8 +108,10 @@ struct ApprovalParser {
 
     private func parseSignature(_ annotation: ApprovalAnnotation) -> ParsedApproval {
         var approval = ParsedApproval()
+        let reviewed = annotation.manifestStatement?.answer == .approve ? reviewDigest ?? "" : nil
         let answer = SignedStatement.verify(
-            annotation.text, about: digest, task: uid, signers: signers, allowedSigners: signerFiles.lists(files),
+            annotation.text, about: reviewed ?? digest, task: reviewed == nil ? uid : PlanStatement.manifest,
+            signers: signers, allowedSigners: signerFiles.lists(files),
             now: now)
         switch answer {
         case .success(let statement):
@@ -115,16 +119,31 @@ struct ApprovalParser {
             describe(statement.statement, in: &approval)
             approval.given.method = statement.isSecurityKey ? .securityKey : .signature
             approval.given.key = statement.keyFingerprint
+            if reviewed != nil { checkReview(annotation, &approval) }
         case .failure(let error):
             approval.given.by = annotation.key
             approval.given.source = ContentDigest.sha256(.string(annotation.text))
             if let statement = error.statement { describe(statement, in: &approval) }
             approval.given.method = error.isOfProvenAuthor ? .signature : .unverified
             approval.reason = error.description
-            if error.cause == .plan { markOutdated(&approval) }
+            if error.cause == .plan, reviewed == nil { markOutdated(&approval) }
+            if error.cause == .plan, reviewed != nil {
+                approval.reason =
+                    "was signed for a different plan: the diff, the price, the rules or the busy nodes have changed"
+            }
             if error.cause == .signer { keepDenialOfUnknownSigner(&approval) }
         }
         return approval
+    }
+
+    /// No UID ties such a signature to this object, so the caller must have checked that no earlier object used it.
+    private func checkReview(_ annotation: ApprovalAnnotation, _ approval: inout ParsedApproval) {
+        approval.given.digest = DigestDigits.whole(digest)
+        switch annotation.authorCheck {
+        case .allowed: break
+        case .refused(let reason), .unproven(let reason): approval.reason = reason
+        case .unknown: approval.reason = "only the controller can check that this signature has not been used"
+        }
     }
 
     private func describe(_ statement: PlanStatement, in approval: inout ParsedApproval) {

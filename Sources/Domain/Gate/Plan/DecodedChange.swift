@@ -37,6 +37,7 @@ final class DecodedChange: @unchecked Sendable {
     let differences: [FieldDifference]
     /// For other kinds than Interlock's own.
     private(set) var routine: RoutineReview?
+    private(set) var owners: [FieldOwner] = []
     private(set) var hasChanges: Bool
     /// For messages: `GPUNodePool h100-inference`.
     let title: String
@@ -63,6 +64,8 @@ final class DecodedChange: @unchecked Sendable {
     /// With what depends on the cluster: the cost of a Job, the impact, and earlier steps.
     convenience init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
         self.init(request.changes[place])
+        // A manifest is applied by the tool that manages its fields.
+        if !request.isManifest { owners = change.owners }
         workload = workloads.changes[place]
         // An autoscaler's minimum raises a workload without changing any of its fields.
         if workload?.raises == true { hasChanges = true }

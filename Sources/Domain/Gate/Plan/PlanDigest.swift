@@ -23,6 +23,25 @@ enum PlanDigest {
         return ContentDigest.sha256(.object(object))
     }
 
+    /// The digest that an approver signs in a pull request; nil unless a direct edit of a pool or agent needs approval.
+    ///
+    /// Files must give the same digest as the cluster, so it names the object instead of its UID. Files do not show busy
+    /// nodes. They are covered all the same, so that a change that drains some needs a person who saw them.
+    static func forReview(of request: ChangeRequest, cost: PlanCost?, rules: [RuleVerdict]) -> String? {
+        guard request.task == nil, request.changes.count == 1, var change = request.changes.first, change.kind.isOwn,
+            change.operation == .apply, rules.contains(where: { $0.decision == .requireApproval })
+        else { return nil }
+        change.targetUID = nil
+        let asking = rules.filter { $0.decision == .requireApproval }.sorted {
+            ($0.policy, $0.rule) < ($1.policy, $1.rule)
+        }
+        let amounts: [JSONValue] = cost.map { [.string($0.currency), $0.hourlyBefore.json, $0.hourlyAfter.json] } ?? []
+        return ContentDigest.sha256([
+            "namespace": .string(request.namespace), "change": json(of: change), "cost": .array(amounts),
+            "rules": .array(asking.map(json)),
+        ])
+    }
+
     /// A short digest of each part of the purpose, to report which one was edited.
     static func ofPurpose(_ request: ChangeRequest) -> [String: String] {
         Dictionary(

@@ -50,10 +50,19 @@ final class RuleFacts: Sendable {
             "nodes": evictions.reduce(0) { $0 + $1.nodes }.json, "gpus": evictions.reduce(0) { $0 + $1.gpus }.json,
             "namespaces": Set(evictions.flatMap(\.namespaces)).sorted().json,
         ]
+        let owners: [JSONValue] = changes.flatMap { change in
+            change.owners.map { owner -> JSONValue in
+                [
+                    "change": .string(change.change.name), "manager": .string(owner.manager),
+                    "tool": .string(owner.tool ?? ""), "restores": owner.restores.json, "fields": owner.paths.json,
+                ]
+            }
+        }
         plan = Value([
             "impact": .string(impact.rawValue),
             "changes": .array(planned),
             "evictions": evicted,
+            "owners": .array(owners),
         ])
         task = Value(request.task ?? .null)
         agent = Value(Self.document(of: request.agent))

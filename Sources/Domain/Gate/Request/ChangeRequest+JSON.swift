@@ -16,6 +16,7 @@ extension ChangeRequest {
         members["agent"] = agent?.json
         members["changes"] = .array(changes.map(\.json))
         members["task"] = task
+        members["source"] = source?.json
         members["bounds"] = bounds?.json
         members["lease"] = lease?.json
         if !unavailable.isEmpty { members["unavailable"] = unavailable.json }
@@ -34,6 +35,7 @@ extension ChangeRequest {
             bounds: try members.decodeIfPresent("bounds"), lease: try members.decodeIfPresent("lease"),
             unavailable: try members.decode("unavailable", default: []))
         isRequesterUnknowable = try members.decode("isRequesterUnknowable", default: false)
+        source = try members.decodeIfPresent("source")
         coEditors = try members.decode("coEditors", default: [])
         if let agent = members["agent"] { self.agent = try RequestingAgent(json: agent) }
     }
@@ -76,6 +78,8 @@ extension TargetChange {
         members["evictions"] = evictions?.json
         members["apiVersion"] = apiVersion?.json
         members["pool"] = pool?.json
+        let owners = owners
+        if !owners.isEmpty { members["owners"] = owners.json }
         if !claims.isEmpty {
             members["claims"] = .object(JSONObject(claims.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }))
         }
@@ -105,6 +109,7 @@ extension TargetChange {
         apiVersion = try members.decodeIfPresent("apiVersion")
         unapproved = try members.decode("unapproved", default: [])
         evictions = try members.decodeIfPresent("evictions")
+        knownOwners = try members.decode("owners", default: [])
         through = try members.decodeIfPresent("through")
         pool = try members.decodeIfPresent("pool")
         for (title, requests) in members["claims"]?.objectValue ?? [:] { claims[title] = requests }

@@ -37,6 +37,8 @@ public struct ChangeRequest: Sendable, Hashable {
     package var isWriteWithoutTask: Bool = false
     /// Whether it was admitted already. The earlier increases of its requester then do not add to its cost again.
     var isAdmitted: Bool = false
+    /// The commit of a direct edit. Only people read it.
+    package var source: ChangeSource?
 
     public init(
         uid: String, namespace: String, namespaceLabels: [String: String]?, requester: String?,
@@ -160,6 +162,8 @@ public struct TargetChange: Sendable, Hashable {
     package var state: WorkloadState = WorkloadState()
     /// Nil unless the requester writes the object itself.
     package var direct: DirectChange?
+    /// Owners that the target's managed fields do not show, such as those of a provider's object.
+    package var knownOwners: [FieldOwner] = []
 
     public init(
         name: String, kind: TargetKind, target: String, targetUID: String? = nil, labels: [String: String] = [:],

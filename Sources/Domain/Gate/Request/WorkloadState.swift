@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// What the pods of a workload depend on besides its spec and labels.
+/// What the plan for an existing object depends on besides its spec and labels.
 package struct WorkloadState: Sendable, Hashable {
     package var annotations: [String: String] = [:]
     /// Nil if the change leaves them as they are, as one that Interlock applies does.
@@ -19,6 +19,8 @@ package struct WorkloadState: Sendable, Hashable {
     /// Whether the change returns the pod template to that of the previous revision.
     package var isUndo: Bool = false
 
+    package var managers: ObjectManagers = ObjectManagers()
+
     package init() {}
 
     /// - Parameter object: the whole object.
@@ -27,6 +29,7 @@ package struct WorkloadState: Sendable, Hashable {
             annotations[key] = value.stringValue
         }
         status = object["status"]
+        managers = ObjectManagers(of: object)
         owner = Self.owner(in: object[path: "metadata", "ownerReferences"])
     }
 

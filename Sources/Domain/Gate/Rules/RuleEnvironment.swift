@@ -30,11 +30,16 @@ enum RuleEnvironment {
 struct RuleTypes: TypeProvider {
     static let plan = "interlock.Plan"
     static let evictions: String = "interlock.Evictions"
+    static let owner: String = "interlock.FieldOwner"
     static let cost = "interlock.Cost"
     static let requester = "interlock.Requester"
 
     private static let fields: [String: [String: ValueType]] = [
-        plan: ["impact": .string, "changes": .list(.dynamic), "evictions": .structure(evictions)],
+        plan: [
+            "impact": .string, "changes": .list(.dynamic), "evictions": .structure(evictions),
+            "owners": .list(.structure(owner)),
+        ],
+        owner: ["change": .string, "manager": .string, "tool": .string, "restores": .string, "fields": .list(.string)],
         evictions: ["nodes": .int, "gpus": .int, "namespaces": .list(.string)],
         cost: [
             "currency": .string, "hourlyBefore": .double, "hourlyAfter": .double, "hourlyDelta": .double,

@@ -21,6 +21,8 @@ public struct PlanStatement: Sendable, Hashable {
 
     public static let apiVersion = "interlock.dev/v1alpha1"
     public static let kind = "ApprovalStatement"
+    /// Takes the place of the UID in a statement that is made from files. Its digest is then the plan's `reviewDigest`.
+    package static let manifest: String = "manifest"
     /// In bytes.
     public static let maximumText = 4_096
     public static let maximumJustification = 1_024

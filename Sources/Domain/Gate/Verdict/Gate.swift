@@ -83,6 +83,8 @@ public enum Gate {
         }
         if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
         plan.digest = PlanDigest.of(input.request, cost: plan.cost, rules: rules)
+        plan.reviewDigest = PlanDigest.forReview(of: input.request, cost: plan.cost, rules: rules)
+        plan.source = input.request.source
         plan.purpose = PlanDigest.ofPurpose(input.request)
         return plan
     }
@@ -98,6 +100,7 @@ public enum Gate {
         planned.effect = change.effect
         planned.routine = change.routine?.operations.map(\.operation) ?? []
         planned.verb = change.change.direct?.verb
+        planned.owners = change.owners
         planned.evictions = change.change.evictions
         planned.unlisted = FieldSummary.named(change.unlisted)
         planned.sum =

@@ -13,6 +13,7 @@ public struct AdmittedBy: SchemaObject {
     public var requester: String?
     public var isApproved: Bool?
     public var drains: [String] = []
+    package var source: ChangeSource?
     public var generation = 0
 
     public init() {}
@@ -26,6 +27,7 @@ public struct AdmittedBy: SchemaObject {
         .optional("agent", \.agent, "Agent of the task."),
         .optional("change", \.change, "Name of the change in the task."),
         .optional("requester", \.requester, "User who requested the change."),
+        .optional("source", \.source, "For a direct edit by a sync tool: its commit. It is unverified."),
         .optional("approved", \.isApproved, "True if a person approved the plan."),
         .collection(
             "drains", \.drains,

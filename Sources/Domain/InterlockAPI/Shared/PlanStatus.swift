@@ -57,6 +57,8 @@ public struct PlanStatus: SchemaObject {
     public var impact = Impact.none
     public var cost: PlanCost?
     package var unknownCost: String?
+    package var reviewDigest: String?
+    package var source: ChangeSource?
     public var changes: [PlannedChange] = []
     /// A short digest of each field in `purposes` that the task sets.
     public var purpose: [String: String] = [:]
@@ -74,6 +76,10 @@ public struct PlanStatus: SchemaObject {
         .required(
             "digest", \.digest,
             "SHA-256 digest of the plan and everything that the verdict depends on. An approval names it."),
+        .optional(
+            "reviewDigest", \.reviewDigest,
+            "For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs."),
+        .optional("source", \.source, "For a direct edit by a sync tool: its commit. It is unverified."),
         .required("impact", \.impact, "Highest impact of all changes."),
         .optional("cost", \.cost, "Cost of the plan."),
         .optional(

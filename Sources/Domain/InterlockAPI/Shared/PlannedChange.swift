@@ -90,6 +90,7 @@ public struct PlannedChange: SchemaObject {
     package var isAutoscaled: Bool?
     package var routine: [RoutineOperation] = []
     package var verb: WriteVerb?
+    package var owners: [FieldOwner] = []
 
     /// Whether the target is a Kubernetes object that the controller does not watch, and that readers of the task may
     /// not be allowed to read.
@@ -137,5 +138,7 @@ public struct PlannedChange: SchemaObject {
             "routine", \.routine, "Everyday operations that the change consists of, such as Restart.", .atomicItems),
         .optional(
             "verb", \.verb, "Set if the requester makes the write itself. Its fields can then be outside of spec."),
+        .collection(
+            "owners", \.owners, "Other managers of the changed fields, and whether they restore them.", .atomicItems),
     ]
 }

@@ -17,4 +17,5 @@ extension AdmissionPolicyReconciler: ObjectOwner {}
 extension Escalations: ObjectOwner {}
 extension Ledgers: ObjectOwner {}
 extension PolicyRecordReconciler: ObjectOwner {}
+extension SignatureRecord: ObjectOwner {}
 extension SpendLedgerReconciler: ObjectOwner {}

@@ -24,6 +24,8 @@ struct PlanParts {
         let notes = summary.cost?.notes ?? []
         return HTML([
             Tile.row([impact, cost, term, Tile(label: "Undo", value: undo, note: summary.undo.text, tone: tone)]),
+            HTML(summary.owners.map { ConsoleParts.notice(.wait, HTML("Field owner: \($0.text).")) }),
+            summary.source.map { ConsoleParts.quiet("Commit: \($0.text).") } ?? "",
             notes.isEmpty ? "" : ConsoleParts.quiet("About the cost: \(notes.joined(separator: "; "))."),
         ])
     }
@@ -47,6 +49,7 @@ struct PlanParts {
         switch summary.term {
         case .permanent: Tile(label: "Duration", value: "Permanent", note: "until another change")
         case .lease(let length): Tile(label: "Duration", value: "\(length)", note: "a lease, from its admission")
+        case .untilRestored: Tile(label: "Duration", value: "Temporary", note: summary.term.text, tone: .wait)
         case .jobs: Tile(label: "Duration", value: "Once", note: "until the Job ends")
         }
     }

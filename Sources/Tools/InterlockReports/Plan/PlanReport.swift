@@ -18,7 +18,13 @@ package struct PlanReport {
     /// The sentence, the changes and the facts; empty before the first plan.
     package func lines(of object: GuardedObject, differences: [ChangeDifference] = []) -> [String] {
         guard let summary = object.summary, let plan = object.plan else { return [] }
-        let decision: [String] = facts(of: summary, at: object.isWaiting ? Timestamp.systemNow() : nil)
+        return lines(of: summary, plan, differences: differences, at: object.isWaiting ? Timestamp.systemNow() : nil)
+    }
+
+    package func lines(
+        of summary: PlanSummary, _ plan: PlanStatus, differences: [ChangeDifference], at now: Timestamp? = nil
+    ) -> [String] {
+        let decision: [String] = facts(of: summary, at: now)
         return sentence(of: summary) + changes(of: plan, differences) + decision + approvals(of: summary)
             + digest(of: summary)
     }
@@ -48,6 +54,8 @@ package struct PlanReport {
             "impact", summary.impact.rawValue + cause, style: Self.style(of: summary.impact))
         harm += facts.lines("drains", summary.drainLines, style: .yellow)
         harm += facts.lines("evicts", summary.evictedPodLines(at: now))
+        harm += facts.lines("owner", summary.owners.map(\.text), style: .yellow)
+        harm += facts.lines("commit", summary.source?.text)
         return harm + facts.lines("cost", cost) + facts.lines("lasts", summary.term.text)
             + facts.lines("budget", summary.budgets.map(\.text))
             + facts.lines("undo", summary.undo.text, style: summary.undo.kind == .impossible ? .red : nil)

@@ -21,7 +21,7 @@ extension WhyReport {
             ]
         case .stalled?:
             return facts.lines("next", "remove the cause, and the task continues; or set spec.suspend to stop it")
-        case nil: return object.state == ConditionReason.denied ? afterDenial(of: object) : held(object)
+        case nil: return object.state == ConditionReason.denied ? afterDenial(of: object) : withoutAttention(object)
         }
     }
 
@@ -42,8 +42,12 @@ extension WhyReport {
         return "approvals, \(text)"
     }
 
-    private func held(_ object: GuardedObject) -> [String] {
-        object.isHeldByRule ? facts.lines("next", "the task continues by itself afterwards") : []
+    private func withoutAttention(_ object: GuardedObject) -> [String] {
+        if object.state == TaskPhase.succeeded.rawValue, case .untilRestored? = object.summary?.term {
+            return facts.lines("next", "to make the change permanent, commit it to the source of the object")
+                + [facts.command("", "patch \(object.argument)")]
+        }
+        return object.isHeldByRule ? facts.lines("next", "the task continues by itself afterwards") : []
     }
 
     private func afterDenial(of object: GuardedObject) -> [String] {

@@ -89,6 +89,7 @@ package struct WhyReport {
         if let at = admitted.at { line += " at \(at)" }
         if let task = admitted.task { line += ", brought by task \(task)" }
         if let requester = admitted.requester { line += ", asked by \(requester)" }
+        if let source = admitted.source { line += ", commit \(source.text)" }
         return facts.lines("admitted", line)
     }
 }

@@ -48,8 +48,10 @@ public struct ClusterAPIProvider: MachineProvider {
     public func target(of pool: AdmittedPool) -> ResourceReference? { reference(of: pool) }
 
     /// Always in the pool's namespace: the author of a pool may have no access to other namespaces.
-    func reference(of pool: AdmittedPool) -> ResourceReference {
-        ResourceReference(kind: kind, key: ObjectKey(namespace: pool.key.namespace, name: clusterAPI.name))
+    func reference(of pool: AdmittedPool) -> ResourceReference { reference(in: pool.key.namespace) }
+
+    package func reference(in namespace: String) -> ResourceReference {
+        ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: clusterAPI.name))
     }
 
     public func desired(for pool: AdmittedPool, observed: CapacityObservation) -> DesiredCapacity {

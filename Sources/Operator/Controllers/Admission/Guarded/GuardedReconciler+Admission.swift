@@ -9,21 +9,25 @@ extension GuardedReconciler {
         if let message = context.cluster.notReadyReason() {
             return try await writer.record(.undecided(message), of: resource, earlier: earlier, now: now)
         }
-        let plan = try await writer.newPlan(on: resource, earlier)
+        var plan = try await writer.newPlan(on: resource, earlier)
+        let signatures = try await SignatureRecord(checking: &plan.evidence.notes, on: resource.metadata.uid, context)
         let provenance = plan.evidence.provenance
         let refusals = try await actuator.refusals(of: resource)
-        let change = try await context.withEvictions(
+        var change = try await context.withProviderFacts(
             admission.request(for: resource, askedBy: provenance, refusals: refusals), after: earlier.plan)
+        try await SyncOrigin(client: context.client).describe(&change, of: resource, after: earlier.plan?.source)
         let request = AdmissionRequest(.edit, of: resource, change: change, basis: .newPlan(plan))
         let outcome = try await pipeline.admit(request, at: now) { result in
             var status = earlier
             status.use(result, generation: resource.metadata.generation, at: now)
             let assessment = result?.assessment
             var source = AdmittedBy(assessment?.plan.digest ?? "", provenance, of: resource.metadata, at: now)
+            source.source = change.source
             source.recordApproval(of: assessment?.plan, change: "spec", assessment?.verdict)
             return record(of: resource, status, by: source, now: now)
         } save: { status in
-            try await writer.save(admitted: status, of: resource)
+            try await signatures?.use(status.approvals?.given ?? [])
+            return try await writer.save(admitted: status, of: resource)
         }
         switch outcome {
         case .admitted(_, let write): return write == .outdated ? .requeue : .waitForChange

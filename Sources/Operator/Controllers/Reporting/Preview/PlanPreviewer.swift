@@ -157,7 +157,7 @@ package struct PlanPreviewer: Sendable {
         let metadata = resource.metadata
         var evidence = await approvals.evidence(on: resource, .editor, resource.status.approvals)
         evidence.provenance.assume(requester, orNamed: metadata.annotations[InterlockKey.changedBy])
-        var request = try await context.withEvictions(
+        var request = try await context.withProviderFacts(
             admission.request(for: resource, askedBy: evidence.provenance), after: resource.status.plan)
         // The dry run returns a UID that the object will not have.
         if !written.exists { request.changes[0].targetUID = nil }

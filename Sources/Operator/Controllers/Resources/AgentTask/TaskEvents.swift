@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import KubeCore
 
@@ -25,6 +26,11 @@ enum TaskEvents {
             events.append(ResourceEvent(EventReason.held, message, isWarning: true))
         }
         events += lease(before, after)
+        if let reversal = after.conditions[ConditionType.reverted], before.conditions[ConditionType.reverted] == nil,
+            reversal.reason == Reversal.Reason.reverted.rawValue
+        {
+            events.append(ResourceEvent(EventReason.reverted, reversal.message, isWarning: true))
+        }
         // The event Admitted includes the phase Applying.
         if let phase = after.phase, phase != before.phase, !(isAdmitted && phase == .applying) {
             events.append(entered(phase, after))

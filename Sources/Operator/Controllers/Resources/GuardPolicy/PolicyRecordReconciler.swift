@@ -44,7 +44,7 @@ struct PolicyRecordReconciler: Reconciler {
         guard PolicyRecord.names(in: try await context.client.get(reference)) != names else { return }
         do {
             _ = try await context.client(of: self).apply(
-                reference, PolicyRecord.manifest(with: names, in: reference.key.namespace), as: OwnedObjects.manager,
+                reference, reference.record(with: PolicyRecord.data(with: names)), as: OwnedObjects.manager,
                 mode: ApplyMode(isForced: true))
         } catch let answer as Status where answer.hasCode(.notFound) {
             context.logger.warning(

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import KubeCore
 
@@ -76,13 +77,7 @@ struct OwnershipConflict: Sendable, Hashable {
     /// Fields that kubectl applied come from a manifest. The API server then names no version, or the manager has its
     /// own name.
     private static func isManual(_ manager: String, _ rest: Substring) -> Bool {
-        rest.contains(" using ") && isOfPerson(manager)
-    }
-
-    /// Whether an update by this manager is an edit by hand.
-    static func isOfPerson(_ manager: String) -> Bool {
-        guard manager != "kubectl-client-side-apply" else { return false }
-        return ["kubectl", "oc", "k9s"].contains(manager) || manager.hasPrefix("kubectl-")
+        rest.contains(" using ") && FieldManager.isManual(manager)
     }
 
     /// The quoted name in `conflict with "name" using v1 at …`, and the text after it.

@@ -30,19 +30,8 @@ extension ControllerContext {
         return found
     }
 
-    /// Adds to each change of a pool the running work that it would stop.
-    ///
-    /// - Parameter earlier: the plan that the status shows.
-    func withEvictions(_ request: ChangeRequest, after earlier: PlanStatus?) async throws -> ChangeRequest {
-        var request = request
-        for (index, change) in request.changes.enumerated() where change.kind == .gpuNodePool {
-            let found = try await evictions(of: change, in: request.namespace)
-            request.changes[index].setEvictions(found, after: earlier)
-        }
-        return request
-    }
-
-    private func evictions(of change: TargetChange, in namespace: String) async throws -> PlannedEvictions? {
+    /// The running work that a change of a pool would stop.
+    func evictions(of change: TargetChange, in namespace: String) async throws -> PlannedEvictions? {
         // The gate denies a change whose spec cannot be read, and says why.
         guard let specs = change.poolSpecs, specs.before.hasMachines,
             let pool = try await pool(ObjectKey(namespace: namespace, name: change.target)),

@@ -16,15 +16,20 @@ enum PolicyRecord {
         (record?[path: "data", "enforced"]?.stringValue ?? "").split(separator: "\n").map(String.init)
     }
 
-    static func manifest(with names: [String], in namespace: String) -> JSONValue {
+    static func data(with names: [String]) -> JSONObject { ["enforced": .string(names.joined(separator: "\n"))] }
+}
+
+extension ResourceReference {
+    /// The manifest of a ConfigMap in which the controller keeps a record.
+    func record(with data: JSONObject) -> JSONValue {
         [
             "apiVersion": "v1", "kind": "ConfigMap",
             // The admission policies let the controller write only its own, labelled ConfigMaps in its namespace.
             "metadata": [
-                "name": .string(name), "namespace": .string(namespace),
+                "name": .string(key.name), "namespace": .string(key.namespace),
                 "labels": ["app.kubernetes.io/name": "interlock", "app.kubernetes.io/part-of": "interlock"],
             ],
-            "data": ["enforced": .string(names.joined(separator: "\n"))],
+            "data": .object(data),
         ]
     }
 }

@@ -58,6 +58,7 @@ struct GuardedSnapshot: Sendable, Hashable {
             throw DecodingFailure(
                 field: "kind", message: "\(kind.rawValue) is not a resource of Interlock in the cluster")
         }
+        state.managers = ObjectManagers(of: json)
     }
 
     /// Whether the object's annotations name this plan of this task.

@@ -7,7 +7,7 @@ extension Shape.Member {
             ("sentence", "string"), ("headline", "string"), ("impact", "string"), ("impactCause", "string"),
             ("digest", "string"), ("admitted", "boolean"), ("changes", "array"), ("cost", "object"), ("term", "object"),
             ("undo", "object"), ("budgets", "array"), ("rules", "array"), ("approvals", "object"),
-            ("evictions", "array"),
+            ("evictions", "array"), ("owners", "array"),
         ]
         let schema: JSONObject = [
             "type": "object", "properties": .object(JSONObject(types.map { ($0.0, ["type": $0.1]) })),

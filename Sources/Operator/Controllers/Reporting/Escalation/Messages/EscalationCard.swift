@@ -67,6 +67,7 @@ struct EscalationCard: Sendable, Hashable {
         add("Cost", summary.cost?.text ?? summary.costAbsence)
         add("Lasts", summary.term.text)
         add(summary.undo.kind == .impossible ? "Cannot be undone" : "Undo", summary.undo.text)
+        add("Commit", summary.source?.text)
         add("Approvals", summary.approvals.text)
         // After an emergency, the plan has its approval and still needs a review.
         if summary.wasAdmitted || summary.approvals.text.isEmpty { add("Needs", needs) }

@@ -119,7 +119,7 @@ extension TaskReconciler {
             namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
             targets: targets, problems: problems)
         guard case .request(let planned, let admitted) = planning else { return planning }
-        var request = try await context.withEvictions(withEarlierLeases(planned), after: task.status.plan)
+        var request = try await context.withProviderFacts(withEarlierLeases(planned), after: task.status.plan)
         guard let estimate else { return try await withWorkloads(.request(request, admitted)) }
         request.unavailable += estimate.unavailable.filter { !request.unavailable.contains($0) }
         return .request(request, admitted)

@@ -3,7 +3,8 @@ import KubeCore
 import Logging
 import Providers
 
-/// Keeps the managed fields of a target from growing with the number of tasks. It changes no value.
+/// Returns fields to their manifests, and keeps the managed fields of a target from growing with the number of tasks. It
+/// changes no value.
 struct FieldManagerCleanup: Sendable {
     let context: ControllerContext
     let client: any ClusterClient
@@ -16,14 +17,20 @@ struct FieldManagerCleanup: Sendable {
     /// - Parameters:
     ///   - object: the target as the API server has it.
     ///   - task: the task that has just written the target; nil if none has.
-    func clean(_ object: JSONValue, at reference: ResourceReference, writtenBy task: ObjectKey?) async {
+    ///   - before: the managed fields before that write.
+    func clean(
+        _ object: JSONValue, at reference: ResourceReference, writtenBy task: ObjectKey?, before: JSONValue? = nil
+    ) async {
+        let writer = task.map(TaskFieldManager.name)
         let besides = task ?? ObjectKey(namespace: reference.key.namespace, name: "")
         var latest: JSONValue? = object
         do {
             for _ in 0..<Self.attempts {
-                let cleaned = TakenFields.cleaned(
-                    latest?[path: "metadata", "managedFields"], writer: task.map(TaskFieldManager.name)
-                ) { context.cluster.isActive(manager: $0, besides: besides) }
+                var managed = latest?[path: "metadata", "managedFields"]
+                if let writer { managed = TakenFields.sharedWithManifests(managed, before: before, writer: writer) }
+                let cleaned = TakenFields.cleaned(managed, writer: writer) {
+                    context.cluster.isActive(manager: $0, besides: besides)
+                }
                 guard let cleaned, let version = latest?[path: "metadata", "resourceVersion"] else { return }
                 do {
                     let patch: JSONValue = ["metadata": ["resourceVersion": version, "managedFields": cleaned]]

@@ -1,8 +1,9 @@
+import Gate
 import JSON
 
 /// Who owns which fields of an object, in the form of `metadata.managedFields`.
 ///
-/// A task takes fields from their owners. A rollback returns them, as if the task had never changed the object.
+/// A task takes fields from their owners. Those of manifests are returned immediately, and all others by a rollback.
 enum TakenFields {
     /// The entries of `before`, with only those fields that `manager` has in `after`.
     static func of(fieldsOf manager: String, before: JSONValue?, after: JSONValue?) -> [JSONObject] {
@@ -20,8 +21,32 @@ enum TakenFields {
     /// The entries after `managers` returned their fields to `owners`; nil if they have none.
     static func returned(_ owners: [JSONObject], by managers: Set<String>, in managed: JSONValue?) -> JSONValue? {
         let all = entries(managed)
-        var kept = all.filter { !managers.contains($0["manager"]?.stringValue ?? "") }
-        guard kept.count < all.count else { return nil }
+        let kept = all.filter { !managers.contains($0["manager"]?.stringValue ?? "") }
+        return kept.count < all.count ? adding(owners, to: kept) : nil
+    }
+
+    /// The entries in which manifests again own the fields that `writer` took from them.
+    ///
+    /// Otherwise `helm upgrade` and `kubectl apply --server-side` would fail with a conflict, and the next plan would not
+    /// know that a sync restores these fields.
+    static func sharedWithManifests(_ managed: JSONValue?, before: JSONValue?, writer: String) -> JSONValue? {
+        let all = entries(managed)
+        guard let taken = all.first(where: { $0["manager"]?.stringValue == writer })?["fieldsV1"] else {
+            return managed
+        }
+        let owners = entries(before).compactMap { entry -> JSONObject? in
+            guard FieldManager(entry: .object(entry))?.hasManifest == true, let fields = entry["fieldsV1"] else {
+                return nil
+            }
+            var part = entry
+            if let others = difference(fields, taken) { part["fieldsV1"] = difference(fields, others) }
+            return part["fieldsV1"] == nil ? nil : part
+        }
+        return adding(owners, to: all)
+    }
+
+    private static func adding(_ owners: [JSONObject], to entries: [JSONObject]) -> JSONValue {
+        var kept = entries
         for owner in owners {
             let fields = owner["fieldsV1"] ?? [:]
             if let index = kept.firstIndex(where: { isSame($0, owner) }) {

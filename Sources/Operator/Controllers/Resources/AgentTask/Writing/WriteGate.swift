@@ -50,8 +50,9 @@ struct WriteGate: Sendable {
                 context.writes.record(stored?[path: "metadata", "resourceVersion"]?.stringValue, of: prepared.reference)
             }
             if write.appliesFields, case .apply = prepared.verb, let stored {
+                let before: JSONValue? = if case .change(_, _, let live) = write { live?.managedFields } else { nil }
                 await FieldManagerCleanup(context: context, client: context.client(of: Key()))
-                    .clean(stored, at: prepared.reference, writtenBy: task.key)
+                    .clean(stored, at: prepared.reference, writtenBy: task.key, before: before)
             }
             return prepared.result(stored)
         } catch let status as Status {

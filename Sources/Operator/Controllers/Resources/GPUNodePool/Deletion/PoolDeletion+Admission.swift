@@ -15,7 +15,7 @@ extension PoolDeletion {
             return outcome(of: try await save(draining(earlier, plan: plan, isApproved: task.isApproved, now: now)))
         }
         let plan = try await writer.newPlan(on: pool, earlier)
-        let change = try await context.withEvictions(request(admitted), after: earlier.plan)
+        let change = try await context.withProviderFacts(request(admitted), after: earlier.plan)
         let request = AdmissionRequest(.deletion, of: pool, change: change, basis: .newPlan(plan))
         let decided = try await actuator.providers.pipeline.admit(request, at: now) { result in
             var status = earlier
