@@ -1,6 +1,6 @@
 /// The input of one check.
 package struct CheckInput: Sendable {
-    var subjects: [SourceText] = []
+    package internal(set) var subjects: [SourceText] = []
     var policies: [SourceText] = []
     /// The same files before the change; nil if they are not given.
     var base: [SourceText]?

@@ -163,7 +163,7 @@ struct CheckJudge {
         case .pool:
             let pool = try GPUNodePool(json: settled(subject))
             let status = live?.snapshot.pools[subject.key]?.status
-            var admitted = status?.admitted
+            var admitted = status?.withoutLeases
             if case .pool(let earlier)? = base?.earlier(subject)?.content { admitted = earlier.spec }
             return PlannedManifest(
                 pool: pool, admitted: admitted, scaling: status?.scaling ?? [],
@@ -227,6 +227,7 @@ struct CheckJudge {
         checked.hasRequester = settings.requester != nil
         checked.hasSensitivePools = sensitive != nil
         checked.verdict.rules += assessment.verdict.rules
+        checked.requirements = assessment.requirements
         checked.advisories = assessment.advisories
         checked.subjects = assessment.subjects
         let admission = Gate.admit(

@@ -3,14 +3,15 @@ import InterlockAPI
 import Summaries
 
 extension CheckedChange {
-    /// Nil if there is no plan, as for invalid input. It has no digest: the cluster's plan has another one, and only that can
-    /// be approved. It is plainer, and has no budgets, without `CheckSettings.explains`.
+    /// Nil if there is no plan, as for invalid input. It has only the review digest, because the other one depends on the
+    /// object's UID. It is plainer, and has no budgets, without `CheckSettings.explains`.
     package var summary: PlanSummary? {
         guard let plan else { return nil }
         var summary = PlanSummary(
             PlanSummary.Source(
                 namespace: kind == Self.terraformPlan ? "" : namespace, plan: plan, verdict: verdict, approvals: asked))
         summary.digest = ""
+        summary.reviewDigest = reviewDigest
         return summary
     }
 

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import KubeCore
 
 /// The result for one object or Terraform plan.
 package struct CheckedChange: Sendable {
@@ -24,6 +25,7 @@ package struct CheckedChange: Sendable {
     var subjects: [RuleVerdict: [String]] = [:]
     /// The required approvals.
     package var approvals = ApprovalStatus()
+    var requirements: [ApprovalRequirement] = []
     package var findings: [Finding] = []
     /// What the plan's changes do, without sensitive values. For a NodePool in a chart or plan, its dearest mix of machines.
     package var targets: [TargetChange] = []
@@ -31,6 +33,13 @@ package struct CheckedChange: Sendable {
     package var request: ChangeRequest?
     var hasRequester: Bool = false
     var hasSensitivePools: Bool = false
+
+    /// What the controller computes as `status.plan.reviewDigest`. Nil unless an edit of a pool or agent needs approval.
+    var reviewDigest: String? {
+        // The cluster has prices, so the digest of a pool without any would never match.
+        let isComparable = kind == AgentConfig.kind.kind || kind == GPUNodePool.kind.kind && plan?.cost != nil
+        return answer == .approvalNeeded && isComparable ? plan?.reviewDigest : nil
+    }
 
     var title: String { namespace.isEmpty ? "\(kind) \(name)" : "\(kind) \(namespace)/\(name)" }
 }

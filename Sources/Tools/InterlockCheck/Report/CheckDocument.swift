@@ -32,7 +32,8 @@ package enum CheckDocument {
         if let plan = change.plan {
             document["impact"] = plan.impact.json
             document["cost"] = plan.cost?.json
-            // The digests are omitted: the plan of the cluster has others, and only that can be approved.
+            document["reviewDigest"] = change.reviewDigest?.json
+            // The other digests depend on the cluster.
             document["changes"] = .array(
                 plan.changes.map { $0.json.merging(patch: ["digest": .null, "requestDigest": .null]) })
             var summary = change.summary?.json

@@ -17,7 +17,10 @@ package struct CheckText {
     package func lines(of report: CheckReport) -> [String] {
         let hasCost = report.comparison == .base && report.answer != .invalid
         let cost = hasCost ? [printable("\(report.costTitle): \(CheckCost(report.changes).text).")] : []
-        return report.findings.flatMap(lines) + cost + [summary(of: report)]
+        let digests = report.changes.compactMap { change in
+            change.reviewDigest.map { "Review digest of \(printable(change.title)): \($0)" }
+        }
+        return report.findings.flatMap(lines) + digests + cost + [summary(of: report)]
     }
 
     private func summary(of report: CheckReport) -> String {

@@ -19,6 +19,13 @@ package enum UserFile {
         }
     }
 
+    /// Keeps Windows line ends and a symbolic link, so that version control shows only the changed lines.
+    package static func replaceText(of path: String, with text: String) throws {
+        let file = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
+        let hasCarriageReturns = FileManager.default.contents(atPath: file)?.contains(UInt8(ascii: "\r")) == true
+        try write(Array((hasCarriageReturns ? text.replacing("\n", with: "\r\n") : text).utf8), to: file)
+    }
+
     /// Replaces the file whole, or not at all.
     package static func write(_ bytes: [UInt8], to path: String) throws {
         do {

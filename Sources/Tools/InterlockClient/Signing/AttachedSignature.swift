@@ -20,8 +20,11 @@ package struct AttachedSignature: Sendable {
     package init(_ signed: SignedStatement, on object: GuardedObject, owner: String) {
         self.object = object
         self.signed = signed
-        key =
-            ApproverName.annotationKey(for: owner)
+        key = Self.key(for: owner)
+    }
+
+    package static func key(for owner: String) -> String {
+        ApproverName.annotationKey(for: owner)
             ?? "other__" + DigestText.digits(of: ContentDigest.sha256(.string(owner))).prefix(16)
     }
 

@@ -96,9 +96,11 @@ package struct CheckComment {
             let amounts = "\(cost.text) (\(cost.hourlyBefore.text) → \(cost.hourlyAfter.text) an hour)"
             facts.append(("Cost", ([amounts] + cost.notes).joined(separator: "; ")))
         }
+        facts += summary.owners.map { ("Owner", $0.text) }
         if summary.term != .permanent { facts.append(("Lasts", summary.term.text)) }
         facts.append((summary.undo.kind == .impossible ? "Cannot be undone" : "Undo", summary.undo.text))
         facts += summary.budgets.map { ("Budget", $0.text) }
+        facts.append(("Review digest", summary.reviewDigest ?? ""))
         if summary.changes.count > 1 {
             facts += summary.changes.filter { $0.impact != .none }.sorted { $0.impact > $1.impact }.map {
                 ("Change", "\($0.headline) (\($0.impact.rawValue))")

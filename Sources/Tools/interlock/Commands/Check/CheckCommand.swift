@@ -127,7 +127,7 @@ struct CheckCommand: AsyncParsableCommand {
         if !base.isEmpty, subjects.isEmpty {
             throw ValidationError("--base needs the files after the change; name them with -f")
         }
-        if !base.isEmpty, connection.kubeconfig != nil || connection.context != nil {
+        if !base.isEmpty, connection.namesCluster {
             throw ValidationError("--base and the cluster both say what exists before the change; use only one of them")
         }
         guard commentSize == 0 || commentSize >= CheckComment.leastBytes else {
@@ -146,20 +146,7 @@ struct CheckCommand: AsyncParsableCommand {
                 "interlock: warning: --policy takes every path after it, so no change is checked; name those files with -f"
             )
         }
-        var report = CheckReport()
-        if connection.kubeconfig != nil || connection.context != nil {
-            try await connection.withSession { session in
-                let set = input.manifests(defaultNamespace: session.namespace)
-                let live = try await LiveSide.read(session, for: set)
-                if let caveat = live.caveat { Terminal.writeError("interlock: warning: \(caveat)") }
-                report = input.report(set, live: live, settings: settings(namespace: session.namespace, isLive: true))
-            }
-        } else {
-            let namespace = connection.namespace ?? "default"
-            report = input.report(
-                input.manifests(defaultNamespace: namespace), live: nil,
-                settings: settings(namespace: namespace, isLive: false))
-        }
+        let report = try await connection.report(on: input, settings: settings)
         switch output {
         case .text: CheckText(terminal: terminal, texts: input.texts).lines(of: report).forEach { terminal.line($0) }
         case .json: print(DocumentText.of(CheckDocument.json(report)))
@@ -180,6 +167,29 @@ struct CheckCommand: AsyncParsableCommand {
             allowsUnknown: allowUnknown || !failOnUnknown, failsOnUnread: failOnUnread, allowsNoPrices: !isLive)
         settings.explains = !base.isEmpty || [.json, .yaml, .markdown].contains(output)
         return settings
+    }
+}
+
+extension ConnectionOptions {
+    /// Checks use a cluster only if the user names one.
+    var namesCluster: Bool { kubeconfig != nil || context != nil }
+
+    func report(on input: CheckInput, settings: (_ namespace: String, _ isLive: Bool) -> CheckSettings) async throws
+        -> CheckReport
+    {
+        guard namesCluster else {
+            let namespace = namespace ?? "default"
+            return input.report(
+                input.manifests(defaultNamespace: namespace), live: nil, settings: settings(namespace, false))
+        }
+        var report = CheckReport()
+        try await withSession { session in
+            let set = input.manifests(defaultNamespace: session.namespace)
+            let live = try await LiveSide.read(session, for: set)
+            if let caveat = live.caveat { Terminal.writeError("interlock: warning: \(caveat)") }
+            report = input.report(set, live: live, settings: settings(session.namespace, true))
+        }
+        return report
     }
 }
 

@@ -73,13 +73,8 @@ struct SignedAnswer {
         guard !answer.needsQuestion(consent, verb, differences) || confirms() else {
             throw CommandExit.error("nothing was signed")
         }
-        let armored = try await program.sign(draft.statement.text, with: key)
-        do throws(StatementError) {
-            let signed = try SignedStatement(statement: draft.statement, armored: armored)
-            return (AttachedSignature(signed, on: draft.object, owner: draft.caller.user), draft.caller)
-        } catch {
-            throw CommandExit.error("the signature that ssh-keygen made cannot be used: the statement \(error)")
-        }
+        let signed = try await program.signed(draft.statement, with: key)
+        return (AttachedSignature(signed, on: draft.object, owner: draft.caller.user), draft.caller)
     }
 
     func attach(
@@ -101,5 +96,16 @@ struct SignedAnswer {
                 """)
         }
         return AttachedSignature(signed, on: object, owner: statement.principal)
+    }
+}
+
+extension SigningProgram {
+    func signed(_ statement: PlanStatement, with key: String) async throws -> SignedStatement {
+        let armored = try await sign(statement.text, with: key)
+        do throws(StatementError) {
+            return try SignedStatement(statement: statement, armored: armored)
+        } catch {
+            throw CommandExit.error("the signature that ssh-keygen made cannot be used: the statement \(error)")
+        }
     }
 }

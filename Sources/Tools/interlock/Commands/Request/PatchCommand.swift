@@ -1,0 +1,44 @@
+import ArgumentParser
+import InterlockCheck
+import InterlockClient
+import InterlockReports
+import KubeCore
+
+struct PatchCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "patch",
+        abstract: "Print the change of a task as a patch for Git.",
+        discussion: """
+            A sync reverts a change that is not in Git. This command prints the change as a kustomize patch, or writes it into \
+            your manifests. It works for a task in any phase, including a denied one, and changes nothing in the cluster.
+
+              interlock patch slow-down -n shop > overlays/prod/slow-down.yaml
+              interlock patch slow-down -n shop --write deploy/
+            """)
+
+    @OptionGroup var target: ObjectArguments
+
+    @Option(
+        help: ArgumentHelp(
+            "Edit the manifests in this file or directory, and keep their comments. Repeatable.", valueName: "path"))
+    var write: [String] = []
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func validate() throws {
+        if write.contains("-") { throw ValidationError("--write needs a file or a directory") }
+    }
+
+    func run() async throws {
+        try await connection.withObject(try target.address(accepting: [.task])) { session, reference in
+            let object = try await session.guarded(reference)
+            guard let task = object.task else { throw CommandExit.error("\(object.title) is not a task") }
+            let patches = try TaskPatch.all(of: task, in: object.metadata.namespace)
+            guard !write.isEmpty else { return print(patches.map(\.yaml).joined(separator: "---\n"), terminator: "") }
+            var edits = ManifestEdits(try InputFiles.texts(of: write))
+            let lines = try patches.map { "\($0.title): \(printable(try $0.apply(to: &edits))) has the change." }
+            try edits.write()
+            Terminal.standardOutput(environment: ConnectionOptions.environment).lines(lines)
+        }
+    }
+}
