@@ -105,7 +105,7 @@ enum FullObjects {
               reason: it is for another plan
               outdated: /spec/replicas was 4 and is 6
             used: ["\(digest)"]
-            proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)"}
+            proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)", syncAccount: flux, settledPlan: "\(digest)"}
           breakGlass:
           - by: bob
             person: Bob B.
@@ -172,6 +172,7 @@ enum FullObjects {
           observedGeneration: 5
           phase: AwaitingApproval
           held: false
+          restoredAt: "2026-11-21T10:08:59Z"
           problem: {message: not allowed, count: 2, until: "2026-11-21T10:18:59Z"}
           sandbox: {claim: c, name: warm-7, addresses: [10.0.0.1], from: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z"}
           session: {id: s-1, changes: 82faac279f05db28, startedAt: "2026-11-21T10:08:59Z", lastProgressAt: "2026-11-21T10:09:59Z"}
@@ -450,7 +451,7 @@ enum FullObjects {
           readyReplicas: 2
           nodes: 4
           overlays:
-          - {task: checkout-prod/t, taskUID: u, change: c, agent: a, digest: "\(digest)", replicas: 6, over: 2,
+          - {task: checkout-prod/t, taskUID: u, change: c, agent: a, digest: "\(digest)", replicas: 6, over: 2, poolUID: u,
              from: "2026-11-21T10:08:59Z", since: "2026-11-21T08:08:59Z", until: "2026-11-21T16:08:59Z", warnedAt: "2026-11-21T15:53:59Z"}
           restraints:
           - {reason: BudgetExhausted, replicas: 2, at: "2026-11-21T10:08:59Z", digest: "\(digest)", message: m, policy: p,
@@ -458,7 +459,7 @@ enum FullObjects {
           scaling: [{at: "2026-11-21T10:08:59Z", from: 2, to: 6, leasedSince: "2026-11-21T09:08:59Z"}]
           unapproved: [{at: "2026-11-21T10:08:59Z", replicas: 2, floor: 1}]
           provider: {kind: NodePool, name: np, uid: u, replicas: 6, waitingSince: "2026-11-21T10:08:59Z", joined: 2, message: m,
-            autoscaled: true, referenced: true}
+            autoscaled: true, referenced: true, takeover: {at: "2026-11-21T10:08:59Z", replicas: 2, size: 2, kept: 4}}
           machines:
           - {nodes: 2, instanceType: t, gpuClass: c, gpusPerNode: 8, capacityType: Spot, region: r, zone: z, draining: true}
           leaving:
@@ -549,7 +550,7 @@ enum FullObjects {
           lastScheduleTime: "2026-11-20T19:00:00Z"
           lastSuccessfulTime: "2026-11-20T19:10:00Z"
           nextScheduleTime: "2026-11-23T19:00:00Z"
-          proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)"}
+          proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)", syncAccount: flux, settledPlan: "\(digest)"}
           conditions:
           - type: Ready
             status: Unknown

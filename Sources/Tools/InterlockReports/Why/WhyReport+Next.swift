@@ -10,7 +10,7 @@ extension WhyReport {
         switch object.attention {
         case .approval?:
             return facts.lines("next", missing(of: object), style: .yellow) + commands(for: object)
-                + facts.lines("deadline", object.deadline?.description)
+                + facts.lines("deadline", object.deadline?.description) + wayBack(for: object)
         case .review?:
             let review = reader.map { proposal("you", "approve \(object.argument) -m \"reviewed\"", $0.approval) }
             return facts.lines("next", "another approver must review the emergency approval") + (review ?? [])
@@ -21,7 +21,9 @@ extension WhyReport {
             ]
         case .stalled?:
             return facts.lines("next", "remove the cause, and the task continues; or set spec.suspend to stop it")
-        case nil: return object.state == ConditionReason.denied ? afterDenial(of: object) : withoutAttention(object)
+        case nil:
+            return object.state == ConditionReason.denied
+                ? afterDenial(of: object) + wayBack(for: object) : withoutAttention(object)
         }
     }
 
@@ -30,6 +32,12 @@ extension WhyReport {
         guard object.isWaiting, let reader else { return false }
         if case .no = reader.approval { return false }
         return true
+    }
+
+    private func wayBack(for object: GuardedObject) -> [String] {
+        guard object.kind == GPUNodePool.kind, object.metadata.isBeingDeleted else { return [] }
+        return facts.lines("or", "if the deletion was a mistake, a cluster admin can restore the pool with its nodes")
+            + [facts.command("", "undelete \(object.argument)")]
     }
 
     private func missing(of object: GuardedObject) -> String {

@@ -16,6 +16,8 @@ enum SyncHealth: Sendable {
     /// Whether a sync does not wait for this object any more.
     func isSettled(_ object: JSONValue) throws -> Bool {
         switch self {
+        // Argo CD reports a pending deletion before it runs a script.
+        case .argo where object[path: "metadata", "deletionTimestamp"] != nil: false
         case .argo: ["Healthy", "Degraded"].contains(try Self.argo(object))
         case .flux: try Self.flux(object)
         }
@@ -70,8 +72,10 @@ enum SyncHealth: Sendable {
         var options = Environment.Options()
         options.homogeneousAggregateLiterals = true
         let environment = Environment(
-            libraries: [.standard, .optionals], variables: [.init("status", .dynamic)], options: options)
+            libraries: [.standard, .optionals], variables: [.init("metadata", .dynamic), .init("status", .dynamic)],
+            options: options)
         var activation = Activation(environment)
+        activation["metadata"] = Value(object["metadata"] ?? .null)
         activation["status"] = Value(status ?? .null)
         for name in ["inProgress", "failed", "current"] {
             guard let text = check[name]?.stringValue else { continue }

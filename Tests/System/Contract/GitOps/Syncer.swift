@@ -84,7 +84,8 @@ struct Syncer: Sendable, CustomStringConvertible {
         metadata["annotations"] = annotations
         wanted["metadata"] = metadata
         guard let current = try await Self.current(kind, key, through: client) else {
-            _ = try await client.create(kind, namespace: key.namespace, object: wanted, fieldValidation: .strict)
+            _ = try await client.create(
+                kind, namespace: key.namespace, object: wanted, fieldManager: manager, fieldValidation: .strict)
             return
         }
         let text = current[path: "metadata", "annotations"]?[Self.lastApplied]?.stringValue ?? "{}"
