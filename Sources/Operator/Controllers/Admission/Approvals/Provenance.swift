@@ -1,6 +1,5 @@
 import Gate
 import InterlockAPI
-import JSON
 import KubeCore
 
 /// Who requested the change of one object and wrote its approvals, and what the status must store to prove it.
@@ -103,7 +102,7 @@ struct Provenance: Sendable, Hashable {
         }
         let groups = Self.first(annotations, subject == .creator ? Self.creatorGroups : Self.editorGroups)
         let others = subject == .editor ? annotations[Self.alsoChangedBy] : nil
-        let digest = Self.digest(
+        let digest = ApprovalProof.digest(
             user, groups: groups, others: others, generation: subject == .editor ? metadata.generation : nil)
         guard proof?.requester == digest || isProvenNow(subject, metadata: metadata, policies: basis.policies) else {
             // Without policies in force, `trust` already contains the reason.
@@ -159,14 +158,6 @@ struct Provenance: Sendable, Hashable {
 
     private static func first(_ annotations: [String: String], _ keys: [String]) -> String? {
         keys.lazy.compactMap { annotations[$0] }.first { !$0.isEmpty }
-    }
-
-    private static func digest(_ user: String, groups: String?, others: String?, generation: Int?) -> String {
-        ContentDigest.sha256(
-            [
-                .string(user), groups.map(JSONValue.string) ?? .null, others.map(JSONValue.string) ?? .null,
-                generation.map { JSONValue.integer(Int64($0)) } ?? .null,
-            ])
     }
 }
 
