@@ -108,14 +108,14 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The certificate of the webhook is missing or has expired.
-      description: Run helm upgrade or interlock install --apply --webhook, or restore the Secret of your own certificate.
+      description: Read in the log of the controller why it cannot generate one, or restore the Secret of your own certificate.
   - alert: InterlockCertificateExpiring
     expr: min(interlock_webhook_certificate_left_seconds > 0) < 7 * 86400
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: The certificate of the webhook expires within a week.
-      description: Run helm upgrade or interlock install --apply --webhook, or renew your own certificate.
+      description: Read in the log of the controller why it cannot generate one, or renew your own certificate.
 - name: interlock.storage
   rules:
   - alert: InterlockJournalNotWritten

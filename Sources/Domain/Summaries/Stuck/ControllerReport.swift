@@ -87,7 +87,7 @@ extension ControllerReport.Fault {
         case .certificateLost:
             (
                 .certificateLost, "the webhook's certificate is missing or has expired",
-                "run helm upgrade or interlock install --apply --webhook, or restore your own certificate's Secret"
+                "read why in the controller's log; if you bring your own certificate, restore its Secret"
             )
         }
     }

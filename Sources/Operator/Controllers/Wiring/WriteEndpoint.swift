@@ -118,9 +118,11 @@ extension InterlockController {
         folder: String, host: String, port: Int, namespace: String, events: EventRecorder?, peers: HTTPClient,
         metrics: any MetricsFactory
     ) -> StampWebhook {
-        StampWebhook(
+        let webhook = StampWebhook(
             folder: folder, host: host, port: port, namespace: namespace, events: events, clock: ContinuousClock(),
             logger: Logger(label: "interlock.webhook"), metrics: metrics
         ) { [writes] in await writes.answer($0, $1, peers: peers) }
+        health.watchCertificate { [weak webhook] in webhook?.certificateProblem != nil }
+        return webhook
     }
 }

@@ -48,7 +48,7 @@ package struct Doctor: Sendable {
             return Diagnosis.stuck(found.stuck.items)
         }
         try await check("admission") { [try await admission(in: namespace)] }
-        try await check("webhook") { try await webhook(in: namespace) }
+        try await check("webhook") { try await webhook(in: namespace, pools: try await list(GPUNodePool.kind)) }
         var roles: RoleDiagnosis?
         try await check("roles") {
             let bindings = try await list(ManifestKind.roleBinding) + list(ManifestKind.clusterRoleBinding)
@@ -63,6 +63,7 @@ package struct Doctor: Sendable {
         }
         try await check("policies") { Diagnosis.policies(try await list(GuardPolicy.kind)) }
         try await check("prices") { Diagnosis.prices(try await list(PriceBook.kind)) }
+        try await check("editors") { try await policyEditors() }
         try await check("providers") { try await providers() }
         try await check("journal") {
             try await session.controllerDeployment(in: namespace).map { [Diagnosis.journal(of: $0)] } ?? []
@@ -119,18 +120,6 @@ package struct Doctor: Sendable {
         return .problem(
             "approvals do not count: \(problem)",
             remedy: "install again with the controller's version and agent groups, and wait until it is ready")
-    }
-
-    private func webhook(in namespace: String) async throws -> [DoctorFinding] {
-        let configuration = try await session.find(
-            ManifestKind.webhookConfiguration, namespace: nil, name: WebhookManifests.configurationName)
-        let stamps = Diagnosis.stamps(
-            configuration, answer: await AdmissionProbe(client: session.client).stamps(),
-            isOwnCertificate: try await session.controllerDeployment(in: namespace)?.hasOwnCertificate == true)
-        let binding = try await session.find(
-            ManifestKind.mutatingBinding, namespace: nil, name: AdmissionManifests.limitsPolicy)
-        return stamps
-            + Diagnosis.limits(of: try await list(GPUNodePool.kind), binding: binding, configuration: configuration)
     }
 
     private func writes(_ roles: RoleDiagnosis) async throws -> [DoctorFinding] {

@@ -96,6 +96,7 @@ struct ControllerCommand: AsyncParsableCommand {
                 peers: peers,
                 metrics: telemetry.registry)
         }
+        if connection.isInPod { stamps?.manageCertificate(with: client) }
         if let stamps { health.readiness.add("webhook") { stamps.problem.map { .failing($0) } ?? .healthy } }
         let webhooks: [any Service] = stamps.map { [$0] } ?? []
         // Services stop in the opposite order: the lease is released after the controller has stopped, and the
