@@ -104,6 +104,7 @@ enum TaskMachine {
         next.sandbox = status.sandbox?.endedAt == nil ? status.sandbox : nil
         next.lease = status.lease
         next.conditions = status.conditions
+        next.conditions.remove(ConditionType.reverted)
         var session = Session()
         session.id = "\(uid.prefix(8))-\(generation)"
         session.changes = changes

@@ -154,6 +154,8 @@ struct TaskReconciler: Reconciler {
         switch action {
         case .begin:
             return Update(status: status)
+        case .rest where status.phase == .succeeded && status.lease == nil && status.restoredAt == nil:
+            return try await watchForReversal(of: task, status, now: now)
         case .rest:
             let end = [deadline, status.isStuck ? status.problem?.until : nil].compactMap(\.self).min()
             return try await followLease(of: task, status, now: now).requeued(at: end, now: now)
