@@ -28,12 +28,14 @@ struct Interlock: AsyncParsableCommand {
                 name: "Approve",
                 subcommands: [
                     PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self, StatementCommand.self,
+                    SignCommand.self,
                     RollbackCommand.self, ConsoleCommand.self,
                 ]),
             CommandGroup(
                 name: "Agent",
                 subcommands: [
-                    AgentCommand.self, SubmitCommand.self, WaitCommand.self, MCPCommand.self, ProposeCommand.self,
+                    AgentCommand.self, SubmitCommand.self, WaitCommand.self, PatchCommand.self, MCPCommand.self,
+                    ProposeCommand.self,
                 ]),
             CommandGroup(
                 name: "Emergency", subcommands: [HaltCommand.self, ResumeCommand.self, BreakGlassCommand.self]),
@@ -44,6 +46,7 @@ struct Interlock: AsyncParsableCommand {
                 name: "Operate",
                 subcommands: [
                     InstallCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self,
+                    UndeleteCommand.self,
                     UninstallCommand.self, ControllerCommand.self,
                     KueueCommand.self, CompletionCommand.self, VersionCommand.self,
                 ]),

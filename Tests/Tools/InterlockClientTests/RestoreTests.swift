@@ -112,6 +112,23 @@ struct RestoreTests {
         #expect((try RestoreAction(Backup([Self.pool]).items[0], live: live) == .restoreStatus) == isRestored)
     }
 
+    @Test("a pool whose deletion waits is replaced by a copy with its admission and its lease")
+    func undelete() async throws {
+        let file = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
+        defer { try? FileManager.default.removeItem(at: file) }
+        try await withCluster { admin, _ in
+            let held = Self.pool.merging(patch: ["metadata": ["finalizers": [.string(InterlockKey.capacityFinalizer)]]])
+            _ = try await admin.restore(try await admin.plan(restoring: try Backup([Self.namespace, held])))
+            await #expect(throws: ClientError.self) { try await admin.undelete(pool: "h100", savingTo: file.path) }
+            try await admin.client.delete(GPUNodePool.kind, namespace: "shop", name: "h100")
+            try await admin.undelete(pool: "h100", savingTo: file.path)
+            let pool = try #require(try await admin.all(GPUNodePool.self).first)
+            #expect(!pool.metadata.isBeingDeleted && pool.metadata.finalizers == [InterlockKey.capacityFinalizer])
+            #expect(pool.status.admitted == pool.spec && pool.status.activeLeases.count == 1)
+            #expect(try await admin.plan(restoring: try Backup(at: file.path)).isEmpty)
+        }
+    }
+
     @Test("an old backup does not lower spend")
     func spend() throws {
         let item = try Backup([Self.ledger(spent: "500")]).items[0]

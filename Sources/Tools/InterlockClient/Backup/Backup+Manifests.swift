@@ -60,7 +60,7 @@ extension Backup.Item {
         // Until the controller has seen it, an admission in it must not pass for one of this object.
         restored["observedGeneration"] = 0
         guard isGuarded else { return restored }
-        let wasSettled = status[path: "admittedBy", "generation"] == metadata.generation.json
+        let wasSettled = object["spec"] == status["base"] ?? status["admitted"]
         restored["admittedBy"]?["generation"] = wasSettled ? live[path: "metadata", "generation"] : 0
         for field in ["plan", "verdict", "needs", "leaving", "idle", "deletionApproved"] { restored[field] = nil }
         var approvals = try ApprovalStatus(json: current["approvals"] ?? [:])

@@ -21,6 +21,13 @@ extension ClusterSession {
     ///
     /// - Returns: why some tasks or schedules could not be restored. Any other failure is thrown.
     package func restore(_ plan: RestorePlan) async throws -> [String] {
+        try await withRestoreWriter { writer in
+            try await writer.write(plan)
+            return writer.failures
+        }
+    }
+
+    func withRestoreWriter<Result>(_ body: (inout RestoreWriter) async throws -> Result) async throws -> Result {
         let namespace = try await namespaceOfController()
         let user = Manifests.controllerUser(in: namespace)
         let accounts = ResourceKind(group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts")
@@ -35,8 +42,7 @@ extension ClusterSession {
         let stamps = try await caller().stamps
         return try await Self.connected(by: configuration) { controller in
             var writer = RestoreWriter(user: client, stamps: stamps, controller: controller.client)
-            try await writer.write(plan)
-            return writer.failures
+            return try await body(&writer)
         }
     }
 

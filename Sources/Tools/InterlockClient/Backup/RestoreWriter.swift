@@ -6,7 +6,7 @@ import KubeCore
 /// Writes a restore beside a running controller, in an order in which it may stop at any point and be repeated.
 struct RestoreWriter {
     private static let manager: String = "kubectl-interlock-restore"
-    private static let attempts: Int = 10
+    static let attempts: Int = 10
 
     let user: APIClient
     let stamps: Stamps

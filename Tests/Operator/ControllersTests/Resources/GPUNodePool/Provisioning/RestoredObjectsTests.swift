@@ -1,4 +1,3 @@
-import ClusterAccess
 import Controllers
 import InterlockAPI
 import InterlockTestKit
