@@ -25,7 +25,7 @@ struct CertificateKeeperTests {
         address["caBundle"] = bundle
         let webhook: JSONValue = [
             "name": .string(WriteWebhook.proofName), "clientConfig": address, "sideEffects": "None",
-            "admissionReviewVersions": ["v1"],
+            "admissionReviewVersions": ["v1"], "matchConditions": [["name": "never", "expression": "false"]],
         ]
         await #expect(throws: Never.self) {
             _ = try await client.apply(
@@ -90,12 +90,23 @@ struct CertificateKeeperTests {
     @Test("a mounted certificate gets no Secret, and a bundle only if no other tool set one", arguments: [true, false])
     func mounted(isInjected: Bool) async throws {
         try await withKeeper(bundle: isInjected ? "Y2E=" : nil) { keeper in
-            for own in [try certificate(days: 30), try certificate(days: 90)] {
-                #expect(try await keeper.reconcile(mounted: own) == nil)
-                #expect(try await isTrusted(own, keeper) != isInjected)
-            }
+            let own = try certificate(days: 30)
+            #expect(try await keeper.reconcile(mounted: own) == nil)
+            #expect(try await isTrusted(own, keeper) != isInjected)
             #expect(try await keeper.client.listAll(.secret).objects.isEmpty)
         }
+    }
+
+    @Test("a bundle that the controller set follows a mounted certificate")
+    func ownBundle() {
+        let configuration: JSONValue = [
+            "metadata": [
+                "managedFields": [["manager": .string(WebhookTrust.manager), "fieldsV1": ["f:caBundle": [:]]]]
+            ],
+            "webhooks": [["clientConfig": ["service": [:], "caBundle": "b2xk"]]],
+        ]
+        let trust = WebhookTrust(authority: Array("ca".utf8), source: .mounted)
+        #expect(trust.operations(on: configuration, proofSecret: "").map { $0["value"] } == ["Y2E="])
     }
 
     @Test("a Secret that cannot be created is named, and the metric is 0")
