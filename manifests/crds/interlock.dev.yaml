@@ -648,6 +648,10 @@ spec:
                     format: date-time
                 required:
                 - id
+              restoredAt:
+                description: When the task was restored from a backup, if it has not run since.
+                type: string
+                format: date-time
               counted:
                 description: For whom the task counts against the limits on open tasks and on requests.
                 type: object
@@ -742,6 +746,31 @@ spec:
                   digest:
                     description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
                     type: string
+                  reviewDigest:
+                    description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
+                    type: string
+                  source:
+                    description: 'For a direct edit by a sync tool: its commit. It is unverified.'
+                    type: object
+                    properties:
+                      generation:
+                        description: Generation of the object that the commit produced.
+                        type: integer
+                        format: int64
+                      syncedBy:
+                        description: Kustomization or Application that applied the object.
+                        type: string
+                      revision:
+                        description: Revision that the tool was syncing when Interlock first saw the change.
+                        type: string
+                      author:
+                        description: Author of the commit, if the tool or an annotation names one.
+                        type: string
+                      problem:
+                        description: Why the revision is unknown.
+                        type: string
+                    required:
+                    - generation
                   impact:
                     description: Highest impact of all changes.
                     type: string
@@ -1042,6 +1071,41 @@ spec:
                           - Update
                           - Delete
                           - Connect
+                        owners:
+                          description: Other managers of the changed fields, and whether they restore them.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              manager:
+                                description: Name of the field manager.
+                                type: string
+                              tool:
+                                description: Tool that uses this name, such as Flux, Argo CD or Helm.
+                                type: string
+                              restores:
+                                description: 'When it restores its values: OnSync for a tool that reconciles, OnApply for one that somebody runs, or Unknown.'
+                                type: string
+                                enum:
+                                - OnSync
+                                - OnApply
+                                - Unknown
+                              fields:
+                                description: Changed fields that it owns. Empty if the change deletes the object.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              object:
+                                description: Object with these fields, if it is a provider's object and not the target.
+                                type: string
+                              remedy:
+                                description: What to change so that Interlock can set the fields of a provider's object.
+                                type: string
+                            required:
+                            - manager
+                            - restores
+                          x-kubernetes-list-type: atomic
                       required:
                       - name
                       - kind
@@ -1481,6 +1545,12 @@ spec:
                         x-kubernetes-list-type: set
                       requester:
                         description: Digest of the requester's identity, once it is proven.
+                        type: string
+                      syncAccount:
+                        description: Sync account that made the pending edits that name no author.
+                        type: string
+                      settledPlan:
+                        description: Plan of the last task that wrote the object before the spec was admitted.
                         type: string
                     required:
                     - policies
@@ -5984,6 +6054,28 @@ spec:
                   requester:
                     description: User who requested the change.
                     type: string
+                  source:
+                    description: 'For a direct edit by a sync tool: its commit. It is unverified.'
+                    type: object
+                    properties:
+                      generation:
+                        description: Generation of the object that the commit produced.
+                        type: integer
+                        format: int64
+                      syncedBy:
+                        description: Kustomization or Application that applied the object.
+                        type: string
+                      revision:
+                        description: Revision that the tool was syncing when Interlock first saw the change.
+                        type: string
+                      author:
+                        description: Author of the commit, if the tool or an annotation names one.
+                        type: string
+                      problem:
+                        description: Why the revision is unknown.
+                        type: string
+                    required:
+                    - generation
                   approved:
                     description: True if a person approved the plan.
                     type: boolean
@@ -6134,6 +6226,9 @@ spec:
                       type: string
                     taskUID:
                       description: UID of the task.
+                      type: string
+                    poolUID:
+                      description: UID of the pool. It differs in a status that was restored from a backup.
                       type: string
                     change:
                       description: Name of the change in the task.
@@ -6307,6 +6402,28 @@ spec:
                   referenced:
                     description: Whether the object was there before the pool, and keeps its nodes after it.
                     type: boolean
+                  takeover:
+                    description: Set while the pool takes over the nodes of an earlier pool.
+                    type: object
+                    properties:
+                      at:
+                        description: When the pool took the object over.
+                        type: string
+                        format: date-time
+                      replicas:
+                        description: Admitted spec.replicas at that time. Another value ends the takeover.
+                        type: integer
+                        format: int64
+                      size:
+                        description: Admitted size at that time, with leases and scale-downs.
+                        type: integer
+                        format: int64
+                      kept:
+                        description: Nodes that Interlock keeps, if they are more than the admitted size.
+                        type: integer
+                        format: int64
+                    required:
+                    - size
                   message:
                     description: Message of the provider.
                     type: string
@@ -6364,6 +6481,31 @@ spec:
                   digest:
                     description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
                     type: string
+                  reviewDigest:
+                    description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
+                    type: string
+                  source:
+                    description: 'For a direct edit by a sync tool: its commit. It is unverified.'
+                    type: object
+                    properties:
+                      generation:
+                        description: Generation of the object that the commit produced.
+                        type: integer
+                        format: int64
+                      syncedBy:
+                        description: Kustomization or Application that applied the object.
+                        type: string
+                      revision:
+                        description: Revision that the tool was syncing when Interlock first saw the change.
+                        type: string
+                      author:
+                        description: Author of the commit, if the tool or an annotation names one.
+                        type: string
+                      problem:
+                        description: Why the revision is unknown.
+                        type: string
+                    required:
+                    - generation
                   impact:
                     description: Highest impact of all changes.
                     type: string
@@ -6664,6 +6806,41 @@ spec:
                           - Update
                           - Delete
                           - Connect
+                        owners:
+                          description: Other managers of the changed fields, and whether they restore them.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              manager:
+                                description: Name of the field manager.
+                                type: string
+                              tool:
+                                description: Tool that uses this name, such as Flux, Argo CD or Helm.
+                                type: string
+                              restores:
+                                description: 'When it restores its values: OnSync for a tool that reconciles, OnApply for one that somebody runs, or Unknown.'
+                                type: string
+                                enum:
+                                - OnSync
+                                - OnApply
+                                - Unknown
+                              fields:
+                                description: Changed fields that it owns. Empty if the change deletes the object.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              object:
+                                description: Object with these fields, if it is a provider's object and not the target.
+                                type: string
+                              remedy:
+                                description: What to change so that Interlock can set the fields of a provider's object.
+                                type: string
+                            required:
+                            - manager
+                            - restores
+                          x-kubernetes-list-type: atomic
                       required:
                       - name
                       - kind
@@ -7103,6 +7280,12 @@ spec:
                         x-kubernetes-list-type: set
                       requester:
                         description: Digest of the requester's identity, once it is proven.
+                        type: string
+                      syncAccount:
+                        description: Sync account that made the pending edits that name no author.
+                        type: string
+                      settledPlan:
+                        description: Plan of the last task that wrote the object before the spec was admitted.
                         type: string
                     required:
                     - policies
@@ -8088,6 +8271,28 @@ spec:
                   requester:
                     description: User who requested the change.
                     type: string
+                  source:
+                    description: 'For a direct edit by a sync tool: its commit. It is unverified.'
+                    type: object
+                    properties:
+                      generation:
+                        description: Generation of the object that the commit produced.
+                        type: integer
+                        format: int64
+                      syncedBy:
+                        description: Kustomization or Application that applied the object.
+                        type: string
+                      revision:
+                        description: Revision that the tool was syncing when Interlock first saw the change.
+                        type: string
+                      author:
+                        description: Author of the commit, if the tool or an annotation names one.
+                        type: string
+                      problem:
+                        description: Why the revision is unknown.
+                        type: string
+                    required:
+                    - generation
                   approved:
                     description: True if a person approved the plan.
                     type: boolean
@@ -8907,6 +9112,31 @@ spec:
                   digest:
                     description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
                     type: string
+                  reviewDigest:
+                    description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
+                    type: string
+                  source:
+                    description: 'For a direct edit by a sync tool: its commit. It is unverified.'
+                    type: object
+                    properties:
+                      generation:
+                        description: Generation of the object that the commit produced.
+                        type: integer
+                        format: int64
+                      syncedBy:
+                        description: Kustomization or Application that applied the object.
+                        type: string
+                      revision:
+                        description: Revision that the tool was syncing when Interlock first saw the change.
+                        type: string
+                      author:
+                        description: Author of the commit, if the tool or an annotation names one.
+                        type: string
+                      problem:
+                        description: Why the revision is unknown.
+                        type: string
+                    required:
+                    - generation
                   impact:
                     description: Highest impact of all changes.
                     type: string
@@ -9207,6 +9437,41 @@ spec:
                           - Update
                           - Delete
                           - Connect
+                        owners:
+                          description: Other managers of the changed fields, and whether they restore them.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              manager:
+                                description: Name of the field manager.
+                                type: string
+                              tool:
+                                description: Tool that uses this name, such as Flux, Argo CD or Helm.
+                                type: string
+                              restores:
+                                description: 'When it restores its values: OnSync for a tool that reconciles, OnApply for one that somebody runs, or Unknown.'
+                                type: string
+                                enum:
+                                - OnSync
+                                - OnApply
+                                - Unknown
+                              fields:
+                                description: Changed fields that it owns. Empty if the change deletes the object.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              object:
+                                description: Object with these fields, if it is a provider's object and not the target.
+                                type: string
+                              remedy:
+                                description: What to change so that Interlock can set the fields of a provider's object.
+                                type: string
+                            required:
+                            - manager
+                            - restores
+                          x-kubernetes-list-type: atomic
                       required:
                       - name
                       - kind
@@ -9646,6 +9911,12 @@ spec:
                         x-kubernetes-list-type: set
                       requester:
                         description: Digest of the requester's identity, once it is proven.
+                        type: string
+                      syncAccount:
+                        description: Sync account that made the pending edits that name no author.
+                        type: string
+                      settledPlan:
+                        description: Plan of the last task that wrote the object before the spec was admitted.
                         type: string
                     required:
                     - policies
@@ -11654,6 +11925,12 @@ spec:
                     x-kubernetes-list-type: set
                   requester:
                     description: Digest of the requester's identity, once it is proven.
+                    type: string
+                  syncAccount:
+                    description: Sync account that made the pending edits that name no author.
+                    type: string
+                  settledPlan:
+                    description: Plan of the last task that wrote the object before the spec was admitted.
                     type: string
                 required:
                 - policies
