@@ -1,4 +1,4 @@
-"""Runs examples/console: a browser, oauth2-proxy, the console and a real API server. Scripts/sign-in-check starts it."""
+"""Runs examples/console: a browser, oauth2-proxy, the console and a real API server. Scripts/sign-in-check runs it."""
 
 import html
 import json
@@ -89,6 +89,8 @@ class Stage:
             run("kubectl", "create", kind, "approvers", "--clusterrole", role, "--group", APPROVERS, "-n", NAMESPACE)
         pool = self.folder / "pool.yaml"
         annotate = ["kubectl", "annotate", "--local", "-o", "yaml", "interlock.dev/changed-by=admin"]
+        annotate += ["interlock.dev/changed-by-groups=system:masters\nsystem:authenticated"]
+        annotate += ["interlock.dev/changed-generation=1"]
         pool.write_text(run(*annotate, "-f", "examples/story/06-pool-h100-inference.yaml"))
         run("kubectl", "create", "-f", pool)
         run("kubectl", "wait", *POOL, "--for=jsonpath={.status.plan.digest}", "--timeout=180s")
@@ -98,7 +100,9 @@ class Stage:
         console, proxy, provider = free_port(), free_port(), self.provider
         origin = f"https://127.0.0.1:{proxy}"
         self.start(INTERLOCK, "console", "--listen", f"127.0.0.1:{console}", "--url", origin)
-        deployed = run("kubectl", "get", "deploy/interlock-sign-in", "-n", "interlock-system", "-o", "jsonpath={..args}")
+        deployed = run(
+            "kubectl", "get", "deploy/interlock-sign-in", "-n", "interlock-system", "-o", "jsonpath={..args}"
+        )
         arguments = json.loads(deployed.replace("interlock-console:8080", f"127.0.0.1:{console}"))
         arguments += [f"--config=examples/console/{configuration}", f"--redirect-url={origin}/oauth2/callback"]
         arguments += [f"--oidc-issuer-url={provider.url}", f"--provider-ca-file={provider.certificate}"]

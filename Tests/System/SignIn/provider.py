@@ -37,7 +37,9 @@ class Provider(ThreadingHTTPServer):
         self.groups, self.user, self.refreshes = groups, "", 0
         self.grants: dict[str, Grant] = {}
         subject = ["-subj", "/CN=provider", "-addext", "subjectAltName=IP:127.0.0.1"]
-        openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", *subject, "-keyout", self.key, "-out", self.certificate)
+        openssl(
+            "req", "-x509", "-newkey", "rsa:2048", "-nodes", *subject, "-keyout", self.key, "-out", self.certificate
+        )
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(self.certificate, self.key)
         self.socket = context.wrap_socket(self.socket, server_side=True)
