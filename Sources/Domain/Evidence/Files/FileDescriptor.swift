@@ -80,13 +80,14 @@ final class FileDescriptor: Sendable {
 
     /// Reads up to `count` bytes; none at the end of the file.
     func read(_ count: Int, into buffer: inout [UInt8]) throws(EvidenceError) -> Int {
-        let start = buffer.count
-        buffer.append(contentsOf: repeatElement(0, count: count))
+        // Not initialized, because a small file would otherwise cost as much as `count` bytes.
+        let chunk = UnsafeMutablePointer<UInt8>.allocate(capacity: count)
+        defer { chunk.deallocate() }
         while true {
-            let done = buffer.withUnsafeMutableBytes { readFile(number, $0.baseAddress.map { $0 + start }, count) }
+            let done = readFile(number, chunk, count)
             if done < 0, errno == EINTR { continue }
-            buffer.removeLast(count - max(0, done))
             guard done >= 0 else { throw Self.error(path, "cannot be read") }
+            buffer.append(contentsOf: UnsafeBufferPointer(start: chunk, count: done))
             return done
         }
     }

@@ -167,7 +167,7 @@ struct JournalReadersTests {
                 try await command.run()
             }
             #expect(exit?.code.rawValue == 1, "\(arguments)")
-            #expect(exit?.message == "\(above) has no journal files; did you mean \(above)/journal?")
+            #expect(exit?.message == "interlock: \(above) has no journal files; did you mean \(above)/journal?")
         }
     }
 

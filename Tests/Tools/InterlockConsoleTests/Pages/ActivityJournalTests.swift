@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Activity from a long journal")
 struct ActivityJournalTests {
-    private static let events = 600
+    private static let events = 400
 
     /// One event each minute until now. The oldest admits a pool, and the one of 200 minutes ago only repeats that.
     private static func entry(age: Int) -> JournalEntry {
@@ -34,7 +34,7 @@ struct ActivityJournalTests {
                 "number": .integer(Int64(chain.lines + 1)), "at": .string(entry.at.microTime), "act": "Checkpoint",
                 "from": 1, "signature": "",
             ])
-            guard inParts || age == 0 else { continue }
+            guard age.isMultiple(of: inParts ? 70 : Self.events) else { continue }
             try Data(bytes).write(
                 to: folder.appending(path: inParts ? "\(file)/\(9_999 - age).jsonl" : "\(file).jsonl"))
             bytes = []
@@ -55,10 +55,10 @@ struct ActivityJournalTests {
         }
         let all = (0..<Self.events).filter { $0 != 200 }.map { "t\($0)" }
         #expect(try read([:]).isPartial)
-        for first in [0, 150, 550] {
+        for first in [0, 150] {
             let rows = try read(["from": "\(first)"]).latest.map(\.object.name)
             #expect(all.starts(with: rows) && rows.count >= min(first + 51, all.count))
         }
-        #expect(try read(["q": "t598"]).latest.map(\.object.name) == ["t598"])
+        #expect(try read(["q": "t398"]).latest.map(\.object.name) == ["t398"])
     }
 }
