@@ -45,7 +45,7 @@ extension AdmissionRow {
             .create(AgentTask.kind, AdmissionObjects.task("t", metadata: ["labels": [RestoreKey.veleroLabel: "r"]])),
             onlyRestore),
         .init(
-            "an agent claims that a task in a person's name is restored", .agent,
+            "an editor claims that a task in another person's name is restored", .carol,
             .create(
                 AgentTask.kind, AdmissionObjects.task("t", annotations: [RestoreKey.restoredFrom: "u", by: "alice"])),
             onlyRestore),
