@@ -46,8 +46,11 @@ final class HealthMonitor: Sendable {
     func run() async {
         let start = ContinuousClock.now
         await cancelWhenGracefulShutdown { [self] in
+            var pools = PoolMetrics(factory: metrics.factory)
             while true {
                 observe(uptime: .now - start)
+                let shown = cluster.pools.store.objects.sorted { $0.key < $1.key }.prefix(PoolMetrics.mostPools)
+                pools.record(shown.compactMap(\.value))
                 do { try await Task.sleep(for: period) } catch { return }
             }
         }

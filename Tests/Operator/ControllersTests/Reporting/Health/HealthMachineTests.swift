@@ -1,5 +1,7 @@
 import Evidence
+import InterlockAPI
 import KubeCore
+import KubeRuntime
 import Summaries
 import Testing
 
@@ -37,6 +39,19 @@ struct HealthMachineTests {
     func clock() {
         let found = reasons(5) { if $0 > 0 { $1.now = $1.now + .seconds(-150) } }
         #expect(found == [nil, nil, .clockSetBack, .clockSetBack, nil])
+    }
+
+    @Test("a pool has gauges for what is known about it, until it is deleted")
+    func pools() {
+        let registry = PrometheusRegistry()
+        var metrics = PoolMetrics(factory: registry)
+        var pool = GPUNodePool(metadata: ObjectMeta(name: "gpus", namespace: "ml"), spec: GPUNodePoolSpec())
+        pool.status.nodes = 3
+        metrics.record([pool])
+        #expect(registry.exposition().contains(#"interlock_pool_existing_size{namespace="ml",pool="gpus"} 3"#))
+        #expect(!registry.exposition().contains("interlock_pool_admitted_size{"))
+        metrics.record([])
+        #expect(!registry.exposition().contains("gpus"))
     }
 
     @Test("admissions do not wait without end for a journal whose volume hangs", .timeLimit(.minutes(5)))
