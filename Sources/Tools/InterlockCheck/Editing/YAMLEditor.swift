@@ -69,7 +69,8 @@ struct YAMLEditor {
         let end = max(start, blockEnd(of: keyPosition ?? position))
         let lineEnd = text[start...].firstIndex(of: "\n") ?? text.count
         let ends =
-            (start..<lineEnd).filter { ",}]".unicodeScalars.contains(text[$0]) || isBeforeComment($0) } + [
+            (start..<lineEnd).filter { ",}]".unicodeScalars.contains(text[$0]) || isBeforeComment($0, after: start) }
+            + [
                 lineEnd, end,
             ]
         let plain = String(value.yaml().dropLast())
@@ -86,8 +87,10 @@ struct YAMLEditor {
         return edits + ends.map { (start..<$0, value.text()) }
     }
 
-    private func isBeforeComment(_ index: Int) -> Bool {
-        text[index] == " " && text[index...].first { $0 != " " } == "#"
+    /// Inside of quotes, `#` begins no comment.
+    private func isBeforeComment(_ index: Int, after start: Int) -> Bool {
+        guard index > start, text[index] == " ", text[index...].first(where: { $0 != " " }) == "#" else { return false }
+        return !["\"", "'"].contains(text[start]) || text[index - 1] == text[start]
     }
 
     private var lines: [ArraySlice<Unicode.Scalar>] { text.split(separator: "\n", omittingEmptySubsequences: false) }

@@ -32,12 +32,13 @@ final class GitOpsTeam {
             let team = GitOpsTeam(fixture, syncer)
             defer { try? FileManager.default.removeItem(atPath: team.root) }
             var configuration = InterlockController.Configuration(
-                trustsUnverifiedApprovals: false, expectedAdmission: fixture.cluster.expectedAdmission,
+                trustsUnverifiedApprovals: fixture.cluster.expectedAdmission == nil,
+                expectedAdmission: fixture.cluster.expectedAdmission,
                 admissionGrace: .zero)
             configuration.policySettlingTime = .seconds(3_600)
             try await SimulatedKarpenter(fixture.cluster).serving {
                 try await fixture.cluster.withController(configuration: configuration) {
-                    try await fixture.cluster.expectApprovalsBelieved()
+                    if fixture.cluster.expectedAdmission != nil { try await fixture.cluster.expectApprovalsBelieved() }
                     try await team.firstSync()
                     try await body(team)
                 }

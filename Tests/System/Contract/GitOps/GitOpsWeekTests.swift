@@ -172,7 +172,8 @@ extension ContractSuite {
                     pool.status.message?.contains("spec.topology.workers.machineDeployments of Cluster east") == true)
 
                 try await fixture.addMachines(as: "capi-topology")
-                try await fixture.cluster.edit(GPUNodePool.self, fixture.pool, ["spec": ["floor": 1]])
+                _ = try await fixture.client.mergePatch(
+                    GPUNodePool.kind, namespace: fixture.sandbox.namespace, name: "pool", patch: ["spec": ["floor": 1]])
                 _ = try await fixture.cluster.expectApplied(2, to: fixture.pool)
             }
         }
