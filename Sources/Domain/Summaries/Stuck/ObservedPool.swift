@@ -103,14 +103,15 @@ struct ObservedPool {
         guard pool.metadata.isBeingDeleted, deletion == nil, let ready = object[condition: ConditionType.ready] else {
             return nil
         }
+        let since = pool.metadata.deletionTimestamp.flatMap(Timestamp.init(parsing:)) ?? ready.since
         if ready.reason == ConditionReason.denied {
             return object.item(
-                .deletionBlocked, since: ready.since, after: StuckAfter.stalled,
+                .deletionBlocked, since: since, after: StuckAfter.stalled,
                 "its deletion is denied, so its nodes keep running: \(ready.message)")
         }
         guard ready.reason == ConditionReason.awaitingApproval, isNamespaceTerminating else { return nil }
         return object.item(
-            .deletionBlocked, since: ready.since, after: .zero,
+            .deletionBlocked, since: since, after: .zero,
             """
             its deletion waits for \(status.needs ?? "approval"), but the namespace is terminating and has lost its \
             RoleBindings, so the nodes keep running

@@ -98,7 +98,9 @@ package enum APIErrorMessage {
             namespace.isEmpty
             ? "kubectl create clusterrolebinding NAME --clusterrole=\(role)\(user)"
             : "kubectl create rolebinding NAME -n \(namespace) --clusterrole=\(role)\(user)"
-        let note = role == "interlock-approver" && !namespace.isEmpty ? terminatingNote : ""
+        // An approver without a role is already refused when the command reads the plan.
+        let isForApprovers = ["interlock-approver", "interlock-viewer"].contains(role)
+        let note = isForApprovers && !namespace.isEmpty ? terminatingNote : ""
         return "an admin grants it with: \(command)\(note)"
     }
 
