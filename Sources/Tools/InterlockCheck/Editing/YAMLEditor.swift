@@ -1,4 +1,5 @@
 import JSON
+import Text
 import YAML
 
 /// Changes values in YAML text, and keeps its comments and layout.
@@ -74,10 +75,11 @@ struct YAMLEditor {
                 lineEnd, end,
             ]
         let plain = String(value.yaml().dropLast())
+        let hasLines = plain.unicodeScalars.contains("\n")
         var edits: [Edit] = []
-        if value.objectValue == nil, value.arrayValue == nil, !plain.contains("\n"), text[start...].first != "\"" {
+        if value.objectValue == nil, value.arrayValue == nil, !hasLines, text[start...].first != "\"" {
             edits += ends.map { (start..<$0, plain) }
-        } else if let keyPosition, let key = pointer.tokens.last, plain.contains("\n"), offset(of: keyPosition) <= end {
+        } else if let keyPosition, let key = pointer.tokens.last, hasLines, offset(of: keyPosition) <= end {
             edits.append(
                 (
                     offset(of: keyPosition)..<end,
@@ -116,7 +118,9 @@ struct YAMLEditor {
     }
 
     private static func indented(_ yaml: String, to column: Int) -> String {
-        String(yaml.dropLast()).replacing("\n", with: "\n" + String(repeating: " ", count: max(0, column - 1)))
+        String(yaml.dropLast()).replacingScalars {
+            $0 == "\n" ? "\n" + String(repeating: " ", count: max(0, column - 1)) : nil
+        }
     }
 
     private static func setting(_ new: JSONValue, at path: ArraySlice<String>, in value: JSONValue) -> JSONValue {

@@ -23,7 +23,8 @@ package enum UserFile {
     package static func replaceText(of path: String, with text: String) throws {
         let file = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
         let hasCarriageReturns = FileManager.default.contents(atPath: file)?.contains(UInt8(ascii: "\r")) == true
-        try write(Array((hasCarriageReturns ? text.replacing("\n", with: "\r\n") : text).utf8), to: file)
+        try write(
+            Array((hasCarriageReturns ? text.replacingScalars { $0 == "\n" ? "\r\n" : nil } : text).utf8), to: file)
     }
 
     /// Replaces the file whole, or not at all.

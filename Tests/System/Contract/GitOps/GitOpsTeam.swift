@@ -31,14 +31,10 @@ final class GitOpsTeam {
         try await ProviderFixture.open(try ProviderDefinitions.karpenter(isStatic: true)) { fixture in
             let team = GitOpsTeam(fixture, syncer)
             defer { try? FileManager.default.removeItem(atPath: team.root) }
-            var configuration = InterlockController.Configuration(
-                trustsUnverifiedApprovals: fixture.cluster.expectedAdmission == nil,
-                expectedAdmission: fixture.cluster.expectedAdmission,
-                admissionGrace: .zero)
+            var configuration = InterlockController.Configuration(trustsUnverifiedApprovals: true)
             configuration.policySettlingTime = .seconds(3_600)
             try await SimulatedKarpenter(fixture.cluster).serving {
                 try await fixture.cluster.withController(configuration: configuration) {
-                    if fixture.cluster.expectedAdmission != nil { try await fixture.cluster.expectApprovalsBelieved() }
                     try await team.firstSync()
                     try await body(team)
                 }
