@@ -82,6 +82,9 @@ class Cluster:
         self.work = Path(work)
         self._folder = self.work / "cluster"
         self._on_node = on_node
+        # Only the node in Linux namespaces has this script.
+        self._snapshot = Path(on_node).with_name("snapshot")
+        self.has_snapshots = self._snapshot.exists()
         self.admin = User(self._folder / "kubeconfig")
         self.alice, self.bob = (
             self.user(name, (self._folder / f"pki/{name}.token").read_text()) for name in ("alice", "bob")
@@ -102,6 +105,9 @@ class Cluster:
         if result.returncode != 0:
             raise Failure(f"{_shown(command)} failed on the node:\n{result.stderr.decode(errors='replace')}")
         return result.stdout
+
+    def snapshot(self, action):
+        self.admin.run(self._snapshot, self._folder, action)
 
     def wait_for_phase(self, namespace, task, phase):
         """Returns the task's status."""

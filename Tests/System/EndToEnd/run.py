@@ -7,7 +7,9 @@ import time
 import traceback
 
 import agents
+import certificate
 import operation
+import recovery
 import story
 from cluster import Cluster, Failure
 
@@ -39,6 +41,7 @@ GROUPS = [
     ],
     [("the agent reads, checks and asks over MCP", operation.over_mcp)],
     [("the agent withdraws its own task", operation.withdraw)],
+    [("a lost certificate is replaced without a restart", certificate.lost_secret)],
     [("interlock doctor finds no fault", operation.doctor)],
     [
         (
@@ -75,6 +78,14 @@ GROUPS = [
     [("the journal verifies, and has the approvals from before and after the upgrade", operation.verify_journal)],
 ]
 
+# Last, because they replace the installation and rewind the cluster.
+RECOVERY = [
+    ("recovery: a pool has a lease and four machines, and a task waits", recovery.prepare),
+    ("recovery: in a new installation, a pool without its status keeps its machines", recovery.new_uids),
+    ("recovery: interlock restore recovers the lease, the spend and the tasks", recovery.restore),
+]
+SNAPSHOT = ("recovery: after an etcd restore, the machines and the spend are the same", recovery.etcd_snapshot)
+
 
 def passes(cluster, title, check):
     start = time.monotonic()
@@ -104,11 +115,14 @@ def run_group(cluster, checks):
 
 def main(work, on_node):
     cluster = Cluster(work, on_node)
+    if not cluster.has_snapshots:
+        print("skipped: the etcd restore needs E2E_NODE=node")
+    groups = [*GROUPS, RECOVERY + ([SNAPSHOT] if cluster.has_snapshots else [])]
     passed = run_group(cluster, FOUNDATIONS)
     if passed == len(FOUNDATIONS):
-        passed += sum(run_group(cluster, checks) for checks in GROUPS)
+        passed += sum(run_group(cluster, checks) for checks in groups)
     # A check that could not run has not passed.
-    failed = len(FOUNDATIONS) + sum(map(len, GROUPS)) - passed
+    failed = len(FOUNDATIONS) + sum(map(len, groups)) - passed
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
