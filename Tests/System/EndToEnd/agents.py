@@ -232,8 +232,7 @@ def halt(cluster: Cluster) -> None:
     for command in _scale("web", 2), ["delete", _web_pod(cluster)], ["create", "configmap", "halted"]:
         expect_text(_refused(cluster, *command), DENIED, "has halted agents")
     cluster.alice.run("kubectl", *_scale("web", 2), "-n", SHOP)
-    # The command asks to be repeated if the controller writes the policy's status at the same moment.
-    eventually(lambda: cluster.admin.run("interlock", "resume", POLICY, "--yes"))
+    cluster.admin.run("interlock", "resume", POLICY, "--yes")
     _wait_until_judged(cluster)
 
 

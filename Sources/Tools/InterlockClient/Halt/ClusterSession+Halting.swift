@@ -74,14 +74,13 @@ extension ClusterSession {
     private func end(_ situation: HaltSituation) async throws(APIError) -> [JSONValue] {
         var policy = situation.policy?.json
         if let shown = situation.policy, shown.spec.halt || situation.keeper == nil {
-            let patch = HaltPatch.patch(
-                halt: false, reason: nil, by: situation.caller, at: .systemNow(),
-                version: shown.metadata.resourceVersion)
-            policy = try await client.mergePatch(GuardPolicy.kind, name: shown.metadata.name, patch: patch)
+            policy = try await write(
+                HaltPatch.patch(
+                    halt: false, reason: nil, by: situation.caller, at: .systemNow(),
+                    version: shown.metadata.resourceVersion), to: shown)
         }
         guard let keeper = situation.keeper else { return [policy].compactMap(\.self) }
-        let ended = try await client.mergePatch(
-            GuardPolicy.kind, name: keeper.metadata.name, patch: HaltPolicy.ending(keeper))
+        let ended = try await write(HaltPolicy.ending(keeper), to: keeper)
         do {
             _ = try await client.delete(GuardPolicy.kind, name: keeper.metadata.name)
         } catch {
@@ -89,5 +88,26 @@ extension ClusterSession {
             guard error.isForbidden || error.isNotFound else { throw error }
         }
         return [policy ?? ended]
+    }
+
+    /// Fails with a conflict if the spec or the annotations have changed. The controller writes the status at any time.
+    private func write(_ patch: JSONValue, to shown: GuardPolicy) async throws(APIError) -> JSONValue {
+        var version = JSONValue.string(shown.metadata.resourceVersion)
+        var attempts = 5
+        while true {
+            do {
+                return try await client.mergePatch(
+                    GuardPolicy.kind, name: shown.metadata.name,
+                    patch: patch.merging(patch: ["metadata": ["resourceVersion": version]]))
+            } catch {
+                attempts -= 1
+                guard error.isConflict, attempts > 0,
+                    let current = try await client.get(GuardPolicy.kind, name: shown.metadata.name)["metadata"],
+                    ["uid", "generation", "annotations"].allSatisfy({ current[$0] == shown.metadata.json[$0] }),
+                    let newer = current["resourceVersion"]
+                else { throw error }
+                version = newer
+            }
+        }
     }
 }

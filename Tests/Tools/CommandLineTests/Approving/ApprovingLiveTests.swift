@@ -358,6 +358,19 @@ struct ApprovingLiveTests {
         }
     }
 
+    @Test("resume succeeds after a write that leaves the halt as it was shown")
+    func resumeAfterOtherWrite() async throws {
+        try await withCluster { people in
+            let admin = people.admin
+            _ = try await admin.setHalt(
+                true, try await admin.haltSituation("gpu-guard"), name: "gpu-guard", reason: nil)
+            let shown = try await admin.haltSituation("gpu-guard")
+            _ = try await admin.client.mergePatch(
+                GuardPolicy.kind, name: "gpu-guard", patch: ["metadata": ["labels": ["seen": "yes"]]])
+            #expect(try await !admin.setHalt(false, shown, name: "gpu-guard", reason: nil).isHalted)
+        }
+    }
+
     @Test("resume fails if the policy has changed since it was shown, and halt does not")
     func resumeConflict() async throws {
         try await withCluster { people in
