@@ -28,7 +28,8 @@ enum PlanDigest {
     /// Files must give the same digest as the cluster, so it names the object instead of its UID. Files do not show busy
     /// nodes. They are covered all the same, so that a change that drains some needs a person who saw them.
     static func forReview(of request: ChangeRequest, cost: PlanCost?, rules: [RuleVerdict]) -> String? {
-        guard request.task == nil, request.changes.count == 1, var change = request.changes.first, change.kind.isOwn,
+        guard request.task?["spec"] == nil, request.changes.count == 1, var change = request.changes.first,
+            change.kind.isOwn,
             change.operation == .apply, rules.contains(where: { $0.decision == .requireApproval })
         else { return nil }
         change.targetUID = nil

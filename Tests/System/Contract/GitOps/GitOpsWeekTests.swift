@@ -90,9 +90,17 @@ extension ContractSuite {
         private func halt(_ team: GitOpsTeam) async throws {
             try await team.run(["halt", team.sandbox.name("limits"), "-m", "INC-1", "--yes"], as: "admin")
             try await team.sync()
-            let key = try await team.request("during-the-halt", settings: ["rateLimit": "5"])
-            let held = try await team.cluster.expect(AgentTask.self, key, to: "be held") { $0.status.isHeld }
-            #expect(held.status.message?.contains("halt") == true)
+            var attempt = 0
+            // The API server reads policies from a cache.
+            try await eventually("the halt to refuse the agent") {
+                attempt += 1
+                do {
+                    _ = try await team.request("halted-\(attempt)", settings: ["rateLimit": "5"])
+                    return false
+                } catch let error as APIError {
+                    return error.status?.message.contains("GuardPolicy interlock-halt-limits") == true
+                }
+            }
         }
 
         @Test("a pull request needs one approval, and its signature admits no other change")
