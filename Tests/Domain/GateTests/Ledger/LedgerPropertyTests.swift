@@ -12,8 +12,9 @@ struct LedgerPropertyTests {
         // Without these the test would pass if nothing happened.
         var hasSeenAll: Bool { admissions > 50 && denials > 25 && approvals > 10 && late > 0 && kept > 5 }
         // Some of them are rare, so sixteen random worlds may lack one.
-        for count in 0..<160 where count < 16 || !hasSeenAll {
-            var world = LedgerWorld(SeededGenerator())
+        for count in 0...160 where count <= 16 || !hasSeenAll {
+            // The first world has a price reduction announced for later, and then gets a new price book.
+            var world = LedgerWorld(count == 0 ? SeededGenerator(seed: 3_012_514_840) : SeededGenerator())
             let seed: Comment = "seed \(world.generator.seed)"
             for step in 0..<120 {
                 try world.step()
@@ -139,9 +140,11 @@ extension LedgerWorld {
 
     private mutating func changePrices(mayRise: Bool) {
         let old = hourly
-        let most = mayRise ? 200_000 : max(2, old.millionths)
+        // Admissions rely on a reduction that is announced for later, so a book that withdraws it raises a price.
+        let lowest = min(old, hourly(at: prices.nextChange(after: clock) ?? clock))
+        let most = mayRise ? 200_000 : max(2, lowest.millionths)
         let now = Int64.random(in: 1..<most, using: &generator)
-        // Cheaper or dearer from some time on.
+        // A different price applies from a later time.
         let later = Int64.random(in: 1...(mayRise ? 200_000 : now), using: &generator)
         let turn = latest + .seconds(Int64.random(in: 1...100_000, using: &generator))
         let book = Self.book(now) { spec in

@@ -114,8 +114,10 @@ struct LedgerWorld {
     }
 
     /// What a node costs per hour now.
-    var hourly: Money {
-        switch prices.moved(to: clock).hourly(of: Self.pool(1)) {
+    var hourly: Money { hourly(at: clock) }
+
+    func hourly(at time: Timestamp) -> Money {
+        switch prices.moved(to: time).hourly(of: Self.pool(1)) {
         case .success(let price): price
         case .failure: .zero
         }
