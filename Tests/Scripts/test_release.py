@@ -16,7 +16,7 @@ class Version(ProjectTest):
         self.write("Sources/Tools/InterlockClient/InterlockVersion.swift", 'static let text = "1.2.3"\n')
         self.write("CHANGELOG.md", "# Changelog\n\n## 1.2.3 (2026-01-01)\n\n### New\n- One\n\n## 1.2.2\n\n- Old\n")
         self.manifest = self.write("manifests/a/b.yaml", "image: interlock:1.2.3\ncidr: 1.2.3.0/24\n")
-        self.upgrading = self.write("docs/guides/upgrading.md", "from interlock:1.2.2\n")
+        self.upgrading = self.write("docs/guides/operate/upgrading.md", "from interlock:1.2.2\n")
 
     def version(self, arguments=""):
         return self.shell(f"{PYTHON} Scripts/version {arguments}")

@@ -1,4 +1,4 @@
-# oauth2-proxy in front of the console. See docs/guides/console.md.
+# oauth2-proxy in front of the console. See docs/guides/approve/console.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: interlock-system

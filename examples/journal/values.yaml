@@ -1,4 +1,4 @@
-# A journal on a new volume, with a copy in a bucket. docs/guides/journal.md shows how to create the two Secrets.
+# A journal on a new volume, with a copy in a bucket. docs/guides/audit/history.md shows how to create the two Secrets.
 #   helm upgrade interlock CHART -n interlock-system --reset-then-reuse-values --values examples/journal/values.yaml
 journal:
   enabled: true

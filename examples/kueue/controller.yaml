@@ -1,4 +1,4 @@
-# Asks for the nodes of workloads that Kueue queues: docs/guides/kueue.md. Install it after Interlock and Kueue, with your image.
+# Asks for the nodes of workloads that Kueue queues: docs/guides/nodes/workloads.md. Install it after Interlock and Kueue, with your image.
 # The Helm chart installs these objects with kueue.enabled=true.
 apiVersion: v1
 kind: ServiceAccount

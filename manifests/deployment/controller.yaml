@@ -60,7 +60,7 @@ spec:
         # All IPv4 and IPv6 addresses, because the kubelet probes the first address of the pod.
         - --listen=[::]:8080
         - --log-format=json
-        # Only `kubectl port-forward` reaches it: docs/guides/operating.md.
+        # Only `kubectl port-forward` reaches it: docs/guides/operate/monitoring.md.
         - --log-level-listen=127.0.0.1:8081
         env:
         # The other replica passes the writes of agents on to the leader, at this address.

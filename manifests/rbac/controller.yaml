@@ -164,7 +164,7 @@ subjects:
   name: interlock
   namespace: interlock-system
 ---
-# More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/guides/objects.md has examples.
+# More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/guides/agents/tasks.md has examples.
 # For: the controller
 # Bind: the installation binds it
 # Allows: the further kinds that an admin opens to tasks

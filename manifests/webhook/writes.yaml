@@ -1,4 +1,4 @@
-# Optional: the controller judges the writes that agents send to the API server themselves (docs/guides/direct-writes.md). The
+# Optional: the controller judges the writes that agents send to the API server themselves (docs/guides/agents/direct-writes.md). The
 # controller sets the caBundle, and the path of the second webhook: /proof/ and a random secret.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

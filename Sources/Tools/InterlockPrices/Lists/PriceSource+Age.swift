@@ -31,7 +31,7 @@ extension PriceSource {
     package func ageWarning(at now: Timestamp) -> String? {
         guard let age = age(at: now), age > Self.maximumAgeInDays else { return nil }
         return
-            "the prices from \(text(at: now)) may be out of date; import current ones (docs/guides/importing-prices.md)"
+            "the prices from \(text(at: now)) may be out of date; import current ones (docs/guides/cost/prices.md)"
     }
 
     /// `AWS list prices via Karpenter of 2026-07-20 (159 days old)`. The name can be a user's text.

@@ -178,7 +178,7 @@ package struct StarterReport {
             let why =
                 starter.cluster.isInstalled == false ? "Install Interlock" : "Tell the installation who the agents are"
             steps.append(
-                ("\(why) (with Helm: docs/guides/installing.md).", [Invocation.command("install --apply\(flags)")]))
+                ("\(why) (with Helm: docs/guides/operate/installing.md).", [Invocation.command("install --apply\(flags)")]))
         }
         let waits = starter.namespaces.map {
             "kubectl wait --for=condition=Ready gpunodepools --all -n \(ShellText.word($0))"

@@ -104,7 +104,7 @@ extension ClusterScan {
             return "Next: pools govern all these groups, and `\(Invocation.command("cost"))` shows their month."
         }
         guard groups.contains(where: { $0.pool == nil && $0.maker != .computeClass && $0.maker != .none }) else {
-            return "Next: where no pool can govern the nodes, limit the GPUs of workloads (docs/guides/workloads.md)."
+            return "Next: where no pool can govern the nodes, limit the GPUs of workloads (docs/guides/nodes/workloads.md)."
         }
         return "Next: `\(Invocation.command("init"))` turns this into files for Git. Applying them changes no node."
     }

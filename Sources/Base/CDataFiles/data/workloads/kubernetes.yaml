@@ -1,4 +1,4 @@
-# Workload kinds of Kubernetes and of its common add-ons. docs/guides/workloads.md describes the format.
+# Workload kinds of Kubernetes and of its common add-ons. docs/guides/nodes/workloads.md describes the format.
 
 - kind: Deployment.apps
   version: v1

@@ -42,7 +42,7 @@ extension GroupPool {
             )
         }
         warnings.append(
-            "when its pool is Ready, remove the size from the manifest of \(title) (docs/guides/node-groups.md)")
+            "when its pool is Ready, remove the size from the manifest of \(title) (docs/guides/nodes/node-groups.md)")
     }
 
     mutating func govern(
@@ -85,7 +85,7 @@ extension GroupPool {
             )
         }
         warnings.append(
-            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/guides/cluster-api.md)"
+            "when its pool is Ready, remove the size from the manifest of \(title); deleting this pool scales it to 0 (docs/guides/nodes/node-groups.md)"
         )
     }
 

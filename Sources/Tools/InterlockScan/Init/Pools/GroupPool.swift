@@ -123,13 +123,13 @@ extension GroupMaker {
         case .nodePool:
             "its NodePool does not exist, or you may not read it; ask for the right to list nodepools.karpenter.sh"
         case .nodeGroup(let kind):
-            "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/guides/node-groups.md)"
+            "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/guides/nodes/node-groups.md)"
         case .machineDeployment, .machinePool:
             "its object of Cluster API was not found in this cluster; run Interlock in the management cluster"
         case .computeClass:
-            "GKE creates and deletes its node pools, so there is no size to govern; limit the GPUs of workloads instead (docs/guides/workloads.md)"
+            "GKE creates and deletes its node pools, so there is no size to govern; limit the GPUs of workloads instead (docs/guides/nodes/workloads.md)"
         case .none:
-            "no NodePool, node group or MachineDeployment makes these nodes, so there is no size to govern; move them into one, or limit the GPUs of workloads (docs/guides/workloads.md)"
+            "no NodePool, node group or MachineDeployment makes these nodes, so there is no size to govern; move them into one, or limit the GPUs of workloads (docs/guides/nodes/workloads.md)"
         }
     }
 }

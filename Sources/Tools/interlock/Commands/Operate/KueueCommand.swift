@@ -15,7 +15,7 @@ struct KueueCommand: AsyncParsableCommand {
             Answers the AdmissionChecks of Kueue with controllerName interlock.dev/nodes. A workload starts when policies, budgets \
             and people have let it have its nodes, and holds no quota while people decide. Runs beside the controller.
 
-            docs/guides/kueue.md has the setup.
+            docs/guides/nodes/workloads.md has the setup.
             """)
 
     @Option(
