@@ -37,7 +37,7 @@ extension ChangeDifference {
             guard section.fold != .unchanged else { return ["  " + section.placeholder] }
             return section.lines.flatMap(\.sides).map { "\($0.mark.sign) \($0.margin)\($0.text)" }
         }
-        return (hasChanges ? shown : gap == nil ? ["  no difference"] : []) + (gapText.map { ["! " + $0] } ?? [])
+        return (hasChanges ? shown : gap == nil ? ["  no changes"] : []) + (gapText.map { ["! " + $0] } ?? [])
     }
 }
 

@@ -53,7 +53,7 @@ package struct NodeDrain: Sendable, Hashable {
         guard let heldBy = node.heldBy else { return nil }
         guard let cost = node.hourlyCost else { return "\(heldBy); the node's hourly cost is unknown" }
         let unit: String = currency.map { " \($0)" } ?? ""
-        return "\(heldBy); the node costs \(cost.text)\(unit) an hour"
+        return "\(heldBy); the node costs \(cost.text)\(unit) per hour"
     }
 
     /// At most `limit` pods of these nodes and the number of the others; nil if none is known.

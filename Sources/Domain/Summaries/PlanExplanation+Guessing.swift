@@ -18,12 +18,12 @@ extension PlanExplanation {
     private static func cause(of plan: PlanStatus) -> String {
         guard plan.impact != .none else { return "nothing changes" }
         guard let change = plan.changes.first(where: { $0.impact == plan.impact }) else {
-            return "it changes \(plan.changes.count) objects at once"
+            return "it changes \(plan.changes.count) objects in one task"
         }
         let target = "\(change.kind.noun) \(change.target)"
         if change.operation == .delete { return "it deletes \(target)" }
         if let fields = FieldTopic.list(paths: change.unlisted, of: change.kind) {
-            return "it changes what is not known to be harmless: \(fields)"
+            return "it changes fields that are not known to be harmless: \(fields)"
         }
         return "it \(change.operation == .run ? "runs" : "changes") \(target)"
             + ((change.sum ?? change.effect).map { ": \($0)" } ?? "")
@@ -39,15 +39,15 @@ extension ExplainedChange {
         switch change.operation {
         case .delete:
             (action, detail) = ("Delete \(target)", effect)
-            loss = change.impact == .none ? nil : "\(target) is gone, and no rollback brings it back"
+            loss = change.impact == .none ? nil : "\(target) is permanently deleted, and a rollback cannot restore it"
         case .run:
             action = "Run \(target)"
             detail = effect + (FieldTopic.list(paths: change.unlisted, of: change.kind).map { "; it sets \($0)" } ?? "")
-            loss = "what \(target) does is not undone"
+            loss = "the effects of \(target) cannot be reverted"
         case .apply where change.kind == .sandboxClaim:
-            action = "Open a sandbox of warm pool \(change.target)"
+            action = "Open a sandbox from warm pool \(change.target)"
         case .apply where change.impact == .none:
-            (action, detail) = ("Leave \(target)", " as it is")
+            (action, detail) = ("Leave \(target)", " unchanged")
         case .apply:
             let size = change.differences.first { $0.path == "/spec/replicas" }
             let rest = change.differences.filter { change.effect == nil || $0 != size }
@@ -56,9 +56,9 @@ extension ExplainedChange {
             detail = effect + (fields.map { (effect.isEmpty ? ": " : "; ") + $0 } ?? "")
             let shrinks = (size?.to?.integerValue ?? .max) < (size?.from?.integerValue ?? .min)
             if change.impact == .destructive {
-                loss = "the change of \(target) is Destructive"
+                loss = "the change to \(target) is Destructive"
             } else if change.kind == .gpuNodePool, shrinks || mayRemoveNodes {
-                loss = "the fields of \(target) can be restored, but what runs on nodes that go is stopped"
+                loss = "the fields of \(target) can be restored, but pods on the removed nodes are terminated"
             }
         }
     }

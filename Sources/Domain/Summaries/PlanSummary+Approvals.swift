@@ -33,10 +33,11 @@ extension PlanSummary.Approvals {
             text = "0 of \(quorum) from \(missing[0].from)"
             return
         }
-        let parts = missing.map { "\($0.count)\(have > 0 && missing.count == 1 ? " more" : "") of \($0.from)" }
+        let parts = missing.map { "\($0.count)\(have > 0 && missing.count == 1 ? " more" : "") from \($0.from)" }
         let given = approvedBy.isEmpty ? "" : "\(approvedBy.inWords) approved; "
         let rest =
-            obstacle.map { "no approval can count: \($0)" } ?? "\(parts.inWords) \(open == 1 ? "is" : "are") missing"
+            obstacle.map { "approval is blocked: \($0)" }
+            ?? "\(parts.inWords) \(open == 1 ? "is" : "are") still required"
         text = "\(have) of \(quorum): \(given)\(rest)"
     }
 

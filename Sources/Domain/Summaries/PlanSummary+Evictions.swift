@@ -16,9 +16,9 @@ extension PlanSummary {
         package var text: String {
             guard planned.nodes > 0 else {
                 return planned.unknown == nil
-                    ? "no busy node of pool \(pool)" : "an unknown number of busy nodes of pool \(pool)"
+                    ? "no busy nodes in pool \(pool)" : "an unknown number of busy nodes in pool \(pool)"
             }
-            let nodes: String = "up to \(NumberText.count(planned.nodes, "busy node")) of pool \(pool)"
+            let nodes: String = "up to \(NumberText.count(planned.nodes, "busy node")) in pool \(pool)"
             guard planned.gpus > 0 else { return nodes }
             return "\(nodes), with up to \(NumberText.count(planned.gpus, "GPU")) in use"
         }
@@ -27,13 +27,15 @@ extension PlanSummary {
         package var notes: [String] {
             var notes: [String] = []
             if planned.isChosenByProvider == true {
-                notes.append("the provider chooses the nodes and drains them without a notice; this is the worst case")
+                notes.append("the provider chooses the nodes and drains them without notice; this is the worst case")
             }
             if let reason = planned.unknown {
                 let which: String = planned.pods.isEmpty ? "the pods" : "some pods"
                 notes.append("\(which) are unknown, so their nodes count as busy: \(reason)")
             } else if planned.nodes > 0, planned.pods.isEmpty, (planned.omittedPods ?? 0) <= 0 {
-                notes.append("no pod was affected at the last check; the numbers are the highest while the plan waited")
+                notes.append(
+                    "no pod was affected at the last check; the numbers are the highest seen while the plan was pending"
+                )
             }
             return notes
         }

@@ -56,7 +56,7 @@ extension PlanSummary {
         let needsPrice = plan.changes.contains {
             $0.kind == .gpuNodePool || $0.effect?.contains("unknown number") == true
         }
-        unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no price" : nil)
+        unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no cost estimate" : nil)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
         undo = Undo(plan, explanation)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []
@@ -72,7 +72,7 @@ extension PlanSummary {
             return (change.impact, change.operation == .delete ? 2 : explanation.changes[index].loss == nil ? 0 : 1)
         }
         guard let first = plan.changes.indices.max(by: { harm($0) < harm($1) }) else {
-            return ("Change nothing", "Change nothing")
+            return ("No changes", "No changes")
         }
         let others = plan.changes.indices.filter { $0 != first && plan.changes[$0].impact != .none }
         let deletions = others.count { plan.changes[$0].operation == .delete }
@@ -81,7 +81,7 @@ extension PlanSummary {
             rest = "; and \(NumberText.count(deletions, "more deletion"))"
         } else if !others.isEmpty {
             rest = "; and \(NumberText.count(others.count, "more change"))"
-            if deletions > 0 { rest += ", with \(NumberText.count(deletions, "deletion"))" }
+            if deletions > 0 { rest += ", including \(NumberText.count(deletions, "deletion"))" }
         }
         let words = explanation.changes[first]
         let place = namespace.isEmpty ? "" : " in \(namespace)"
@@ -128,15 +128,15 @@ extension PlanSummary.Undo {
             let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
             self.init(kind: .impossible, text: worst + more)
         } else if let lease = explanation.lease {
-            self.init(kind: .automatic, text: "the added nodes go when the lease ends, after \(lease)")
+            self.init(kind: .automatic, text: "the added nodes are removed when the lease ends, after \(lease)")
         } else if plan.impact == .none {
             self.init(kind: .possible, text: "there is nothing to undo")
         } else if explanation.onFailure == .rollback {
-            self.init(kind: .possible, text: "a failed change or check rolls it back")
+            self.init(kind: .possible, text: "rolled back automatically if a change or check fails")
         } else if let tool = plan.revertingTool {
             self.init(kind: .possible, text: "\(tool) reverts it, unless you also change its source")
         } else {
-            self.init(kind: .possible, text: "another change can take it back; nothing does so by itself")
+            self.init(kind: .possible, text: "reversible; no automatic rollback")
         }
     }
 }

@@ -9,26 +9,27 @@ extension PlanSummary.Cost {
             hourlyDelta: cost.hourlyDelta, worstCase: cost.worstCase, text: "")
         worstCasePeriod = term == .jobs ? nil : explanation.lease ?? explanation.worstCasePeriod
         let hasJobs = plan.changes.contains { $0.operation == .run }
-        text = "\(hourlyDelta.signedText) \(currency) an hour"
+        text = "\(hourlyDelta.signedText) \(currency) per hour"
         if term.isLimited {
             total = cost.worstCase.map { max($0, explanation.totalOfJobs ?? .zero) }
-            text += total.map { ", at most \($0.text) in all" } ?? ", without a limit in all"
+            text += total.map { ", at most \($0.text) in total" } ?? ", with no limit on the total"
         } else if !hasJobs || explanation.worstCasePeriod != nil {
             // A plan of an earlier release does not say which part ends with its Jobs.
             let monthly = (hourlyDelta - (explanation.hourlyOfJobs ?? .zero)) * Money.hoursPerMonth
             monthlyDelta = monthly
-            text += ", \(monthly.signedText) a month"
+            text += ", \(monthly.signedText) per month"
         }
         if let jobs = explanation.hourlyOfJobs, !term.isLimited {
-            notes.append("\(jobs.text) \(currency) an hour end with the Jobs, and are not in the month")
+            notes.append("\(jobs.text) \(currency) per hour ends with the Jobs and is not included in the monthly cost")
         }
         if let jobs = explanation.totalOfJobs, !term.isLimited {
-            notes.append("the Jobs cost at most \(jobs.text) \(currency) in all")
+            notes.append("the Jobs cost at most \(jobs.text) \(currency) in total")
         }
         if let overlap = cost.hourlyOverlap {
-            notes.append("old nodes cost up to \(overlap.text) \(currency) an hour beside their replacements")
+            notes.append(
+                "old nodes cost up to \(overlap.text) \(currency) per hour while they run alongside their replacements")
         }
-        notes += plan.changes.compactMap { change in change.sum.map { "\(change.target) in sum: \($0)" } }
+        notes += plan.changes.compactMap { change in change.sum.map { "cumulative for \(change.target): \($0)" } }
         notes += worstCaseNotes(assuming: cost.note, isTotal: term.isLimited)
     }
 
@@ -37,14 +38,14 @@ extension PlanSummary.Cost {
         guard let total = explanation.totalOfJobs, let currency = explanation.currency else { return nil }
         self.init(
             currency: currency, hourlyBefore: .zero, hourlyAfter: .zero, hourlyDelta: .zero, total: total,
-            text: "at most \(total.text) \(currency) in all, on nodes that are admitted already")
+            text: "at most \(total.text) \(currency) in total, on nodes that are already admitted")
     }
 
     private func worstCaseNotes(assuming note: String?, isTotal: Bool) -> [String] {
-        guard let worstCase else { return ["nothing limits the worst case" + (note.map { ": \($0)" } ?? "")] }
+        guard let worstCase else { return ["the worst-case cost is unlimited" + (note.map { ": \($0)" } ?? "")] }
         guard !isTotal, worstCase > .zero else { return [note].compactMap(\.self) }
-        let period = worstCasePeriod.map { "in the \($0) that a person may need to react" } ?? "until a person reacts"
-        return ["at worst \(worstCase.text) \(currency) \(period)"] + [note].compactMap(\.self)
+        let period = worstCasePeriod.map { "if unnoticed for \($0)" } ?? "until someone intervenes"
+        return ["up to \(worstCase.text) \(currency) \(period)"] + [note].compactMap(\.self)
     }
 }
 
@@ -68,10 +69,10 @@ extension PlanSummary.Budget {
     private static func amounts(of effect: BudgetEffect) -> String {
         let limit = "\(effect.limit.text) \(effect.currency)"
         guard let before = effect.before, let after = effect.after else {
-            return "the use of \(limit) is not known" + (effect.problem.map { ": \($0)" } ?? "")
+            return "usage of the \(limit) budget is unknown" + (effect.problem.map { ": \($0)" } ?? "")
         }
         let left = effect.limit - after
-        let rest = left < .zero ? "\((after - effect.limit).text) too much" : "\(left.roundedDown.text) left"
+        let rest = left < .zero ? "\((after - effect.limit).text) over budget" : "\(left.roundedDown.text) left"
         let lasting = effect.lasting.map { ", but a full \(effect.window.lowercased()) costs \($0.text)" } ?? ""
         return "\(before.text) → \(after.text) of \(limit), \(rest)\(lasting)\(running(effect, left: left))"
     }
@@ -83,6 +84,6 @@ extension PlanSummary.Budget {
         let minutes = Int128(left.millionths) * 60 / Int128(hourly.millionths)
         let time = minutes < 120 ? "\(minutes) min" : "\((minutes / 60).groupedText) hours"
         return
-            "; it charges what runs: that pays for \(time) of all autoscaled pools at their full size before they close"
+            "; only running nodes are charged: the remainder covers \(time) of all autoscaled pools at full size before they are closed"
     }
 }

@@ -25,7 +25,7 @@ extension PlanSummary {
             let subject = owner.paths.first.map { "\(PlanPath($0).text)\(more) of \(object)" } ?? object
             let pronoun = more.isEmpty ? "it" : "them"
             if let remedy = owner.remedy {
-                return "\(owner.title) manages \(subject), so the new size cannot last; \(remedy)"
+                return "\(owner.title) manages \(subject), so the new size will not persist; \(remedy)"
             }
             switch owner.restores {
             case .onSync: return "\(owner.title) manages \(subject) and will restore \(pronoun) at its next sync"
@@ -33,7 +33,7 @@ extension PlanSummary {
                 return "Helm manages \(subject) and sets \(pronoun) from the chart at every upgrade"
             case .onApply:
                 return "\(owner.title) manages \(subject) and sets \(pronoun) whenever its manifest is applied"
-            case .unknown: return "\(owner.title) may write \(subject) again"
+            case .unknown: return "\(owner.title) may overwrite \(subject)"
             }
         }
     }

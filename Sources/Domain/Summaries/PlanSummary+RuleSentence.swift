@@ -6,7 +6,7 @@ extension PlanSummary.Rule {
         let verb =
             switch decision {
             case .deny: isEnforced ? "denies" : "would deny"
-            case .requireApproval: isEnforced ? "asks for approval" : "would ask for approval"
+            case .requireApproval: isEnforced ? "requires approval" : "would require approval"
             case .warn: "warns"
             case .allow: "allows"
             }

@@ -31,7 +31,7 @@ extension PlanSummary.Rule {
         self.init(
             name: verdict.name.description, policy: verdict.policy, decision: verdict.decision, isEnforced: isEnforced,
             text: verdict.kind == .highImpact
-                ? "a change of High or Destructive impact needs a second person, and no policy says who"
+                ? "a change with High or Destructive impact requires approval from someone other than the requester, and no policy lists approvers"
                 : verdict.message,
             facts: verdict.kind == .highImpact ? ["the impact is \(impact.rawValue)"] : [])
     }

@@ -72,7 +72,7 @@ struct PlannedDifferenceTests {
 
         let approver = Self.read(planned, task: content)
         #expect(approver.isVerified && approver.shown.contains("+     │ Refund 5000 EUR."))
-        #expect(approver.gap?.contains("verb get for configmaps") == true)
+        #expect(approver.gap?.contains("allows get on configmaps") == true)
 
         let alone = ChangeDifference(planned)
         #expect(!alone.isVerified && alone.lines.map(\.mark) == [.same, .removed, .added])

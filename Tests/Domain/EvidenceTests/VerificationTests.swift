@@ -25,18 +25,19 @@ struct Tampering: Sendable, CustomTestStringConvertible {
         },
         Tampering("a dropped line", "5: line 4 is missing before it") { $0.remove(at: 3) },
         Tampering("dropped lines", "10: lines 7 to 9 are missing before it") { $0.removeSubrange(6..<9) },
-        Tampering("a line that was added again", "3: stands after line 4") { $0.insert($0[2], at: 4) },
+        Tampering("a line that was added again", "3: comes after line 4") { $0.insert($0[2], at: 4) },
         Tampering("swapped lines", "4: line 3 is missing before it") { $0.swapAt(2, 3) },
         Tampering("a line of another journal", "8: is not the line that was written here") { lines in
             let hash = String(repeating: "0", count: 64)
             lines[7] = lines[7].replacingOccurrences(
                 of: #""previous":"[0-9a-f]*""#, with: #""previous":"\#(hash)""#, options: .regularExpression)
         },
-        Tampering("text that is no line", "what follows line 3 is not a line of a journal") {
+        Tampering("text that is no line", "what follows line 3 is not a journal line") {
             $0.insert("hello\n", at: 3)
         },
         Tampering("the lines of another file", "7: lines 1 to 6 are missing before it") { $0.removeFirst(6) },
-        Tampering("a change that was chained anew", "6: does not sign the lines before it, from line 1 on") { lines in
+        Tampering("a change that was chained anew", "6: does not sign the lines before it, starting at line 1") {
+            lines in
             lines[2] = lines[2].replacingOccurrences(of: "agent", with: "alice")
             Tampering.chain(&lines)
         },
@@ -66,7 +67,9 @@ struct VerificationTests {
         try journal.write(0, at: TemporaryJournal.start + .seconds(120))
         let result = try journal.folder.verify(key: journal.key.publicKey)
         #expect(result.isIntact && result.files == 3 && result.lines == 19 && result.checkpoints == 4)
-        #expect(result.findings.map(\.message) == ["is unfinished, as a crash or a full disk leaves it"])
+        #expect(
+            result.findings.map(\.message) == ["is incomplete, which can happen after a crash or when the disk is full"]
+        )
     }
 
     @Test("a change is found, and its line is named", arguments: Tampering.all)
@@ -85,7 +88,7 @@ struct VerificationTests {
     func otherKey() throws {
         let journal = try TemporaryJournal()
         try journal.write(4, by: try TemporaryJournal.newKey())
-        #expect(try journal.findings().first?.contains("and not with \(journal.key.publicKey)") == true)
+        #expect(try journal.findings().first?.contains("instead of \(journal.key.publicKey)") == true)
     }
 
     @Test("a cut end, an older copy and a second branch are found by what other places remember")
@@ -100,11 +103,11 @@ struct VerificationTests {
         try journal.replace(Array(lines.prefix(6)))
         #expect(try journal.findings() == [], "nobody remembers more yet")
         let known = KnownHead(head, from: "ConfigMap a")
-        #expect(try journal.findings(known: [known]).first?.hasPrefix("ends after line 6, and ConfigMap a") == true)
+        #expect(try journal.findings(known: [known]).first?.hasPrefix("ends after line 6, but ConfigMap a") == true)
         try journal.replace(lines)
         try journal.write(1, at: TemporaryJournal.start + .seconds(60))
         try journal.replace(Array(lines.prefix(6)))
-        #expect(try journal.findings().first?.hasPrefix("ends after line 6, and the first line of") == true)
+        #expect(try journal.findings().first?.hasPrefix("ends after line 6, but the first line of") == true)
 
         // The same key went on from a copy.
         let other = try TemporaryJournal(key: journal.key)

@@ -56,7 +56,7 @@ struct WholenessTests {
         let journal = try TemporaryJournal()
         try journal.write(2)
         try journal.replace(journal.lines() + [String(repeating: "x", count: JournalReader.maximumLine + 1) + "\n"])
-        #expect(try journal.read().damage.summary?.contains("more than 16 MiB") == true)
+        #expect(try journal.read().damage.summary?.contains("longer than 16 MiB") == true)
     }
 
     @Test("a file that cannot be read hides no other, and does not stop a writer")
@@ -73,7 +73,7 @@ struct WholenessTests {
 
     @Test(
         "verify names a conversion as the one cause",
-        arguments: ["CRLF", "CR)", "byte-order mark", "is in UTF-16", "UTF-16,"])
+        arguments: ["CRLF", "or CR line", "byte-order mark", "encoded in UTF-16", "UTF-16,"])
     func conversions(_ cause: String) throws {
         let journal = try TemporaryJournal()
         try journal.write(4, 5)
@@ -81,9 +81,9 @@ struct WholenessTests {
         let converted: Data? =
             switch cause {
             case "CRLF": Data(text.replacingOccurrences(of: "\n", with: "\r\n").utf8)
-            case "CR)": Data(text.replacingOccurrences(of: "\n", with: "\r").utf8)
+            case "or CR line": Data(text.replacingOccurrences(of: "\n", with: "\r").utf8)
             case "byte-order mark": Data(("\u{FEFF}" + text).utf8)
-            case "is in UTF-16": text.data(using: .utf16)
+            case "encoded in UTF-16": text.data(using: .utf16)
             default: text.data(using: .utf16BigEndian)
             }
         try #require(converted).write(to: journal.path())

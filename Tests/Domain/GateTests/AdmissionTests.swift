@@ -79,7 +79,7 @@ struct AdmissionTests {
         #expect(status.needed.map(\.have) == [1, 0])
         #expect(status.given.map(\.counts) == [true])
         #expect(
-            status.given.map(\.reason) == ["alice is not an approver for money/finance, which needs user bob"])
+            status.given.map(\.reason) == ["alice is not an approver for money/finance, which requires user bob"])
     }
 
     @Test("one person counts once, even with several approvals")

@@ -31,7 +31,7 @@ struct AdmittedObjectTests {
             ])
         #expect(
             Self.violations(Self.policy { $0.maxNodesPerPool = 8 }) == [
-                "9 nodes in GPUNodePool h100 are more than the 8 of maxNodesPerPool of policy guard"
+                "9 nodes in GPUNodePool h100 exceed the limit of 8 set by maxNodesPerPool of policy guard"
             ])
         #expect(Self.violations(Self.policy { $0.maxNodesPerPool = 9 }).isEmpty)
         #expect(
@@ -79,6 +79,6 @@ struct AdmittedObjectTests {
         let totals = try #require(policy.totals(in: context.commitments))
         #expect(totals.pools == 2 && totals.gpus == 72 && totals.hourlyAdmitted == Money(560))
         #expect(
-            totals.overruns == ["72 GPUs are committed, more than the 64 of spec.bounds.maxGPUs"])
+            totals.overruns == ["72 GPUs are committed, which exceeds the limit of 64 set by spec.bounds.maxGPUs"])
     }
 }

@@ -36,7 +36,7 @@ struct ApprovalExpiryTests {
             now: Fixture.now + Self.hour)
         #expect(
             admission.approvals.given.map(\.reason) == [
-                "expired at 2027-01-15T09:00:00Z for guard/people; approve again with another justification"
+                "expired at 2027-01-15T09:00:00Z for guard/people; approve again with a different justification"
             ])
     }
 

@@ -48,7 +48,7 @@ struct ApprovalTests {
     }
 
     static let one = "1 approval from group approvers (guard/people)"
-    static let form = "write it as: approve <digest or at least 12 of its hex digits> <justification>"
+    static let form = "use the format: approve <digest or at least 12 of its hex digits> <justification>"
 
     static let cases: [Case] = [
         Case("nobody", [:], .waiting(one)),
@@ -67,15 +67,15 @@ struct ApprovalTests {
         Case(
             "more digits than a digest has", ["alice": "approve \(digest)0 ok"], .waiting(one),
             reasons: ["alice": "\"\(digest)0\" is not a digest; \(form)"]),
-        Case("no digest", ["alice": "approve"], .waiting(one), reasons: ["alice": "names no digest; \(form)"]),
+        Case("no digest", ["alice": "approve"], .waiting(one), reasons: ["alice": "has no digest; \(form)"]),
         Case(
             "another word", ["alice": "yes \(prefix)"], .waiting(one),
-            reasons: ["alice": "begins with neither approve nor deny; \(form)"]),
+            reasons: ["alice": "must begin with approve or deny; \(form)"]),
         Case(
             "another case", ["alice": "Approve \(prefix)"], .waiting(one),
-            reasons: ["alice": "begins with neither approve nor deny; \(form)"]),
+            reasons: ["alice": "must begin with approve or deny; \(form)"]),
         Case(
-            "nothing", ["alice": ""], .waiting(one), reasons: ["alice": "begins with neither approve nor deny; \(form)"]
+            "nothing", ["alice": ""], .waiting(one), reasons: ["alice": "must begin with approve or deny; \(form)"]
         ),
         Case(
             "an older plan", ["alice": "approve ffffffffffff ok"], .waiting(one),
@@ -85,10 +85,10 @@ struct ApprovalTests {
             reasons: ["alice": "is for an older plan"]),
         Case(
             "a key that is nobody's", ["a_4": yes], .waiting(one),
-            reasons: ["a_4": "its key is not a user's name as Interlock writes it; use interlock approve"]),
+            reasons: ["a_4": "its key is not a username in Interlock's format; use interlock approve"]),
         Case(
             "the requester", ["agent-user": yes], .waiting(one),
-            reasons: ["agent-user": "agent-user asked for the change, and guard/people needs another approver"]),
+            reasons: ["agent-user": "agent-user requested the change, and guard/people requires a different approver"]),
         Case("the requester where duties need not be separate", ["agent-user": yes], .admitted) {
             $0.separationOfDuties = false
         },
@@ -107,38 +107,38 @@ struct ApprovalTests {
         Case("a quorum", ["alice": yes, "bob": yes], .admitted) { $0.quorum = 2 },
         Case(
             "a quorum of which one is the requester", ["alice": yes, "agent-user": yes], .waiting("1 more approval"),
-            reasons: ["agent-user": "agent-user asked for the change, and guard/people needs another approver"]
+            reasons: ["agent-user": "agent-user requested the change, and guard/people requires a different approver"]
         ) { $0.quorum = 2 },
         Case("a quorum below one is one", [:], .waiting(one)) { $0.quorum = 0 },
         Case("a user of the list", ["alice": yes], .admitted) { $0.from = users("alice", "bob") },
         Case(
             "a user outside the list", ["carol": yes], .waiting("1 approval from user alice or user bob"),
-            reasons: ["carol": "carol is not an approver for guard/people, which needs user alice or user bob"]
+            reasons: ["carol": "carol is not an approver for guard/people, which requires user alice or user bob"]
         ) { $0.from = users("alice", "bob") },
         Case(
             "names are compared exactly", ["Alice": yes], .waiting("1 approval"),
-            reasons: ["Alice": "Alice is not an approver for guard/people, which needs user alice"]
+            reasons: ["Alice": "Alice is not an approver for guard/people, which requires user alice"]
         ) { $0.from = users("alice") },
         Case(
             "a name with other letters has no key of that form", ["e_cc_81": yes], .waiting("1 approval"),
-            reasons: ["e_cc_81": "its key is not a user's name as Interlock writes it; use interlock approve"]
+            reasons: ["e_cc_81": "its key is not a username in Interlock's format; use interlock approve"]
         ) { $0.from = users("e\u{301}") },
         Case("anybody but the requester", ["carol": yes], .admitted) { $0.from = ApproverSet() },
         Case("a justification that is asked for", ["alice": yes], .admitted) { $0.requireJustification = true },
         Case(
             "a justification that is missing", ["alice": "approve \(prefix) "], .waiting(one),
-            reasons: ["alice": "guard/people needs a justification after the digest"]
+            reasons: ["alice": "guard/people requires a justification after the digest"]
         ) { $0.requireJustification = true },
         Case(
-            "a security key", ["alice": yes], .waiting("guard/people needs a signature by a hardware key"),
+            "a security key", ["alice": yes], .waiting("guard/people requires a signature from a hardware key"),
             reasons: [
                 "alice":
-                    "guard/people needs a signature by a hardware key and names no signers or allowedSigners"
+                    "guard/people requires a signature from a hardware key, but lists no signers or allowedSigners"
             ]
         ) { $0.secondFactor = .securityKey },
         Case(
             "only signers", ["alice": yes], .waiting("1 approval from signer alice (guard/people)"),
-            reasons: ["alice": "alice is not an approver for guard/people, which needs signer alice"]
+            reasons: ["alice": "alice is not an approver for guard/people, which requires signer alice"]
         ) { $0.from = signers },
         Case("a denial", ["alice": yes, "bob": "deny \(prefix) not today"], .denied("bob denied the plan: not today")),
         Case("a denial without words", ["bob": "deny \(prefix)"], .denied("bob denied the plan")) {
@@ -149,7 +149,7 @@ struct ApprovalTests {
             reasons: ["bob": "is for an older plan"]),
         Case(
             "a denial by somebody whose approval would not count", ["alice": yes, "carol": "deny \(prefix) no"],
-            .admitted, reasons: ["carol": "carol is not an approver for guard/people, which needs user alice"]
+            .admitted, reasons: ["carol": "carol is not an approver for guard/people, which requires user alice"]
         ) { $0.from = users("alice") },
         Case(
             "a denial by the requester: who may not approve may still stop",

@@ -97,7 +97,7 @@ struct BaselineTests {
         #expect(
             both.messages(of: "baseline/high-impact") == [
                 """
-                no matching policy names approvers, so a change of High impact needs the approval of another person
+                no matching policy lists approvers, so a change with High impact requires approval from someone other than the requester
                 """
             ])
     }
@@ -140,6 +140,6 @@ struct BaselineTests {
             }.problems.map(\.description)
         }
         #expect(problems(" false\n") == [])
-        #expect(problems("!true") == ["spec.approvals[0].from: names no approver"])
+        #expect(problems("!true") == ["spec.approvals[0].from: must list at least one approver"])
     }
 }

@@ -88,7 +88,7 @@ struct BoundsTests {
         Case(
             "an index that is not encrypted", retrieval(encrypted: false), { $0.requireEncryptionAtRest = true },
             denied:
-                "retrieval index docs of AgentConfig helper is not encrypted at rest, as requireEncryptionAtRest of policy guard requires"
+                "retrieval index docs of AgentConfig helper is not encrypted at rest, which requireEncryptionAtRest of policy guard requires"
         ),
         Case("an index that is encrypted", retrieval(encrypted: true), { $0.requireEncryptionAtRest = true }),
         Case(
@@ -117,7 +117,7 @@ struct BoundsTests {
         Case(
             "a pool's lease that is too long", Fixture.change(to: Fixture.pool { $0.lease = .hours(25) }),
             { $0.maxLease = .hours(24) },
-            denied: "a lease of 25h of GPUNodePool h100 is longer than the 24h of maxLease of policy guard"),
+            denied: "a lease of 25h on GPUNodePool h100 exceeds the limit of 24h set by maxLease of policy guard"),
         .scale("coming down with a class that is denied", 4, 2, { $0.gpuClasses = NameBounds(deny: ["nvidia-*"]) }),
         Case(
             "coming down and moving to another region",
@@ -134,26 +134,28 @@ struct BoundsTests {
         .scale("at the nodes of a pool", 2, 16, { $0.maxNodesPerPool = 16 }),
         .scale(
             "above the nodes of a pool", 2, 17, { $0.maxNodesPerPool = 16 },
-            denied: "17 nodes in GPUNodePool h100 are more than the 16 of maxNodesPerPool of policy guard"),
+            denied: "17 nodes in GPUNodePool h100 exceed the limit of 16 set by maxNodesPerPool of policy guard"),
         .scale("coming down while above the nodes of a pool", 30, 20, { $0.maxNodesPerPool = 16 }),
         .scale("at the step", 0, 4, { $0.maxScaleStep = 4 }),
         .scale(
             "above the step from none", 0, 5, { $0.maxScaleStep = 4 },
-            denied: "GPUNodePool h100 grows by 5 nodes, more than the 4 of maxScaleStep of policy guard"),
+            denied:
+                "GPUNodePool h100 scales up by 5 nodes, which exceeds the limit of 4 set by maxScaleStep of policy guard"
+        ),
         .scale("down by more than the step", 20, 1, { $0.maxScaleStep = 4 }),
         .scale("at the factor", 2, 4, { $0.maxScaleFactor = FixedDecimal(2) }),
         .scale(
             "above the factor", 2, 5, { $0.maxScaleFactor = FixedDecimal(2) },
             denied:
                 """
-                GPUNodePool h100 grows from 2 to 5 nodes, and the factor 2 of maxScaleFactor of policy guard allows 4
+                GPUNodePool h100 scales up from 2 to 5 nodes, but the factor of 2 set by maxScaleFactor of policy guard allows at most 4
                 """),
         .scale("at a factor with a fraction", 2, 3, { $0.maxScaleFactor = FixedDecimal(millionths: 1_500_000) }),
         .scale(
             "above a factor with a fraction", 4, 7, { $0.maxScaleFactor = FixedDecimal(millionths: 1_500_000) },
             denied:
                 """
-                GPUNodePool h100 grows from 4 to 7 nodes, and the factor 1.50 of maxScaleFactor of policy guard allows 6
+                GPUNodePool h100 scales up from 4 to 7 nodes, but the factor of 1.50 set by maxScaleFactor of policy guard allows at most 6
                 """
         ),
         .scale("from none no factor holds", 0, 9, { $0.maxScaleFactor = FixedDecimal(2) }),
@@ -161,7 +163,7 @@ struct BoundsTests {
         .scale(
             "above the GPUs", 2, 9, { $0.maxGPUs = 64 },
             denied:
-                "72 GPUs in all matching pools are more than the 64 of maxGPUs of policy guard; before the change there are 16"
+                "72 GPUs in all matching pools exceed the limit of 64 set by maxGPUs of policy guard; before the change, the total is 16"
         ),
         .scale("coming down while above the GPUs", 20, 10, { $0.maxGPUs = 64 }),
         Case(
@@ -171,17 +173,17 @@ struct BoundsTests {
                 Fixture.change("b", target: "b", to: Fixture.pool(replicas: 3)),
             ]),
             { $0.maxChangesPerTask = 1 },
-            denied: "2 changes in one task are more than the 1 of maxChangesPerTask of policy guard"),
+            denied: "2 changes in one task exceed the limit of 1 set by maxChangesPerTask of policy guard"),
         Case("as many changes as a task may have", scaled, { $0.maxChangesPerTask = 1 }),
         Case(
             "a lease that is too long", Fixture.request { $0.lease = .hours(25) }, { $0.maxLease = .hours(24) },
-            denied: "a lease of 25h is longer than the 24h of maxLease of policy guard"),
+            denied: "a lease of 25h exceeds the limit of 24h set by maxLease of policy guard"),
         Case("a lease at the bound", Fixture.request { $0.lease = .hours(24) }, { $0.maxLease = .hours(24) }),
         Case("no lease at all", Fixture.request(), { $0.maxLease = .hours(24) }),
         .scale(
             "a maximum of none", 0, 1, { $0.maxGPUs = 0 },
             denied:
-                "8 GPUs in all matching pools are more than the 0 of maxGPUs of policy guard; before the change there are 0"
+                "8 GPUs in all matching pools exceed the limit of 0 set by maxGPUs of policy guard; before the change, the total is 0"
         ),
     ]
 
@@ -227,7 +229,7 @@ struct BoundsTests {
         let assessment = Gate.assess(Fixture.request(), in: Fixture.context([policy], commitments: others))
         #expect(
             assessment.messages(of: "guard/maxGPUs") == [
-                "56 GPUs in all matching pools are more than the 55 of maxGPUs of policy guard; before the change there are 48"
+                "56 GPUs in all matching pools exceed the limit of 55 set by maxGPUs of policy guard; before the change, the total is 48"
             ])
     }
 

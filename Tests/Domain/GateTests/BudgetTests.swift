@@ -64,7 +64,7 @@ struct BudgetTests {
         #expect(
             Gate.assess(Fixture.request(), in: context).messages(of: "guard/budget.maxHourly") == [
                 """
-                the change raises the cost of all matching pools from 320.00 to 400.00 USD per hour, 150.00 more than the 250.00 of \
+                the change raises the cost of all matching pools from 320.00 to 400.00 USD per hour, 150.00 over the limit of 250.00 set by \
                 budget.maxHourly of policy guard
                 """
             ])
@@ -96,7 +96,7 @@ struct BudgetTests {
         let assessment = Gate.assess(Fixture.request(), in: Fixture.context([Self.policy(perTask: limit)]))
         #expect(assessment.ruleNames == (isAllowed ? [] : ["guard/budget.maxPerTask"]))
         let message = """
-            the change adds 80.00 USD per hour, 1.00 more than the 79.00 of budget.maxPerTask of policy guard
+            the change adds 80.00 USD per hour, 1.00 over the limit of 79.00 set by budget.maxPerTask of policy guard
             """
         #expect(assessment.messages(of: "guard/budget.maxPerTask") == (isAllowed ? [] : [message]))
     }
@@ -108,7 +108,7 @@ struct BudgetTests {
         #expect(
             assessment.messages(of: "guard/valid") == [
                 """
-                policy guard blocks what it matches until it is corrected: spec.budget.currency: is EUR, but the PriceBook \
+                policy guard blocks all matching changes until it is corrected: spec.budget.currency: is EUR, but the PriceBook \
                 is in USD
                 """
             ])

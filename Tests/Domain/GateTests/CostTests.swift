@@ -142,7 +142,7 @@ struct CostTests {
         let both = Gate.assess(Fixture.request(changes), in: Fixture.context(books: [book]))
         #expect(
             both.messages(of: "baseline/price") == [
-                "the targets together cost more than Interlock can count; request fewer nodes"
+                "the total cost of the targets is too large to calculate; request fewer nodes"
             ])
     }
 }

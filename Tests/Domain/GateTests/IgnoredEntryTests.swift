@@ -108,7 +108,7 @@ struct IgnoredEntryTests {
         #expect(
             policy.ignoredEntries.map(\.description) == [
                 """
-                spec.bounds.gpuClasses.deny[1]: "(spelled nvidia-l4\\u{200b})" can match nothing: a GPU class contains only \
+                spec.bounds.gpuClasses.deny[1]: "(spelled nvidia-l4\\u{200b})" cannot match anything: a GPU class contains only \
                 lower-case letters, digits, - and ., such as nvidia-a100-*; write each name as its own entry
                 """
             ])

@@ -93,7 +93,8 @@ struct PlanSizeTests {
         let assessment = Gate.assess(Fixture.request(changes), in: Fixture.context([policy]))
         #expect(assessment.verdict.rules.count == 10)
         #expect(
-            assessment.messages(of: "guard/tools").last == "tools of policy guard denies 12792 more that are not listed"
+            assessment.messages(of: "guard/tools").last
+                == "tools of policy guard has 12792 more denials that are not listed"
         )
         let size = assessment.plan.json.canonicalBytes().count + assessment.verdict.json.canonicalBytes().count
         #expect(size < 500_000)

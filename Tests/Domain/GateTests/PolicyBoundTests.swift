@@ -55,15 +55,15 @@ struct PolicyBoundTests {
         #expect(
             denied { $0.maxGPUsPerNamespace = 31 } == [
                 """
-                32 GPUs in namespace shop are more than the 31 of maxGPUsPerNamespace of policy guard; before the change \
-                there are 24
+                32 GPUs in namespace shop exceed the limit of 31 set by maxGPUsPerNamespace of policy guard; before the change, \
+                the total is 24
                 """
             ])
         #expect(
             denied { $0.maxGPUsPerAgent = 23 } == [
                 """
-                24 GPUs in agent shop/devops are more than the 23 of maxGPUsPerAgent of policy guard; before the change \
-                there are 0
+                24 GPUs in agent shop/devops exceed the limit of 23 set by maxGPUsPerAgent of policy guard; before the change, \
+                the total is 0
                 """
             ])
     }
@@ -74,7 +74,9 @@ struct PolicyBoundTests {
             (400, []),
             (
                 399,
-                ["400.00 USD per hour are committed for namespace lab, more than the 399.00 of spec.budget.maxHourly"]
+                [
+                    "400.00 USD per hour is committed for namespace lab, which exceeds the limit of 399.00 set by spec.budget.maxHourly"
+                ]
             ),
         ]
             as [(Int64, [String])])

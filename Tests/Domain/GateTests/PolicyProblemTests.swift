@@ -62,15 +62,15 @@ struct PolicyProblemTests {
             "spec.approvals[0].when:1:1: undeclared reference to 'objekt' (in container '')"
         ) { $0.when = "objekt.x" },
         .rule("spec.approvals[0].quorum: must be at least 1, not 0") { $0.quorum = 0 },
-        .rule("spec.approvals[0].quorum: 3 cannot be reached: spec.approvals[0].from names 2") {
+        .rule("spec.approvals[0].quorum: 3 cannot be reached: spec.approvals[0].from lists 2") {
             $0.quorum = 3
             $0.from = ApproverSet()
             $0.from.users = ["alice", "bob", "alice"]
         },
-        .rule("spec.approvals[0].from: names no approver") { $0.from = ApproverSet() },
+        .rule("spec.approvals[0].from: must list at least one approver") { $0.from = ApproverSet() },
         .rule("spec.approvals[0].validFor: must be longer than 0") { $0.validFor = .seconds(0) },
         .rule("spec.approvals[0].name: is empty") { $0.name = "" },
-        Case("spec.approvals[1].name: people occurs twice") { $0.approvals = [Fixture.rule(), Fixture.rule()] },
+        Case("spec.approvals[1].name: people is listed twice") { $0.approvals = [Fixture.rule(), Fixture.rule()] },
         Case("spec.rules.validations[0].name: is empty") {
             $0.rules = PolicyRules()
             $0.rules?.validations = [RuleValidation()]
@@ -93,30 +93,30 @@ struct PolicyProblemTests {
             $0.schedule = "0 20 * * *"
         },
         .freeze("spec.freeze[0]: has a duration or timeZone without a schedule") { $0.duration = .hours(1) },
-        .freeze("spec.freeze[0]: needs a start and an end, or a schedule and a duration") { $0.end = nil },
-        .schedule("spec.freeze[0].duration: is missing: how long a window lasts") { $0.duration = nil },
-        .schedule("spec.freeze[0].duration: must be from 1m to 8784h, not 59s") { $0.duration = .seconds(59) },
-        .schedule("spec.freeze[0].duration: must be from 1m to 8784h, not 8785h") { $0.duration = .hours(8785) },
+        .freeze("spec.freeze[0]: requires a start and an end, or a schedule and a duration") { $0.end = nil },
+        .schedule("spec.freeze[0].duration: is required: it sets how long each window lasts") { $0.duration = nil },
+        .schedule("spec.freeze[0].duration: must be between 1m and 8784h, not 59s") { $0.duration = .seconds(59) },
+        .schedule("spec.freeze[0].duration: must be between 1m and 8784h, not 8785h") { $0.duration = .hours(8785) },
         .schedule("spec.freeze[0].schedule: hour: \"24\" is not a number from 0 to 23") { $0.schedule = "0 24 * * *" },
         .schedule(
-            "spec.freeze[0].timeZone: \"Berlin\" is not a time zone of the IANA database, as in Europe/Berlin or UTC"
+            "spec.freeze[0].timeZone: \"Berlin\" is not an IANA time zone, such as Europe/Berlin or UTC"
         ) { $0.timeZone = "Berlin" },
-        .budget("spec.budget.alertAt: needs maxHourly, maxDaily or maxMonthly") {
+        .budget("spec.budget.alertAt: requires maxHourly, maxDaily or maxMonthly") {
             $0.alertAt = [80]
         },
-        .budget("spec.budget.alertAt: must be from 1 to 100, not 101") {
+        .budget("spec.budget.alertAt: must be between 1 and 100, not 101") {
             $0.maxHourly = Money(1)
             $0.alertAt = [101]
         },
         .bounds("spec.bounds.zones: needs an entry in allow or deny") { $0.zones = NameBounds() },
         .freeze("spec.freeze[0].end: must be after start") { $0.end = $0.start },
-        .budget("spec.budget.currency: \"usd\" is not an ISO 4217 code, as in USD") { $0.currency = "usd" },
-        .budget("spec.budget.onExhausted: needs maxDaily or maxMonthly") {
+        .budget("spec.budget.currency: \"usd\" is not an ISO 4217 code, such as USD") { $0.currency = "usd" },
+        .budget("spec.budget.onExhausted: requires maxDaily or maxMonthly") {
             $0.onExhausted = .scaleToFloor
         },
         .budget(
             """
-            spec.budget.timeZone: "CET" does not define when clocks change; write a place, as in \
+            spec.budget.timeZone: "CET" does not define when clocks change; use a location, such as \
             Europe/Berlin
             """
         ) { $0.timeZone = "CET" },
@@ -151,7 +151,7 @@ struct PolicyProblemTests {
         #expect(assessment.verdict.decision == .deny)
         #expect(
             assessment.messages(of: "guard/valid").contains(
-                "policy guard blocks what it matches until it is corrected: \(test.testDescription)"))
+                "policy guard blocks all matching changes until it is corrected: \(test.testDescription)"))
     }
 
     @Test("a policy with an error in Warn or Audit is reported and blocks nothing", arguments: cases)
@@ -186,7 +186,7 @@ struct PolicyProblemTests {
         #expect(
             assessment.messages(of: "guard/valid") == [
                 """
-                policy guard blocks what it matches until it is corrected: spec.enforcement: "x" is not one of Enforce
+                policy guard blocks all matching changes until it is corrected: spec.enforcement: "x" is not one of Enforce
                 """
             ])
     }

@@ -94,7 +94,7 @@ struct PriceTableTests {
     static let unusable: [(String, [PriceBook], String)] = [
         (
             "two currencies", [Fixture.book("a"), Fixture.book("b", currency: "EUR")],
-            "the PriceBooks have different currencies (a in USD, b in EUR): keep those of one currency"
+            "the PriceBooks have different currencies (a in USD, b in EUR): use the same currency in all of them"
         ),
         (
             "a negative price", [Fixture.book("a", [Fixture.price(gpuClass: h100, -1)])],
@@ -102,9 +102,9 @@ struct PriceTableTests {
         ),
         (
             "a price of nothing", [Fixture.book("a", [Fixture.price(1)])],
-            "spec.prices[0] of PriceBook a must be either for a gpuClass or for an instanceType"
+            "spec.prices[0] of PriceBook a must set exactly one of gpuClass and instanceType"
         ),
-        ("no currency", [Fixture.book("a", currency: "", [])], "PriceBook a names no currency: set spec.currency"),
+        ("no currency", [Fixture.book("a", currency: "", [])], "PriceBook a has no currency: set spec.currency"),
     ]
 
     @Test("without usable PriceBooks no pool with nodes has a price", arguments: unusable)

@@ -119,8 +119,8 @@ struct ScaleWindowTests {
         #expect(
             rules.map(\.message) == [
                 """
-                GPUNodePool h100 grows by 6 nodes, more than the 4 of maxScaleStep of policy guard; it had 2 within the last \
-                1h, and may have 8 after \(Fixture.now + .seconds(40 * 60))
+                GPUNodePool h100 scales up by 6 nodes, which exceeds the limit of 4 set by maxScaleStep of policy guard; it had 2 within the last \
+                1h, and can scale up to 8 after \(Fixture.now + .seconds(40 * 60))
                 """
             ])
         let later = Self.rules(6, 8, Self.history([(10, 4, 6), (20, 2, 4)]), at: Fixture.now + .seconds(40 * 60)) {

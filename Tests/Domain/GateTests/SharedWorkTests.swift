@@ -52,7 +52,7 @@ struct SharedWorkTests {
             nodes[namespace] = size
             // A node has 8 GPUs.
             let expected = nodes.filter { $0.value > 5 }.max { ($0.value, $1.key) < ($1.value, $0.key) }.map {
-                "\($0.value * 8) GPUs are committed in namespace \($0.key), more than the 40 of spec.bounds.maxGPUsPerNamespace"
+                "\($0.value * 8) GPUs are committed in namespace \($0.key), which exceeds the limit of 40 set by spec.bounds.maxGPUsPerNamespace"
             }
             #expect(policy.totals(in: commitments)?.overruns == [expected].compactMap(\.self), "seed \(random.seed)")
         }

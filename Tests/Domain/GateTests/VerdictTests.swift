@@ -45,7 +45,7 @@ struct VerdictTests {
         let context = Fixture.context([policy], now: Fixture.now + .seconds(second))
         let messages = Gate.assess(Fixture.request(), in: context).messages(of: "guard/freeze")
         #expect(
-            messages == (isFrozen ? ["policy guard allows no change until 2027-01-15T08:01:00Z (quarter-end)"] : []))
+            messages == (isFrozen ? ["policy guard freezes changes until 2027-01-15T08:01:00Z (quarter-end)"] : []))
     }
 
     @Test(
@@ -54,12 +54,12 @@ struct VerdictTests {
             (RiskClass.changeMaking, true, []), (.autonomous, true, []),
             (
                 .changeMaking, false,
-                ["agent devops is disabled; set spec.enabled of its AgentConfig to true to enable it"]
+                ["agent devops is disabled; to enable it, set spec.enabled to true in its AgentConfig"]
             ),
             (
                 .advisory, true,
                 [
-                    "agent devops is Advisory and may not change anything; a ChangeMaking agent or a person has to request the change"
+                    "agent devops is Advisory and cannot make changes; a ChangeMaking agent or a human must request the change"
                 ]
             ),
         ] as [(RiskClass, Bool, [String])])
@@ -74,7 +74,7 @@ struct VerdictTests {
     func usersOfAgents() {
         let users = { (users: [String]) in Fixture.agent { $0.users = users } }
         let message = """
-            AgentConfig helper: a task cannot change spec.users, the users who act as an agent; a person edits it in the \
+            AgentConfig helper: a task cannot change spec.users, the users who act as an agent; a human must edit it in the \
             AgentConfig
             """
         let cases: [(from: AgentConfigSpec?, to: AgentConfigSpec?, messages: [String])] = [

@@ -25,7 +25,7 @@ struct ApproverTests {
 
     @Test("a rule speaks with its message, or else with the values that made it true")
     func words() throws {
-        let fact = "the added cost per hour is 320.00 USD, more than 50"
+        let fact = "the cumulative added cost per hour is 320.00 USD, more than 50"
         #expect(try planned().summary.rules.map(\.text) == [fact])
         let told = try planned(Self.two.replacing("name: big", with: "name: big, message: It is dear.")).summary
         #expect(told.rules.map(\.text) == ["It is dear."] && told.rules.map(\.facts) == [[fact]])
@@ -37,7 +37,7 @@ struct ApproverTests {
         #expect(try answered().summary.approvals.text == "0 of 2 from platform")
         #expect(
             try answered(("alice", .approve)).summary.approvals.text
-                == "1 of 2: alice approved; 1 more of platform is missing")
+                == "1 of 2: alice approved; 1 more from platform is still required")
         var done = try answered(("alice", .approve), ("bob", .approve))
         done.source.wasAdmitted = true
         #expect(done.summary.approvals.text == "approved by alice and bob")
@@ -49,7 +49,9 @@ struct ApproverTests {
             \(Self.two), {name: all, when: 'true', from: {groups: [platform]}},
             {name: money, when: 'true', from: {groups: [finance]}}
             """
-        #expect(try planned(rules).summary.approvals.text == "0 of 3: 2 of platform and 1 of finance are missing")
+        #expect(
+            try planned(rules).summary.approvals.text == "0 of 3: 2 from platform and 1 from finance are still required"
+        )
     }
 
     @Test("a plan that is denied, or whose task has ended, misses no approvals")
@@ -74,7 +76,7 @@ struct ApproverTests {
     func unknownRequester() throws {
         let approvals = try planned(requester: nil).summary.approvals
         #expect(approvals.obstacle?.hasPrefix("the requester is unknown") == true)
-        #expect(approvals.text.hasPrefix("0 of 2: no approval can count: the requester is unknown"))
+        #expect(approvals.text.hasPrefix("0 of 2: approval is blocked: the requester is unknown"))
     }
 
     @Test("a policy that only warns is not shown as enforced")

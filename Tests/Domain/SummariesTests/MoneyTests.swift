@@ -10,15 +10,15 @@ struct MoneyTests {
     @Test("a permanent change has a month, and its worst case a period")
     func permanent() throws {
         let cost = try #require(try Planned([Planned.pool(to: "{replicas: 6}")]).summary.cost)
-        #expect(cost.text == "+320.00 USD an hour, +233,600.00 a month")
-        #expect(cost.notes == ["at worst 1,280.00 USD in the 4h that a person may need to react"])
+        #expect(cost.text == "+320.00 USD per hour, +233,600.00 per month")
+        #expect(cost.notes == ["up to 1,280.00 USD if unnoticed for 4h"])
         #expect(cost.total == nil)
     }
 
     @Test("a lease has a total and no month, and undoes itself")
     func lease() throws {
         let summary = try Planned([Planned.pool(to: "{replicas: 3}")], task: "{lease: 6h}").summary
-        #expect(summary.cost?.text == "+80.00 USD an hour, at most 480.00 in all")
+        #expect(summary.cost?.text == "+80.00 USD per hour, at most 480.00 in total")
         #expect(summary.cost?.monthlyDelta == nil)
         #expect(summary.term == .lease(.hours(6)) && summary.undo.kind == .automatic)
     }
@@ -30,7 +30,7 @@ struct MoneyTests {
         planned.source.task?.lease = .hours(1)
         planned.source.task?.onFailure = .rollback
         #expect(planned.summary.term == .permanent)
-        #expect(planned.summary.undo.text == "another change can take it back; nothing does so by itself")
+        #expect(planned.summary.undo.text == "reversible; no automatic rollback")
     }
 
     @Test("the month leaves out what ends with a Job")
@@ -54,7 +54,9 @@ struct MoneyTests {
         ).summary
         #expect(summary.cost == nil && summary.json["cost"] == nil)
         #expect(summary.budgets.map(\.after) == [nil])
-        #expect(summary.budgets.first?.text.hasPrefix("guard, per hour: the use of 1,000.00 USD is not known") == true)
+        #expect(
+            summary.budgets.first?.text.hasPrefix("guard, per hour: usage of the 1,000.00 USD budget is unknown")
+                == true)
     }
 
     @Test("deleting a pool without a price saves an unknown amount, not nothing")
@@ -69,7 +71,7 @@ struct MoneyTests {
         let summary = try Planned([Planned.pool(to: "{replicas: 6}")], policy: policy).summary
         #expect(
             summary.budgets.map(\.text) == [
-                "guard, per hour for one change: 0.00 → 320.00 of 300.00 USD, 20.00 too much",
+                "guard, per hour for one change: 0.00 → 320.00 of 300.00 USD, 20.00 over budget",
                 "guard, per hour: 160.00 → 480.00 of 1,000.00 USD, 520.00 left",
             ])
         #expect(summary.budgets.allSatisfy { $0.at == Planned.now })
@@ -82,6 +84,6 @@ struct MoneyTests {
         planned.source.plan.cost?.hourlyDelta = Money(millionths: 804_800)
         let cost = planned.summary.json["cost"]
         #expect(cost?["hourlyDelta"] == "0.8048" && cost?["monthlyDelta"] == "587.504")
-        #expect(cost?["text"] == "+0.81 USD an hour, +587.51 a month")
+        #expect(cost?["text"] == "+0.81 USD per hour, +587.51 per month")
     }
 }

@@ -15,31 +15,31 @@ struct SentenceTests {
         "a change of a pool says what happens, why it has its impact, and whether it can be undone",
         arguments: [
             (
-                "{}", "{replicas: 6}", "Grow pool h100 in shop from 2 to 6 nodes",
+                "{}", "{replicas: 6}", "Scale up pool h100 in shop from 2 to 6 nodes",
                 "it at least doubles a pool, from 2 to 6 nodes", true
             ),
             (
-                "{replicas: 10}", "{replicas: 14}", "Grow pool h100 in shop from 10 to 14 nodes",
+                "{replicas: 10}", "{replicas: 14}", "Scale up pool h100 in shop from 10 to 14 nodes",
                 "it adds 4 or more nodes, from 10 to 14 nodes", true
             ),
             (
-                "{}", "{replicas: 1}", "Shrink pool h100 in shop from 2 to 1 node",
+                "{}", "{replicas: 1}", "Scale down pool h100 in shop from 2 to 1 node",
                 "it removes some nodes, from 2 to 1 node", false
             ),
             (
-                "{replicas: null, floor: 2}", "{replicas: 3, floor: 2}", "Grow pool h100 in shop from 2 to 3 nodes",
+                "{replicas: null, floor: 2}", "{replicas: 3, floor: 2}", "Scale up pool h100 in shop from 2 to 3 nodes",
                 "it adds fewer than 4 nodes, from 2 to 3 nodes", true
             ),
             ("{replicas: 14}", nil, "Delete pool h100 in shop, 14 nodes", "it deletes a pool with 14 nodes", false),
             (nil, "{}", "Create pool h100 in shop with 2 nodes of h100", "it creates a pool with nodes", true),
-            ("{}", "{}", "Leave pool h100 in shop as it is", "nothing changes", true),
+            ("{}", "{}", "Leave pool h100 in shop unchanged", "nothing changes", true),
             (
                 "{ceiling: 4}", "{ceiling: 8}", "Change pool h100 in shop: ceiling (4 → 8)",
                 "it changes ceiling", true
             ),
             (
                 "{encryption: {atRest: true}}", "{replicas: 3, encryption: {atRest: false}}",
-                "Grow pool h100 in shop from 2 to 3 nodes, and change encryption (true → false)",
+                "Scale up pool h100 in shop from 2 to 3 nodes, and change encryption (true → false)",
                 "it turns encryption off", false
             ),
             (
@@ -49,22 +49,22 @@ struct SentenceTests {
             ),
             (
                 "{\(reference)}", nil,
-                "Delete pool h100 in shop, which lets go of NodePool gpu, whose nodes keep running and count to no budget",
-                "it lets go of NodePool gpu", true
+                "Delete pool h100 in shop, which releases NodePool gpu, whose nodes keep running and no longer count toward any budget",
+                "it releases NodePool gpu", true
             ),
             (
                 "{\(reference), sizeIn: GPUs, replicas: 16}", "{\(reference), sizeIn: GPUs, replicas: 32}",
-                "Grow pool h100 in shop from 16 to 32 GPUs (upper limit)",
+                "Scale up pool h100 in shop from 16 to 32 GPUs (upper limit)",
                 "it at least doubles a pool, from 16 to 32 GPUs", true
             ),
             (
                 "{\(eightPerNode), replicas: 12}", "{\(eightPerNode), replicas: 16}",
-                "Grow pool h100 in shop from 12 to 16 GPUs (upper limit)",
+                "Scale up pool h100 in shop from 12 to 16 GPUs (upper limit)",
                 "it can double the nodes of a pool, from 12 to 16 GPUs", true
             ),
             (
                 "{\(eightPerNode), replicas: 64}", "{\(eightPerNode), replicas: 96}",
-                "Grow pool h100 in shop from 64 to 96 GPUs (upper limit)",
+                "Scale up pool h100 in shop from 64 to 96 GPUs (upper limit)",
                 "it can add 4 or more nodes, from 64 to 96 GPUs", true
             ),
         ] as [(String?, String?, String, String, Bool)])
@@ -118,7 +118,7 @@ struct SentenceTests {
             to: "{behavior: {\(metrics)}, scaleTargetRef: {name: db}}")
         let summary = try Planned([change]).summary
         #expect(summary.headline == "Change HorizontalPodAutoscaler web: scaleTargetRef and behavior")
-        #expect(summary.impactCause == "it changes what is not known to be harmless: scaleTargetRef")
+        #expect(summary.impactCause == "it changes fields that are not known to be harmless: scaleTargetRef")
     }
 
     @Test("a ConfigMap shows its keys, never their values, and counts those that it does not name")
@@ -133,14 +133,14 @@ struct SentenceTests {
     func jobs() throws {
         let summary = try Planned([Planned.job("{template: {spec: {hostNetwork: true}}}")]).summary
         // Its pod selects a machine with GPUs, and so has a cost.
-        #expect(summary.headline == "Run Job eval with no GPU for at most 2h, at most 160.00 USD; it sets hostNetwork")
+        #expect(summary.headline == "Run Job eval with no GPUs for at most 2h, at most 160.00 USD; it sets hostNetwork")
         #expect(summary.term == .jobs && summary.undo.kind == .impossible)
     }
 
     @Test("a sandbox is a change of its own")
     func sandbox() throws {
         let summary = try Planned([Planned.pool(to: "{ceiling: 9}")], task: "{sandbox: {warmPool: python}}").summary
-        #expect(summary.headline == "Open a sandbox of warm pool python; and 1 more change")
+        #expect(summary.headline == "Open a sandbox from warm pool python; and 1 more change")
         #expect(summary.impactCause == "the agent gets a sandbox")
     }
 
@@ -152,13 +152,16 @@ struct SentenceTests {
         ]).summary
         #expect(summary.sentence == "Delete pool b in shop, 2 nodes; and 2 more changes, with 1 deletion")
         #expect(summary.deletedNames == ["b", "web"])
-        #expect(summary.undo.text == "pool b and what runs on its nodes are gone; 1 more change cannot be undone")
+        #expect(
+            summary.undo.text
+                == "pool b is permanently deleted, and the pods on its nodes are terminated; 1 more change cannot be undone"
+        )
     }
 
     @Test("many small changes say that their number is the cause")
     func many() throws {
         let summary = try Planned((0..<10).map { try Planned.pool("p\($0)", to: "{ceiling: 9}") }).summary
-        #expect(summary.impact == .high && summary.impactCause == "it changes 10 objects at once")
+        #expect(summary.impact == .high && summary.impactCause == "it changes 10 objects in one task")
     }
 
     @Test("a status of an earlier release, or with the words of another plan, is summarised from its fields")

@@ -83,7 +83,7 @@ struct LineWriter {
             if left == right {
                 add(.same, [Piece(text: left)], at: place)
             } else {
-                let note = "the last line \(right == "|" ? "gets" : "loses") its line break"
+                let note = "the last line \(right == "|" ? "gains" : "loses") its line break"
                 var place = place
                 place.remark = place.remark.map { "\($0); \(note)" } ?? note
                 add(.changed, Self.both([Piece(text: left)], [Piece(text: right)]), at: place)

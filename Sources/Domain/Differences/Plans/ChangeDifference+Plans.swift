@@ -41,7 +41,7 @@ extension ChangeDifference {
         self.init(change: planned.name, lines: Self.lines(of: shown, in: planned))
         if !others.isEmpty {
             let note = Comparison(
-                mark: .changed, content: .note("the task also sets these; some may have this value now"))
+                mark: .changed, content: .note("the task also sets these fields; some may already have this value"))
             let rest = FieldTree(others, depth: 1, requested: guide).comparisons(.added, isComplete: false)
             lines += LineWriter.lines(of: [note]) + Self.lines(of: rest, in: planned)
         }

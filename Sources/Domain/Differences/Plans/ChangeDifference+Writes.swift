@@ -21,7 +21,7 @@ extension ChangeDifference {
         let shown = known.fields.isEmpty ? [] : tree.comparisons(mark, isComplete: known.omitted == 0)
         self.init(change: planned.name, lines: LineWriter.lines(of: shown))
         if known.omitted > 0 || known.lacksAfter, let patch = known.requested {
-            let note = Comparison(mark: .changed, content: .note("the whole write, as a JSON patch"))
+            let note = Comparison(mark: .changed, content: .note("the complete write, as a JSON patch"))
             lines += LineWriter.lines(of: [note]) + LineWriter.lines(of: Comparison.of(nil, ["patch": patch]))
         }
         let gaps = PlanGaps(planned: planned, known: known, sources: sources)
@@ -30,7 +30,7 @@ extension ChangeDifference {
             planned.operation == .delete || known.requested != nil || (known.omitted == 0 && !known.lacksAfter)
         isVerified = isWhole && !isOutdated
         let missing =
-            "the task or \(planned.kind.name) \(planned.target) has changed since this plan; wait for the next plan"
+            "the task or \(planned.kind.name) \(planned.target) has changed since this plan was made; wait for the next plan"
         gap = (isVerified ? gaps.ofBefore : missing).map { TerminalText.line($0) }
     }
 

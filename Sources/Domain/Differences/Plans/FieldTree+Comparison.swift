@@ -38,7 +38,7 @@ extension FieldTree {
             var items = sorted.flatMap { $0.tree.element(named: $0.name, by: key, mark, isComplete: isComplete) }
             let isOrderShown = order?.before == nil && elements.count { places[$0.name] != nil } == names.count
             if let order, !isOrderShown || order.after?.remark != nil {
-                let earlier = order.before.map { "; before: " + Self.text(ofOrder: $0) } ?? ""
+                let earlier = order.before.map { "; previously: " + Self.text(ofOrder: $0) } ?? ""
                 let note = "in the order " + (order.after.map(Self.text(ofOrder:)) ?? "") + earlier
                 items.append(Comparison(mark: .changed, content: .note(note)))
             }
@@ -66,7 +66,7 @@ extension FieldTree {
     }
 
     private static func text(ofOrder order: Comparison.Value) -> String {
-        guard order.remark == nil, let names = order.json?.arrayValue else { return "not known" }
+        guard order.remark == nil, let names = order.json?.arrayValue else { return "unknown" }
         let text = names.map { $0.text() }.joined(separator: ", ")
         return ShownText.pieces(of: text, .changed).map(\.text).joined()
     }

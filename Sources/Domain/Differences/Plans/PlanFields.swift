@@ -51,7 +51,7 @@ struct PlanFields {
             fields.append(
                 FieldTree.Field(
                     path: Self.steps(of: field.path),
-                    before: field.to == nil ? Comparison.Value(remark: "its value is not known") : nil,
+                    before: field.to == nil ? Comparison.Value(remark: "value unknown") : nil,
                     after: field.to.map { Comparison.Value(json: $0) }))
         }
     }
@@ -135,7 +135,7 @@ private struct WholeValues {
         let parts = listed.stringValue.flatMap(StandIn.init)
         return Comparison.Value(
             json: parts.map { .string($0.beginning) } ?? listed,
-            remark: "only the beginning" + (parts.map { " of \($0.bytes.groupedText) bytes" } ?? ""), digest: digest)
+            remark: "truncated" + (parts.map { " from \($0.bytes.groupedText) bytes" } ?? ""), digest: digest)
     }
 
     private static func isLong(_ text: JSONValue) -> Bool {

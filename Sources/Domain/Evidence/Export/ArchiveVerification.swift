@@ -19,7 +19,7 @@ package struct ArchiveVerification: Sendable {
         checkActList(unchecked.removeValue(forKey: ActList.path))
         let guide = unchecked.removeValue(forKey: EvidenceGuide.path) ?? []
         if !EvidenceGuide.isOriginal(guide, aboutOneOf: list.acts.map(\.entry.object)) {
-            fail(EvidenceGuide.path, "is not the text that Interlock writes; do not follow it")
+            fail(EvidenceGuide.path, "differs from the text that Interlock writes; do not follow its instructions")
         }
         for path in unchecked.keys.sorted() { fail(path, "is not part of an export") }
     }
@@ -37,7 +37,7 @@ package struct ArchiveVerification: Sendable {
             do throws(SSHSignatureError) {
                 let signature = try Signature(armored: armored)
                 guard signature.key == key else {
-                    fail(path, "is signed with \(signature.key), and not with \(key)")
+                    fail(path, "is signed with \(signature.key) instead of \(key)")
                     continue
                 }
                 _ = try signature.verify(Array(sums), namespace: Checkpoint.namespace)
@@ -48,7 +48,9 @@ package struct ArchiveVerification: Sendable {
             let lines = String(decoding: sums, as: UTF8.self).split(separator: "\n")
             rows.formUnion(lines)
             if lines.first?.contains(Checkpoint.lateRemark) == true {
-                findings.append(JournalFinding(.note, path, "was signed after a crash, as the next process found it"))
+                findings.append(
+                    JournalFinding(
+                        .note, path, "was signed after a crash, in the state in which the next process found it"))
             }
         }
         return rows
@@ -59,7 +61,7 @@ package struct ArchiveVerification: Sendable {
             let path = "\(place.file)/\(place.number)"
             let bytes = files.removeValue(forKey: path) ?? []
             if !signed.contains("\(LineHash(of: bytes).text)  \(path)") {
-                fail(path, "is in no signed list: it was changed, added, or exported before the next checkpoint")
+                fail(path, "is not in any signed list: it was changed, added, or exported before the next checkpoint")
             }
             guard let entry = try? JournalLine(bytes)?.entry() else {
                 fail(path, "is not an audit event")
@@ -77,14 +79,14 @@ package struct ArchiveVerification: Sendable {
         if text.starts(with: expected), rest.hasPrefix(ActList.warningPrefix), rest.hasSuffix("\n"),
             TerminalText.isSafe(rest.dropLast())
         {
-            let message = "ends with a warning that events may be missing; no signature covers that line"
+            let message = "ends with a warning that events may be missing; that line is not signed"
             return findings.append(JournalFinding(.note, ActList.path, message))
         }
         let line = zip(text, expected).prefix { $0 == $1 }.count { $0.0 == UInt8(ascii: "\n") } + 1
         let unescaped = list.acts.map { $0.entry.unescapedSummary + "\n" }.joined().utf8
         let message =
             !unescaped.elementsEqual(expected) && text.starts(with: unescaped)
-            ? "has a user's text that 0.2.0 did not escape, which can imitate an event; read the lines, or export again"
+            ? "contains user-supplied text that 0.2.0 did not escape, which can imitate an event; read the journal lines, or export again"
             : "does not match the journal lines in this archive"
         findings.append(JournalFinding(.problem, ActList.path, line: line, message))
     }

@@ -58,8 +58,8 @@ extension TarArchive {
                 files.updateValue(rest.dropFirst(block).prefix(size), forKey: path) == nil
             else {
                 throw EvidenceError(
-                    "is not an export from byte \(rest.startIndex) on; verify the file as interlock journal export "
-                        + "wrote it, neither compressed nor packed again")
+                    "is not a valid export starting at byte \(rest.startIndex); verify the file as interlock journal export "
+                        + "wrote it, without compressing or repacking it")
             }
             rest = rest.dropFirst(block + size + padding(after: size))
         }

@@ -22,7 +22,7 @@ extension JournalFolder {
             .map { path + (path.hasSuffix("/") ? "" : "/") + $0 }
             .first { (try? JournalFolder($0).files().isEmpty) == false }
         return inner.map { "did you mean \($0)?" }
-            ?? "name the directory of the controller's --journal, or a copy of its bucket"
+            ?? "specify the controller's --journal directory, or a copy of its bucket"
     }
 }
 

@@ -79,7 +79,7 @@ public struct JournalFolder: Sendable {
             if let last = lines.last, lines.count > 1 || start == 0 {
                 let range = last.startIndex...last.endIndex
                 guard let line = JournalLine(bytes[range]) else {
-                    throw EvidenceError("\(path) does not end with a line of a journal")
+                    throw EvidenceError("\(path) does not end with a journal line")
                 }
                 return line
             }

@@ -38,14 +38,14 @@ extension JournalFolder {
         // One line can be longer than a part.
         while !bytes.contains(UInt8(ascii: "\n")), try descriptor.read(1 << 20, into: &bytes) > 0 {
             guard bytes.count <= JournalReader.maximumLine + 1 << 20 else {
-                throw EvidenceError("\(path(of: file)) has no line of a journal after byte \(start)")
+                throw EvidenceError("\(path(of: file)) has no journal line after byte \(start)")
             }
         }
         // An unfinished line is copied when it is whole, or never.
         guard let last = bytes.lastIndex(of: UInt8(ascii: "\n")) else { return nil }
         bytes.removeSubrange((last + 1)...)
         guard let end = bytes.firstIndex(of: UInt8(ascii: "\n")), let line = JournalLine(bytes[...end]) else {
-            throw EvidenceError("\(path(of: file)) has no line of a journal after byte \(start)")
+            throw EvidenceError("\(path(of: file)) has no journal line after byte \(start)")
         }
         let number = NumberText.padded(line.number, width: 10)
         return JournalPart(
@@ -71,7 +71,7 @@ extension JournalFolder {
         var bytes: [UInt8] = []
         _ = try FileDescriptor.reading(progressPath(of: file)).read(64, into: &bytes)
         guard let offset = Int(String(decoding: bytes.dropLast(), as: UTF8.self)), offset >= 0 else {
-            throw EvidenceError("\(progressPath(of: file)) does not say how much was copied; delete the file")
+            throw EvidenceError("\(progressPath(of: file)) does not record how much was copied; delete the file")
         }
         return offset
     }

@@ -49,7 +49,7 @@ struct JournalReader {
     }
 
     private var tooLong: EvidenceError {
-        EvidenceError("\(descriptor.path) has a line of more than \(Self.maximumLine >> 20) MiB")
+        EvidenceError("\(descriptor.path) has a line longer than \(Self.maximumLine >> 20) MiB")
     }
 
     private static func lineBreak(in buffer: [UInt8], from start: Int) -> Int? {

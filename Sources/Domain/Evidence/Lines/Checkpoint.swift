@@ -33,7 +33,7 @@ public struct Checkpoint: Sendable, Hashable {
         guard let at = json["at"]?.stringValue.flatMap(Timestamp.init(parsing:)),
             let from = json["from"]?.integerValue, (0..<1 << 60).contains(from),
             let signature = json["signature"]?.stringValue
-        else { throw EvidenceError("is a checkpoint without its time, first line or signature") }
+        else { throw EvidenceError("is a checkpoint that is missing its time, first line or signature") }
         self.at = at
         self.from = Int(from)
         self.signature = signature

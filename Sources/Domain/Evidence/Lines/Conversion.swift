@@ -22,9 +22,9 @@ enum Conversion: Sendable, Hashable {
     var message: String {
         let cause =
             switch self {
-            case .utf16: "is in UTF-16, and a journal is in UTF-8"
-            case .byteOrderMark: "has a byte-order mark, and a journal has none"
-            case .lineEnds: "has carriage returns as line ends (CRLF or CR), and a journal has line feeds"
+            case .utf16: "is encoded in UTF-16, but a journal must be UTF-8"
+            case .byteOrderMark: "has a byte-order mark, which a journal must not have"
+            case .lineEnds: "has CRLF or CR line endings, but a journal must have LF line endings"
             }
         return cause + "; copy the file again, byte for byte"
     }

@@ -62,7 +62,7 @@ public struct JournalLine: Sendable {
         do throws(DecodingFailure) {
             return try JournalEntry(json: json)
         } catch {
-            throw EvidenceError("is not a journal's line: \(error)")
+            throw EvidenceError("is not a journal line: \(error)")
         }
     }
 

@@ -17,10 +17,10 @@ public struct JournalDamage: Sendable, Hashable {
         let counts = [
             (unreadableLines, "line cannot be read", "lines cannot be read"),
             (alteredLines, "line is missing or changed", "lines are missing or changed"),
-            (unreadableFiles, "file cannot be read to its end", "files cannot be read to their end"),
+            (unreadableFiles, "file cannot be read completely", "files cannot be read completely"),
         ]
         let parts = counts.filter { $0.0 > 0 }.map { "\($0.0) \($0.0 == 1 ? $0.1 : $0.2)" }
-        return first.map { "the journal is not whole: \(parts.joined(separator: ", ")) (\($0))" }
+        return first.map { "the journal is incomplete: \(parts.joined(separator: ", ")) (\($0))" }
     }
 
     mutating func addUnreadableLine(_ place: @autoclosure () -> String) {

@@ -31,7 +31,7 @@ struct SalvagingReader {
             let conversion = Conversion(of: bytes, isFirst: position == 1)
             if conversion == nil, JournalLine.isUnfinished(bytes) { continue }
             damage.addUnreadableLine(
-                conversion.map { "\(file) \($0.message)" } ?? "\(file):\(position) is not a line of a journal")
+                conversion.map { "\(file) \($0.message)" } ?? "\(file):\(position) is not a journal line")
             skipped += 1
             hash = nil
         }

@@ -19,7 +19,7 @@ struct ChainCheck {
         if line.number < expected {
             report(
                 line.number,
-                "stands after line \(lines) and not after line \(line.number - 1): it was moved here, or added")
+                "comes after line \(lines) instead of line \(line.number - 1): it was moved or inserted")
             return
         }
         if line.number > expected {
@@ -28,7 +28,7 @@ struct ChainCheck {
                 line.number - expected == 1 ? "line \(expected) is" : "lines \(expected) to \(line.number - 1) are"
             report(line.number, "\(missing) missing before it")
         } else if lines == 0, line.previous != nil {
-            report(1, "names a line before it, so it is from the middle of another file")
+            report(1, "refers to a previous line, so it comes from the middle of another file")
         } else if suspect != nil {
             settle(isNextLinked: line.previous == hash)
         } else if line.previous != hash {
@@ -56,7 +56,7 @@ struct ChainCheck {
         if findings.count < Self.maximumFindings {
             findings.append(JournalFinding(.problem, file, line: line, message))
         } else if findings.count == Self.maximumFindings {
-            findings.append(JournalFinding(.problem, file, "has more problems than these"))
+            findings.append(JournalFinding(.problem, file, "has more problems that are not listed"))
         }
     }
 }

@@ -59,9 +59,10 @@ struct FileCheck {
                 // Nothing was acknowledged before the line was whole, and the next start writes the act again.
                 notes.append(
                     JournalFinding(
-                        .note, file, line: chain.lines + 1, "is unfinished, as a crash or a full disk leaves it"))
+                        .note, file, line: chain.lines + 1,
+                        "is incomplete, which can happen after a crash or when the disk is full"))
             } else {
-                chain.report(nil, "what follows line \(chain.lines) is not a line of a journal")
+                chain.report(nil, "what follows line \(chain.lines) is not a journal line")
             }
             return
         }
@@ -74,7 +75,7 @@ struct FileCheck {
         for other in known[line.number] ?? [] where other.head.hash != chain.hash {
             chain.report(
                 line.number,
-                "has another hash than \(other.source) names: this is another copy that went on by itself, or was rewritten"
+                "does not match the hash recorded in \(other.source): this copy has diverged or was rewritten"
             )
         }
         if let signature = lateSignatures[line.number] { check(late: signature) }
@@ -96,7 +97,7 @@ struct FileCheck {
 
     private mutating func checkOpening(_ line: JournalLine) {
         guard let opening = line.opening else {
-            chain.report(1, "does not open a journal")
+            chain.report(1, "is not the opening line of a journal")
             return
         }
         if opening.file != file { chain.report(1, "belongs to the file \(opening.file)") }
@@ -115,7 +116,7 @@ struct FileCheck {
             let checkpoint = try Checkpoint(json: try line.json())
             guard checkpoint.from == line.number - unsigned.count else {
                 throw EvidenceError(
-                    "signs the lines from \(checkpoint.from) on, and not those since the last checkpoint")
+                    "signs the lines starting at \(checkpoint.from) instead of those since the last checkpoint")
             }
             try checkpoint.verify(unsigned, of: file, by: key)
         } catch {
@@ -130,7 +131,7 @@ struct FileCheck {
         for (lines, others) in known.sorted(by: { $0.key < $1.key }) where lines > chain.lines {
             for other in others {
                 let message = """
-                    ends after line \(chain.lines), and \(other.source) names \(lines) lines: its end was cut off, or this \
+                    ends after line \(chain.lines), but \(other.source) records \(lines) lines: it was truncated, or this \
                     is an older copy
                     """
                 notes.append(.missingEnd(of: file, message))
@@ -160,14 +161,14 @@ extension Checkpoint {
             throw EvidenceError("has no valid signature: \(error)")
         }
         guard signature.key == key else {
-            throw EvidenceError("is signed with \(signature.key), and not with \(key)")
+            throw EvidenceError("is signed with \(signature.key) instead of \(key)")
         }
         let statement = statement(hashes, of: file)
         do throws(SSHSignatureError) {
             _ = try signature.verify(Array(statement.utf8), namespace: Self.namespace)
         } catch {
             throw EvidenceError(
-                "does not sign the lines before it, from line \(from) on: they were written anew, without the key")
+                "does not sign the lines before it, starting at line \(from): they were rewritten without the key")
         }
     }
 }

@@ -50,7 +50,8 @@ extension JournalFolder {
             }
         }
         if let removal {
-            let message = "says that the files up to \(removal.through) were removed, because their retention had ended"
+            let message =
+                "records that the files up to \(removal.through) were removed, because their retention period had ended"
             result.findings.append(JournalFinding(.note, removal.by, line: 1, message))
         }
         let oldest = since.map(JournalFolder.stamp) ?? ""
@@ -60,8 +61,8 @@ extension JournalFolder {
             // The writer removes the oldest files first, so it leaves no gap.
             if isOldest, let removal, file <= removal.through { continue }
             let last = heads.max { $0.head.lines < $1.head.lines }
-            let message = "is missing: \(last?.source ?? "") names \(last?.head.lines ?? 0) lines of it"
-            let hint = isOldest ? "; if you moved the oldest files away, use --since" : ""
+            let message = "is missing: \(last?.source ?? "") records \(last?.head.lines ?? 0) lines of it"
+            let hint = isOldest ? "; if you moved the oldest files elsewhere, use --since" : ""
             result.findings.append(.missingEnd(of: file, message + hint))
         }
         return result

@@ -36,7 +36,7 @@ struct AdmissionRules {
         }
         // A verdict that requires approval without a rule cannot be satisfied.
         if assessment.requirements.isEmpty, assessment.verdict.decision == .requireApproval {
-            return waiting("an approval that no rule describes; plan the change again")
+            return waiting("an approval that no rule defines; plan the change again")
         }
         let open = missing.filter { entry in !records.contains { $0.policy == entry.requirement.policy } }
         guard open.isEmpty else { return waiting(open.map(\.phrase).joined(separator: "; ")) }

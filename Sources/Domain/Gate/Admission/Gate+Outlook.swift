@@ -64,8 +64,8 @@ extension Gate {
         if let rule = missing.first {
             return .unknown(
                 policies == nil
-                    ? "you may not read GuardPolicies, which name the approvers"
-                    : "no policy has the rule \(rule.shown) any more")
+                    ? "you do not have permission to read GuardPolicies, which list the approvers"
+                    : "rule \(rule.shown) no longer exists in any policy")
         }
         let files = requirements.flatMap { $0.seats.flatMap(\.from.allowedSigners) }
         if annotation.form == .signature, let missing = SignerFiles.none.missing(among: files) {

@@ -50,7 +50,7 @@ public struct ApprovalAnnotation: Sendable, Hashable {
     /// - Parameter author: for a slot. A plain key has its own author.
     public init(
         key: String, text: String, form: Form = .annotation, author: String? = nil, groups: [String]? = nil,
-        authorCheck: AuthorCheck = .unknown("not asked")
+        authorCheck: AuthorCheck = .unknown("not checked")
     ) {
         self.key = key
         self.text = text

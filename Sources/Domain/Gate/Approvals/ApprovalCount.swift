@@ -83,7 +83,8 @@ struct ApprovalCount {
             let doubt = people.doubt(person, first.person)
             // Where identities or keys join two names, their owner knows it.
             guard name != other, doubt != nil || UserName(name) == UserName(other) else { continue }
-            let note = "\(name.shown) and \(other.shown) count once" + ": " + (doubt ?? "they are one person")
+            let note =
+                "\(name.shown) and \(other.shown) count as one approver" + ": " + (doubt ?? "they are the same person")
             repetitions[requirement] = repetitions[requirement] ?? note
             let earlier = approvals[index].given.reason
             if !earlier.contains(note) {
@@ -106,7 +107,7 @@ struct ApprovalCount {
     }
 
     private mutating func noteUndecided(_ denial: ParsedApproval, _ reason: String) {
-        let message = "it is not known yet whether the denial of \(denial.given.by.shown) counts: \(reason)"
+        let message = "it is not yet known whether the denial of \(denial.given.by.shown) counts: \(reason)"
         anyUndecidedDenial = anyUndecidedDenial ?? message
         if requirements.contains(where: { !seats(for: denial, in: $0).seats.isEmpty }) {
             undecidedDenial = undecidedDenial ?? message
@@ -151,17 +152,17 @@ struct ApprovalCount {
         if let reason = requirement.reasonAgainstAll(requester: requester) { return reason }
         if let reason = requirement.missingSecondFactor(of: approval.author) { return reason }
         if requirement.requireJustification, !approval.given.justification.hasVisibleText {
-            return "\(requirement.rule) needs a justification after the digest"
+            return "\(requirement.rule) requires a justification after the digest"
         }
         if let expiry = requirement.expiry(of: approval), expiry <= now {
-            return "expired at \(expiry) for \(requirement.rule); approve again with another justification"
+            return "expired at \(expiry) for \(requirement.rule); approve again with a different justification"
         }
         return nil
     }
 
     private mutating func countBreakGlass(_ approval: inout ParsedApproval) {
         if offers.isEmpty {
-            approval.given.reason = "no policy that blocks this change allows a break-glass"
+            approval.given.reason = "no policy that blocks this change allows break-glass"
             return
         }
         var reasons: [String] = []
@@ -180,19 +181,19 @@ struct ApprovalCount {
 
     private mutating func reason(against approval: ParsedApproval, _ offer: BreakGlassOffer) -> String? {
         guard case .user(let name, let groups?) = approval.author else {
-            return "a break-glass needs a proven author, and this one has none"
+            return "break-glass requires a verified author, and the author of this annotation is not verified"
         }
         guard offer.names(name, groups: groups) else {
-            return "\(name.shown) may not use the break-glass of policy \(offer.policy)"
+            return "\(name.shown) is not allowed to use break-glass for policy \(offer.policy)"
         }
         if let reason = duties.breakGlassReason(against: name, people.person(name), isForAgent: offer.isForAgent) {
             return reason
         }
         guard approval.given.justification.hasVisibleText else {
-            return "a break-glass needs a justification after the digest"
+            return "break-glass requires a justification after the digest"
         }
         if let at = approval.given.at, at + offer.terms.validFor.duration <= now {
-            return "expired at \(at + offer.terms.validFor.duration); write a new break-glass"
+            return "expired at \(at + offer.terms.validFor.duration); use break-glass again"
         }
         return nil
     }

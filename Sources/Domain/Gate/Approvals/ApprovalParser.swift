@@ -32,7 +32,8 @@ struct ApprovalParser {
     private func checkUse(_ approval: inout ParsedApproval) {
         guard approval.isValid, approval.given.answer != .deny, used.contains(UsedApproval.mark(of: approval.given))
         else { return }
-        approval.reason = "admitted a change already, and counts once; approve again with another justification"
+        approval.reason =
+            "was already used to admit a change and cannot be reused; approve again with a different justification"
     }
 
     // MARK: Text in the author's own key
@@ -54,7 +55,7 @@ struct ApprovalParser {
         approval.given.digest = whole ?? statement.digits
         approval.reason =
             annotation.author == nil
-            ? "its key is not a user's name as Interlock writes it; use interlock approve" : statement.problem
+            ? "its key is not a username in Interlock's format; use interlock approve" : statement.problem
         if approval.isValid { checkDigest(&approval) }
         if approval.isValid, let author = annotation.author {
             approval.author = .user(author, groups: trust == .apiServer ? annotation.groups ?? [] : nil)
@@ -86,7 +87,7 @@ struct ApprovalParser {
             !$0.digest.utf8.elementsEqual(digest.utf8) && DigestDigits.begin($0.digest, approval.given.digest)
         }
         if isAmbiguous, approval.given.answer != .deny {
-            approval.reason = "matches the digest of an earlier plan, too; write the whole digest"
+            approval.reason = "also matches the digest of an earlier plan; use the full digest"
             return
         }
         approval.given.digest = DigestDigits.whole(digest)

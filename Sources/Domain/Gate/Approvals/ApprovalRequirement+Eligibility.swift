@@ -19,12 +19,12 @@ extension ApprovalRequirement {
     func reasonNotApprover(_ approval: ParsedApproval, _ files: SignerFiles, now: Timestamp) -> String {
         if approval.isByServiceAccount, seats.contains(where: { $0.from == ApproverSet() }) {
             return """
-                \(approval.given.by.shown) is a service account, and \(rule) needs a person; to let it approve, name it in \
+                \(approval.given.by.shown) is a service account, and \(rule) requires a human approver; to let it approve, add it to \
                 from.users of an approval rule
                 """
         }
         let who = seats.map { approvers(of: $0) }.withoutRepetition.joined(separator: " or ")
-        let message = "\(approval.given.by.shown) is not an approver for \(rule), which needs \(who)"
+        let message = "\(approval.given.by.shown) is not an approver for \(rule), which requires \(who)"
         guard case .signer(let statement) = approval.author else { return message }
         let sets = seats.map(\.from)
         let reason = statement.reasonNotAccepted(
@@ -38,7 +38,7 @@ extension ApprovalRequirement {
             return "the requester is unknown, so an approver could be the requester; request the change again"
         }
         if secondFactor != .none, !seats.contains(where: \.from.hasSigners) {
-            return "\(rule) needs a signature by a hardware key and names no signers or allowedSigners"
+            return "\(rule) requires a signature from a hardware key, but lists no signers or allowedSigners"
         }
         return nil
     }
@@ -50,11 +50,12 @@ extension ApprovalRequirement {
         case .none: return nil
         case .securityKey:
             if statement?.isSecurityKey == true { return nil }
-            return "\(rule) needs a signature by a hardware key that is touched; sign with such a key"
+            return
+                "\(rule) requires a signature from a hardware key that verifies presence by touch; sign with such a key"
         case .securityKeyVerified:
             if statement?.isSecurityKeyVerified == true { return nil }
             return """
-                \(rule) needs a signature by a hardware key that asks for a PIN or fingerprint; sign with a key made with \
+                \(rule) requires a signature from a hardware key that verifies a PIN or fingerprint; sign with a key created with \
                 -O verify-required
                 """
         }

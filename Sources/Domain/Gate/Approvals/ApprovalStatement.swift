@@ -16,7 +16,8 @@ struct ApprovalStatement: Sendable, Hashable {
     var problem = ""
 
     init(_ text: String) {
-        let form = "write it as: approve <digest or at least \(Self.minimumDigits) of its hex digits> <justification>"
+        let form =
+            "use the format: approve <digest or at least \(Self.minimumDigits) of its hex digits> <justification>"
         guard text.utf8.count <= Self.maximumText else {
             problem = "is longer than \(Self.maximumText) bytes; \(form)"
             return
@@ -27,11 +28,11 @@ struct ApprovalStatement: Sendable, Hashable {
         case "deny": answer = .deny
         case "breakglass": answer = .breakGlass
         default:
-            problem = "begins with neither approve nor deny; \(form)"
+            problem = "must begin with approve or deny; \(form)"
             return
         }
         guard words.count > 1 else {
-            problem = "names no digest; \(form)"
+            problem = "has no digest; \(form)"
             return
         }
         let digest = words[1]

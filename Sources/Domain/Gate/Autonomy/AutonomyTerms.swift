@@ -48,13 +48,13 @@ extension AutonomyTerms {
             if let end = open.until, end > now {
                 return AutonomyHold(
                     message: """
-                        \(agent) waits until \(end): its tasks failed, and policy \(policy) opened its circuit breaker
+                        \(agent) must wait until \(end): its tasks failed, so policy \(policy) opened its circuit breaker
                         """, until: end)
             }
             if activity.inProgress > 0 {
                 return AutonomyHold(
                     message: """
-                        \(agent) waits for its other task: after failures, policy \(policy) allows one task at a time until \
+                        \(agent) must wait for its other task: after failures, policy \(policy) allows one task at a time until \
                         one succeeds
                         """, until: nil)
             }

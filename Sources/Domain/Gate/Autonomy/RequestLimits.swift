@@ -118,13 +118,13 @@ package struct RequestExcess: Sendable, Hashable {
     fileprivate init(_ term: RequestLimits.Term, open: Int) {
         self.init(
             term, fact: "has \(NumberText.count(open, "open task"))", retryAt: nil,
-            remedy: "ask again when some of them have ended or are deleted")
+            remedy: "retry after some of them have finished or been deleted")
     }
 
     fileprivate init(_ term: RequestLimits.Term, retryAt: Timestamp) {
         self.init(
             term, fact: "has made \(NumberText.count(term.most, "request")) within a minute", retryAt: retryAt,
-            remedy: "ask again at \(retryAt) or later")
+            remedy: "retry at \(retryAt) or later")
     }
 
     private init(_ term: RequestLimits.Term, fact: String, retryAt: Timestamp?, remedy: String) {
@@ -132,7 +132,7 @@ package struct RequestExcess: Sendable, Hashable {
             switch term.account.holder {
             case .agent(let name): "agent \(name.shown)"
             case .requester(let name?): "user \(name.shown)"
-            case .requester(nil): "the group of requesters that Interlock cannot prove"
+            case .requester(nil): "the group of unverified requesters"
             }
         let rule = "autonomy.\(term.limit.field)"
         let source = term.policy.map { "policy \($0) allows" } ?? "the built-in limit is"

@@ -26,7 +26,7 @@ extension PolicyBound {
     private static func window(_ kind: BudgetWindow.Kind, _ limit: Money, _ budget: Budget) -> BoundLimit {
         let zone = budget.timeZone ?? "UTC"
         let window = "calendar \(kind.rawValue.lowercased()) (\(zone))"
-        let charge = budget.chargesRunning ? ", counting the nodes that run in autoscaled pools" : ""
+        let charge = budget.chargesRunning ? ", counting the nodes that are running in autoscaled pools" : ""
         return limited(
             limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.division.pools)\(charge)",
             per: budget.division,
@@ -55,7 +55,7 @@ extension PolicyBound {
         return [
             .denied(
                 """
-                the change adds \(increase.text) \(budget.currency) per hour, \((increase - limit).text) more than the \(limit.text) of \
+                the change adds \(increase.text) \(budget.currency) per hour, \((increase - limit).text) over the limit of \(limit.text) set by \
                 \(bound)
                 """)
         ]
@@ -74,7 +74,7 @@ extension PolicyBound {
             .denied(
                 """
                 the change raises the cost of \(total.title) from \(Money(clamping: before).text) to \(Money(clamping: after).text) \
-                \(budget.currency) per hour, \((Money(clamping: after) - limit).text) more than the \(limit.text) of \(bound)
+                \(budget.currency) per hour, \((Money(clamping: after) - limit).text) over the limit of \(limit.text) set by \(bound)
                 """)
         ]
     }
@@ -89,7 +89,7 @@ extension PolicyBound {
         }
         guard let cost, cost > limit else { return nil }
         return
-            "\(cost.text) \(budget.currency) per hour are committed\(place), more than the \(limit.text) of spec.budget.maxHourly"
+            "\(cost.text) \(budget.currency) per hour is committed\(place), which exceeds the limit of \(limit.text) set by spec.budget.maxHourly"
     }
 
     private static func windowFindings(
@@ -109,14 +109,14 @@ extension PolicyBound {
             return [
                 .denied(
                     """
-                    too little is left of the \(limit.text) \(currency) of \(bound)\(place), and autoscaled pools \(are) closed until \
-                    \(check.window.end); ask again then, or have the amount raised
+                    the budget of \(limit.text) \(currency) set by \(bound)\(place) is exhausted, and autoscaled pools \(are) closed until \
+                    \(check.window.end); retry then, or ask an administrator to increase the budget
                     """)
             ]
         }
         let basis =
             check.closable.after > .zero
-            ? " (an autoscaled pool counts with its floor, and in full while it closes)" : ""
+            ? " (an autoscaled pool counts at its minimum size, and at its full size while it is being closed)" : ""
         var findings: [TotalCheck.Finding] = []
         if !check.fits, let spent = check.spent, let left = check.left {
             // What is left is rounded down, because what is needed is rounded up.
@@ -124,24 +124,24 @@ extension PolicyBound {
             findings.append(
                 .denied(
                     """
-                    the change costs \(ExactAmount(check.need).shown) \(currency) until \(check.window.end), and \(rest.text) \
-                    of the \(limit.text) of \(bound)\(place) are left: \(spent.shown) are spent and \(check.committed.shown) \
-                    committed\(basis)
+                    the change costs \(ExactAmount(check.need).shown) \(currency) until \(check.window.end), but only \(rest.text) \
+                    of the \(limit.text) set by \(bound)\(place) remains: \(spent.shown) is spent and \(check.committed.shown) \
+                    is committed\(basis)
                     """))
         }
         if !check.lasts {
             findings.append(
                 .denied(
                     """
-                    a whole \(check.kind.rawValue.lowercased()) with the change costs \(check.lastingAfter.shown) \(currency), \
-                    more than the \(limit.text) of \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
+                    a full \(check.kind.rawValue.lowercased()) with the change costs \(check.lastingAfter.shown) \(currency), \
+                    which exceeds the limit of \(limit.text) set by \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
                     """))
         }
         return findings
     }
 
     private static func unknownCost(_ problem: String, of total: PolicyTotal, _ bound: String) -> TotalCheck.Finding {
-        total.unknownFinding("the cost that \(bound) limits is unknown: \(problem)")
+        total.unknownFinding("the cost limited by \(bound) is unknown: \(problem)")
     }
 }
 

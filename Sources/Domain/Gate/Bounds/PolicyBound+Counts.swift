@@ -16,21 +16,21 @@ extension PolicyBound {
         PolicyBound(name, limit, kind: .gpuTotal, limits: LimitedField.size + [.pool("gpusPerNode")]) { limit, _ in
             let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total, bound in
                 if total.raise > 0, let problem = total.problem {
-                    return [total.unknownFinding("the \(count.unit) that \(bound) limits are unknown: \(problem)")]
+                    return [total.unknownFinding("the \(count.unit) limited by \(bound) are unknown: \(problem)")]
                 }
                 guard total.raise > 0, total.after > Int128(limit) else { return [] }
                 return [
                     .denied(
                         """
-                        \(total.after) \(count.unit) in \(total.title) are more than the \(limit) of \(bound); before the \
-                        change there are \(total.before)
+                        \(total.after) \(count.unit) in \(total.title) exceed the limit of \(limit) set by \(bound); before the \
+                        change, the total is \(total.before)
                         """)
                 ]
             } overrun: { ledger in
                 guard let largest = ledger.largest(.count(count), per: scope, above: Int128(limit)) else { return nil }
                 let place = largest.scope.title.map { " in \($0)" } ?? ""
                 return
-                    "\(largest.amount) \(count.unit) are committed\(place), more than the \(limit) of spec.bounds.\(name)"
+                    "\(largest.amount) \(count.unit) are committed\(place), which exceeds the limit of \(limit) set by spec.bounds.\(name)"
             }
             return BoundLimit(
                 denies: ["more than \(limit) \(count.unit) in \(scope.pools)"],

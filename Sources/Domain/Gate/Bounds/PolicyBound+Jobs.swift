@@ -21,11 +21,11 @@ extension PolicyBound {
                         guard let job = change.job else { return [] }
                         guard let gpus = job.gpus else {
                             return [
-                                "the GPUs of \(change.title) are not known, and \(bound) limits them: \(job.problem ?? "")"
+                                "the GPU count of \(change.title) is unknown, and \(bound) limits it: \(job.problem ?? "")"
                             ]
                         }
                         return gpus > limit
-                            ? ["\(gpus) GPUs of \(change.title) are more than the \(limit) of \(bound)"] : []
+                            ? ["\(gpus) GPUs of \(change.title) exceed the limit of \(limit) set by \(bound)"] : []
                     }
                 ])
         },
@@ -39,7 +39,9 @@ extension PolicyBound {
                             return ["\(change.title) must set spec.activeDeadlineSeconds, because \(bound) limits it"]
                         }
                         return duration > limit
-                            ? ["\(change.title) may run for \(duration), longer than the \(limit) of \(bound)"] : []
+                            ? [
+                                "\(change.title) may run for \(duration), which exceeds the limit of \(limit) set by \(bound)"
+                            ] : []
                     }
                 ])
         },
@@ -51,16 +53,18 @@ extension PolicyBound {
                         guard let job = change.job else { return [] }
                         guard let cost = job.cost else {
                             return [
-                                "the cost of \(change.title) is not known, and \(bound) limits it: \(job.problem ?? "")"
+                                "the cost of \(change.title) is unknown, and \(bound) limits it: \(job.problem ?? "")"
                             ]
                         }
                         return cost > limit
-                            ? ["the GPUs of \(change.title) may cost \(cost), more than the \(limit) of \(bound)"] : []
+                            ? [
+                                "the GPUs of \(change.title) may cost \(cost), which exceeds the limit of \(limit) set by \(bound)"
+                            ] : []
                     }
                 ])
         },
         PolicyBound("warmPools", \.warmPools, kind: .warmPool, limits: [.task("spec.sandbox")]) { bounds, _ in
-            nameLimit(bounds, of: "sandboxes of warm pool") { list in
+            nameLimit(bounds, of: "sandboxes from warm pool") { list in
                 .request { request, bound in
                     request.warmPool.flatMap { list.denial(of: $0, by: bound) }.map { "warm pool \($0)" }
                 }
@@ -95,7 +99,7 @@ extension PolicyBound {
     @Sendable
     private static func withoutDigest(_ change: DecodedChange, _ bound: String) -> [TargetDenial] {
         (change.pods?.images ?? []).filter { !$0.contains("@sha256:") }.map {
-            "image \($0) of \(change.title) has no digest, as \(bound) requires; write it as \($0)@sha256:…"
+            "image \($0) of \(change.title) has no digest, which \(bound) requires; specify it as \($0)@sha256:…"
         }
     }
 }

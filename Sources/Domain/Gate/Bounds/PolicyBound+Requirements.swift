@@ -12,7 +12,7 @@ extension PolicyBound {
                         // A Terraform plan lists every resource, and most of them are no GPU capacity.
                         let count = request.changes.count { $0.kind != .cloudResource && $0.through == nil }
                         return count > limit
-                            ? "\(count) changes in one task are more than the \(limit) of \(bound)" : nil
+                            ? "\(count) changes in one task exceed the limit of \(limit) set by \(bound)" : nil
                     }
                 ])
         },
@@ -22,12 +22,12 @@ extension PolicyBound {
                 checks: [
                     .request { request, bound in
                         request.lease.flatMap { lease in
-                            lease > limit ? "a lease of \(lease) is longer than the \(limit) of \(bound)" : nil
+                            lease > limit ? "a lease of \(lease) exceeds the limit of \(limit) set by \(bound)" : nil
                         }
                     },
                     .target { change, bound in
                         guard let lease = change.pool?.lease, lease > limit else { return [] }
-                        return ["a lease of \(lease) of \(change.title) is longer than the \(limit) of \(bound)"]
+                        return ["a lease of \(lease) on \(change.title) exceeds the limit of \(limit) set by \(bound)"]
                     },
                 ])
         },
@@ -43,7 +43,7 @@ extension PolicyBound {
         },
         PolicyBound("maxModelPrice", \.maxModelPrice, limits: [.agent("endpoints")]) { limit, _ in
             BoundLimit(
-                denies: ["agents whose model costs more than \(limit) for a million tokens"], problems: [],
+                denies: ["agents whose model costs more than \(limit) per million tokens"], problems: [],
                 checks: [
                     .target { change, bound in
                         (change.agent?.endpoints ?? []).compactMap { endpoint in
@@ -52,7 +52,7 @@ extension PolicyBound {
                                 return "\(title) must set its price, because \(bound) limits it"
                             }
                             return price > limit
-                                ? "\(title) costs \(price) for a million tokens, more than the \(limit) of \(bound)"
+                                ? "\(title) costs \(price) per million tokens, which exceeds the limit of \(limit) set by \(bound)"
                                 : nil
                         }
                     }
@@ -75,13 +75,13 @@ extension PolicyBound {
             return agent.retrieval.filter { !$0.encryptedAtRest }.map {
                 TargetDenial(
                     message:
-                        "retrieval index \($0.index) of \(change.title) is not encrypted at rest, as \(bound) requires",
+                        "retrieval index \($0.index) of \(change.title) is not encrypted at rest, which \(bound) requires",
                     value: $0.index)
             }
         case .cloudResource(_, let resource?):
             return resource.stores.filter { $0.isEncryptedAtRest == false }.map { store in
                 let part = store.part.map { " (\($0))" } ?? ""
-                return "\(store.kind) \(change.change.target)\(part) is not encrypted at rest, as \(bound) requires"
+                return "\(store.kind) \(change.change.target)\(part) is not encrypted at rest, which \(bound) requires"
             }
         case .pool, .agent, .cloudResource, .object, .unreadable: return []
         }

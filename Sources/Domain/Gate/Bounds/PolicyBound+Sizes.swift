@@ -11,7 +11,7 @@ extension PolicyBound {
                     .size { pool, bound in
                         let nodes = pool.inNodes
                         guard nodes.grows, nodes.after > limit else { return nil }
-                        return "\(nodes.after) nodes in \(pool.title) are more than the \(limit) of \(bound)"
+                        return "\(nodes.after) nodes in \(pool.title) exceed the limit of \(limit) set by \(bound)"
                             + pool.conversion
                     }
                 ])
@@ -38,7 +38,7 @@ extension PolicyBound {
 
     private static func span(_ window: DurationString?) -> String {
         let window = window ?? PolicyBounds.defaultScaleWindow
-        return window.milliseconds == 0 ? "by one change" : "within \(window)"
+        return window.milliseconds == 0 ? "in one change" : "within \(window)"
     }
 
     private static func stepDenial(_ limit: Int, _ window: ScaleWindow, _ pool: PoolGrowth, _ bound: String) -> String?
@@ -46,7 +46,7 @@ extension PolicyBound {
         let added = Int128(pool.after) - Int128(window.fewest)
         guard pool.grows, added > Int128(limit) else { return nil }
         let room = pool.after - min(pool.after, max(0, limit))
-        return "\(pool.title) grows by \(added) nodes, more than the \(limit) of \(bound)"
+        return "\(pool.title) scales up by \(added) nodes, which exceeds the limit of \(limit) set by \(bound)"
             + window.explanation(from: window.fewest, to: pool.after, allowedFrom: room, orNone: true)
     }
 
@@ -57,7 +57,7 @@ extension PolicyBound {
         if window.isFewestRunningUnknown {
             return """
                 \(pool.title) was scaled so often within \(window.length) that its smallest size is unknown, so \(bound) \
-                cannot be checked; try again after a time without changes
+                cannot be checked; try again after a period without changes
                 """
         }
         // Every factor is infinite for a pool that had no nodes; maxScaleStep limits it.
@@ -67,7 +67,7 @@ extension PolicyBound {
         let room = scale > 0 ? (nodes + scale - 1) / scale : Int128(Int.max)
         let allowed = Int128(fewest) * scale / Int128(FixedDecimal.scale)
         return """
-            \(pool.title) grows from \(fewest) to \(pool.after) \(pool.unit), and the factor \(factor) of \(bound) allows \
+            \(pool.title) scales up from \(fewest) to \(pool.after) \(pool.unit), but the factor of \(factor) set by \(bound) allows at most \
             \(allowed)\(window.explanation(from: fewest, to: pool.after, allowedFrom: Int(clamping: room), orNone: false))
             """
     }

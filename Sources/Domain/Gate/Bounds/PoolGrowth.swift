@@ -47,7 +47,7 @@ struct PoolGrowth: Sendable {
     var conversion: String {
         guard let choices = machines?.after else { return "" }
         guard let smallest = choices.smallest, let type = smallest.instanceType else {
-            return "; each GPU counts as a node while the machines are not known"
+            return "; each GPU counts as a node because the instance types are unknown"
         }
         return "; its \(after) GPUs can be \(inNodes.after) nodes of \(type.shown)"
     }

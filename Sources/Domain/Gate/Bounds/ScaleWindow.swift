@@ -42,7 +42,7 @@ struct ScaleWindow: Sendable {
     ///   - isRunning: whether zero nodes count as an earlier size.
     func explanation(from fewest: Int, to size: Int, allowedFrom room: Int, orNone isRunning: Bool) -> String {
         guard fewest != before else { return "" }
-        let end = end(ofFewerThan: room, orNone: isRunning).map { ", and may have \(size) after \($0)" } ?? ""
+        let end = end(ofFewerThan: room, orNone: isRunning).map { ", and can scale up to \(size) after \($0)" } ?? ""
         return "; it had \(fewest) within the last \(length)\(end)"
     }
 

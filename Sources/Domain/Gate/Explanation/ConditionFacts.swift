@@ -79,6 +79,6 @@ struct ConditionFacts {
 
     private mutating func value(of expression: Expression) -> Value {
         steps -= 1
-        return steps > 0 ? evaluate(expression) : .failure(.costLimit, "the condition has too many parts")
+        return steps > 0 ? evaluate(expression) : .failure(.costLimit, "the condition is too complex")
     }
 }

@@ -10,7 +10,7 @@ extension DecodedChange {
     ].map { "/spec/\($0)" }
 
     func poolSentence(from before: GPUNodePoolSpec?, to after: GPUNodePoolSpec?) -> Sentence {
-        let release = released.map { "lets go of \($0), whose nodes keep running and count to no budget" }
+        let release = released.map { "releases \($0), whose nodes keep running and no longer count toward any budget" }
         guard let after else {
             return ("Delete", release.map { ", which \($0)" } ?? before.map { ", \(extent(of: $0))" } ?? "")
         }
@@ -30,7 +30,7 @@ extension DecodedChange {
         }
         guard old != new else { return ("Change", fields(after: ": ") + effects) }
         let limit = after.isKarpenterLimit && new > 0 ? " (upper limit)" : ""
-        return (new > old ? "Grow" : "Shrink", " from \(old) to \(after.sizeText(new))\(limit)" + others)
+        return (new > old ? "Scale up" : "Scale down", " from \(old) to \(after.sizeText(new))\(limit)" + others)
     }
 
     /// What a pool has before the change: `14 nodes`, `up to 16 GPUs`, `no nodes`.
@@ -44,22 +44,22 @@ extension DecodedChange {
         guard released == nil else { return nil }
         let pool = "pool \(change.target)"
         guard let after else {
-            guard max(before.desiredReplicas, change.nodes ?? 0) > 0 else { return "\(pool) is gone" }
-            return "\(pool) and what runs on its nodes are gone"
+            guard max(before.desiredReplicas, change.nodes ?? 0) > 0 else { return "\(pool) is permanently deleted" }
+            return "\(pool) is permanently deleted, and the pods on its nodes are terminated"
         }
         if before.encryption?.atRest == true, after.encryption?.atRest != true {
-            return "what \(pool) stores meanwhile is not encrypted"
+            return "data that \(pool) stores in the meantime is not encrypted"
         }
         guard !after.waitsForPods else { return nil }
         if after.desiredReplicas < before.desiredReplicas || before.countsGPUs != after.countsGPUs {
-            return "\(pool) can grow again, but what runs on removed nodes is stopped"
+            return "\(pool) can be scaled up again, but pods on the removed nodes are terminated"
         }
-        if replacement != nil { return "the fields can be restored, but what runs on replaced nodes is stopped" }
+        if replacement != nil { return "the fields can be restored, but pods on the replaced nodes are terminated" }
         // The nodes of a referenced object stay whatever the pool says about them.
         let reasons =
             before.isReference || before.desiredReplicas == 0 ? [] : ImpactTable.ratings(of: self).map(\.reason)
         return reasons.contains(.hardware) || reasons.contains(.eviction)
-            ? "the fields can be restored, but what runs on the nodes may be stopped" : nil
+            ? "the fields can be restored, but pods on the nodes may be terminated" : nil
     }
 }
 

@@ -16,7 +16,7 @@ extension ExplainedChange {
     init(sandboxOf warmPool: String) {
         self.init()
         name = Gate.sandboxChange
-        action = "Open a sandbox of warm pool \(warmPool)"
+        action = "Open a sandbox from warm pool \(warmPool)"
     }
 }
 
@@ -27,7 +27,7 @@ extension DecodedChange {
         let isDeletion = change.operation == .delete
         if let actor = change.through { return ("Affect", ": \(effect ?? "\(actor) acts on it")") }
         guard hasChanges || workload?.raises == true else {
-            return isDeletion ? ("Delete", ", which does not exist") : ("Leave", " as it is")
+            return isDeletion ? ("Delete", ", which does not exist") : ("Leave", " unchanged")
         }
         switch content {
         case .unreadable: return (isDeletion ? "Delete" : "Change", ", whose content cannot be read")
@@ -103,10 +103,12 @@ extension DecodedChange {
         guard hasChanges, change.through == nil else { return nil }
         if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }
         let target = "\(change.kind.noun) \(change.target)"
-        if routine?.onlyOperation(of: self) == .deletePod { return "\(target) loses what it has not stored elsewhere" }
-        if change.direct?.verb == .connect { return "what is done in \(target) is not undone" }
-        if change.operation == .run { return "what \(target) does is not undone" }
-        if cloudResource?.isReplaced == true { return "the old \(target) is gone, with its data" }
-        return change.operation == .delete ? "\(target) is gone, and no rollback brings it back" : nil
+        if routine?.onlyOperation(of: self) == .deletePod {
+            return "\(target) loses any data that is not stored elsewhere"
+        }
+        if change.direct?.verb == .connect { return "actions taken in \(target) cannot be reverted" }
+        if change.operation == .run { return "the effects of \(target) cannot be reverted" }
+        if cloudResource?.isReplaced == true { return "the old \(target) is permanently deleted, along with its data" }
+        return change.operation == .delete ? "\(target) is permanently deleted, and a rollback cannot restore it" : nil
     }
 }

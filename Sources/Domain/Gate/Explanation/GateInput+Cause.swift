@@ -9,13 +9,13 @@ extension GateInput {
         guard highest != .none else { return "nothing changes" }
         guard let first = causing.first else {
             return highest == ImpactTable.sandbox
-                ? "the agent gets a sandbox" : "it changes \(changes.count(where: \.hasChanges)) objects at once"
+                ? "the agent gets a sandbox" : "it changes \(changes.count(where: \.hasChanges)) objects in one task"
         }
         let reasons = ImpactTable.ratings(of: first).filter { $0.impact == highest }.map { first.words(for: $0.reason) }
         let cause = "it " + reasons.withoutRepetition.inWords
         guard changes.count > 1 else { return cause }
         let more = NumberText.count(causing.count - 1, "other change")
-        let others = causing.count > 1 ? "; the same impact in \(more)" : ""
+        let others = causing.count > 1 ? "; the same impact applies to \(more)" : ""
         return "\(cause) (\(first.change.kind.noun) \(first.change.target))\(others)"
     }
 }
@@ -24,50 +24,50 @@ extension DecodedChange {
     /// It follows `it`.
     fileprivate func words(for reason: ImpactReason) -> String {
         switch reason {
-        case .beyondRoutine: return routine?.excess.inWords ?? "exceeds a bound"
+        case .beyondRoutine: return routine?.excess.inWords ?? "exceeds a limit"
         case .unlisted:
             if change.direct?.verb == .connect {
-                return "gives access to \(kindWithArticle), and nobody can tell what is done there"
+                return "gives access to \(kindWithArticle), where Interlock cannot see what is done"
             }
             if let operation = routine?.onlyOperation(of: self), operation != .scale {
                 return "is the operation \(operation.rawValue), which no policy lists in spec.routine"
             }
             let fields = FieldTopic.list(paths: unlisted, of: change.kind) ?? "a field"
-            return "\(change.before == nil ? "sets" : "changes") what is not known to be harmless: \(fields)"
+            return "\(change.before == nil ? "sets" : "changes") fields that are not known to be harmless: \(fields)"
         case .unreadable: return "has content that cannot be read"
-        case .unknownSize: return "gives a pool nodes or GPUs that are not known yet"
+        case .unknownSize: return "sets a pool's node or GPU count to a value that is not yet known"
         case .deletion:
-            if let released { return "lets go of \(released)" }
+            if let released { return "releases \(released)" }
             return poolBefore.map { "deletes a pool with \(extent(of: $0))" } ?? "deletes \(kindWithArticle)"
         case .creation:
             if let pool { return "creates a pool \(pool.desiredReplicas > 0 ? "with" : "without") nodes" }
             return "creates \(kindWithArticle)"
         case .size(let step): return words(for: step, from: poolBefore)
-        case .sum(let step): return words(for: step, from: sum?.start) + ", with the recent steps that nobody approved"
+        case .sum(let step): return words(for: step, from: sum?.start) + ", cumulative with recent unapproved changes"
         case .drain:
             let gpus = NumberText.count(change.evictions?.gpus ?? 0, "GPU")
             return change.evictions?.unknown == nil ? "evicts pods with up to \(gpus)" : "may evict pods with \(gpus)"
         case .replacement: return replacement?.summary ?? "replaces nodes"
-        case .release: return "lets go of \(released ?? "what the pool governs")"
-        case .hardware: return "changes which nodes the pool has, or how they go"
+        case .release: return "releases \(released ?? "the object that the pool governs")"
+        case .hardware: return "changes which nodes the pool has, or how they are removed"
         case .eviction: return "changes a taint that evicts pods"
         case .encryption(let isOn): return "turns encryption \(isOn ? "on" : "off")"
-        case .term: return "changes how long the pool keeps nodes, or raises its floor"
+        case .term: return "changes how long the pool keeps nodes, or increases its minimum size"
         case .enabling:
             guard let agent, agent.enabled else { return "creates an agent that is disabled" }
             return "\(change.before == nil ? "creates" : "enables") an agent that is \(agent.riskClass.rawValue)"
-        case .reach: return "changes an agent's tools, indexes, endpoints or owner, and adds no reach"
+        case .reach: return "changes an agent's tools, indexes, endpoints or owner, without widening its access"
         case .behaviour:
             return "changes the prompt, features or flags of an agent that is \(agent?.riskClass.rawValue ?? "")"
         case .steepWorkload:
             if let size = workload?.after, size.gpusOutside == 0, size.unknownOutside == nil, change.operation != .run {
-                return "at least doubles the pods on GPU machines outside of pools, or adds 4 or more of them"
+                return "at least doubles the pods on GPU nodes outside of pools, or adds 4 or more of them"
             }
             if earlierPods > 0, workload?.isSteep(after: 0) == false {
                 return
-                    "adds 4 or more pods with GPUs outside of pools, with those that its requester has recently added"
+                    "adds 4 or more pods with GPUs outside of pools, cumulative with the requester's recent changes"
             }
-            guard change.operation != .run else { return "runs 4 or more pods on GPU machines outside of pools" }
+            guard change.operation != .run else { return "runs 4 or more pods on GPU nodes outside of pools" }
             return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
         case .harmless:
             if let operation = routine?.onlyOperation(of: self), routine?.hasRule(for: operation) == true {
@@ -83,13 +83,13 @@ extension DecodedChange {
         let sizes = "from \(start?.desiredReplicas ?? 0) to \(pool.map { $0.sizeText($0.desiredReplicas) } ?? "none")"
         return switch step {
         case .doubling:
-            start?.desiredReplicas == 0 ? "starts a pool that has no nodes" : "at least doubles a pool, \(sizes)"
+            start?.desiredReplicas == 0 ? "scales up a pool from zero" : "at least doubles a pool, \(sizes)"
         case .doublingNodes: "can double the nodes of a pool, \(sizes)"
         case .manyMore where pool?.countsGPUs == true: "can add 4 or more nodes, \(sizes)"
         case .manyMore: "adds 4 or more nodes, \(sizes)"
         case .fewMore: "adds fewer than 4 nodes, \(sizes)"
         case .emptying: "removes all nodes of a pool"
-        case .belowFloor: "shrinks a pool below its floor of \(start?.floor ?? 0)"
+        case .belowFloor: "scales down a pool below its minimum size of \(start?.floor ?? 0)"
         case .fewer: "removes some nodes, \(sizes)"
         }
     }

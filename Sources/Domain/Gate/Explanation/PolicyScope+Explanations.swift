@@ -47,7 +47,7 @@ extension PolicyScope {
             let machine = evaluator.suffix(for: subject, of: expression)
             var facts = evaluator.facts(of: expression, being: wanted == .holds, for: subject)
             if facts.isEmpty {
-                facts = ["it \(wanted == .holds ? "asks for" : "applies to") every change that it matches"]
+                facts = ["it \(wanted == .holds ? "requires approval for" : "applies to") every change that it matches"]
             }
             facts[facts.count - 1] += machine
             found.append((change.title, facts))

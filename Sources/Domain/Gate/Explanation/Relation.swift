@@ -66,10 +66,10 @@ enum Relation {
         case .order(let words, let reversed):
             return beginning + "\(isReversed ? reversed : words) \(other.withValue)"
         case .member(let isMember) where isReversed:
-            return "\(subject.name) \(isMember ? "has" : "lacks") \(other.withValue)"
+            return "\(subject.name) \(isMember ? "contains" : "does not contain") \(other.withValue)"
         case .member(let isMember):
             if isMember, other.isConstant, let value { return "\(subject.name) is \(value)" }
-            return beginning + "\(isMember ? "one" : "none") of \(other.withValue)"
+            return beginning + "\(isMember ? "one" : "not one") of \(other.withValue)"
         case .text(let words):
             return "\(left.withValue) \(words) \(right.withValue)"
         }

@@ -12,9 +12,10 @@ struct ValueWords {
     let variables: [String: Expression]
 
     private static let names: [String: String] = [
-        "plan.impact": "the impact", "cost.hourlyDelta": "the added cost per hour",
-        "cost.hourlyBefore": "the cost per hour before", "cost.hourlyAfter": "the cost per hour afterwards",
-        "cost.worstCase": "the cost at worst", "object.kind": "the kind", "requester.username": "the requester",
+        "plan.impact": "the impact", "cost.hourlyDelta": "the cumulative added cost per hour",
+        "cost.hourlyBefore": "the cost per hour before the change",
+        "cost.hourlyAfter": "the cost per hour after the change",
+        "cost.worstCase": "the worst-case cost", "object.kind": "the kind", "requester.username": "the requester",
         "agent.name": "the agent", "agent.riskClass": "the agent's risk class",
         "object.metadata.namespace": "the namespace", "namespaceObject.metadata.name": "the namespace",
     ]

@@ -61,7 +61,7 @@ extension GPUNodePoolStatus {
             closure.until = place == 0 ? at : nil
             let after = place == 0 ? closed(by: closure, at: now) : scaledDown(by: closure, at: now)
             guard let size = after?.admitted?.desiredReplicas, size < admitted.desiredReplicas else { return nil }
-            let cause = "the budget of policy \(policy.name) runs out; to keep the node, raise the budget"
+            let cause = "the budget of policy \(policy.name) runs out; to keep the node, increase the budget"
             return ForeseenEnd(at: at, size: size, cause: cause)
         }
         return ends.min { ($0.at, $0.size) < ($1.at, $1.size) }

@@ -29,10 +29,10 @@ public struct LeasedChange: Sendable, Hashable {
 
     /// Why a lease cannot have this length; nil where it can.
     public static func problem(_ length: DurationString) -> String? {
-        if length < .seconds(1) { return "spec.lease of \(length) is over before it begins; make it a second at least" }
+        if length < .seconds(1) { return "spec.lease of \(length) is too short; it must be at least 1s" }
         guard length > longest else { return nil }
         return
-            "spec.lease of \(length) is longer than ten years (\(longest)); make it shorter, or remove it for a permanent change"
+            "spec.lease of \(length) is longer than ten years (\(longest)); shorten it, or remove it for a permanent change"
     }
 
     /// The spec while the lease is active, without other leases, because these may end earlier.
@@ -42,18 +42,19 @@ public struct LeasedChange: Sendable, Hashable {
         -> GPUNodePoolSpec
     {
         guard let base = status.admittedBase, let own = status.withoutLeases else {
-            throw Refusal(message: "\(title) has no admitted spec yet, and a lease only adds nodes to one")
+            throw Refusal(
+                message: "\(title) has no admitted spec yet, and a lease can only add nodes to an admitted pool")
         }
         if let ceiling = base.ceiling, replicas > ceiling {
             throw Refusal(
                 message:
-                    "\(title) may have at most \(base.sizeText(ceiling)) (its spec.ceiling), and the task asks for \(replicas)"
+                    "\(title) may have at most \(base.sizeText(ceiling)) (its spec.ceiling), but the task requests \(replicas)"
             )
         }
         guard replicas > own.desiredReplicas else {
             throw Refusal(
                 message:
-                    "\(title) has \(base.sizeText(own.desiredReplicas)) without a lease, and a lease only adds to them; ask for more, or remove spec.lease to lower them permanently"
+                    "\(title) has \(base.sizeText(own.desiredReplicas)) without a lease, and a lease can only scale up; request more, or remove spec.lease to scale down permanently"
             )
         }
         var content = base

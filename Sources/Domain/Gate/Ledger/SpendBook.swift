@@ -69,11 +69,11 @@ public struct SpendBook: Sendable {
         }
         let name = ledger.metadata.name
         guard let through = ledger.status.through else {
-            return .unknown("SpendLedger \(name) was not counted yet; try again in a minute")
+            return .unknown("SpendLedger \(name) has not been updated yet; try again in a minute")
         }
         if let problem = staleness(of: ledger, through, at: now) { return .unknown(problem) }
         guard through < window.end || window.kind == .month else {
-            return .unknown("SpendLedger \(name) is counted until \(through), which is later than the clock")
+            return .unknown("SpendLedger \(name) records spend through \(through), which is in the future")
         }
         return .known(ledger.status.spent(in: window, by: scope), through: min(max(through, window.start), window.end))
     }
@@ -100,7 +100,7 @@ public struct SpendBook: Sendable {
         }
         return .unknown(
             """
-            there is no SpendLedger of policy \(policy) for the month that began at \(month.start); the controller \
+            there is no SpendLedger for policy \(policy) for the month that began at \(month.start); the controller \
             creates it within a minute
             """)
     }
@@ -109,10 +109,11 @@ public struct SpendBook: Sendable {
         let name = ledger.metadata.name
         if through + Self.freshness < min(now, ledger.spec.end ?? now) {
             return
-                "SpendLedger \(name) is only counted until \(through), more than 10m ago; check why the controller does not update it"
+                "SpendLedger \(name) only records spend through \(through), more than 10m ago; check why the controller is not updating it"
         }
         if now + Self.freshness < through {
-            return "SpendLedger \(name) is counted until \(through), which is more than 10m after the clock's \(now)"
+            return
+                "SpendLedger \(name) records spend through \(through), which is more than 10m after the current time, \(now)"
         }
         return nil
     }

@@ -90,7 +90,7 @@ extension ActedTarget {
         let kind = target.kind
         let reason =
             kind.isOwn
-            ? "a change of a \(kind.name) needs a plan of its own; change it in a task" : ProtectedKinds.reason(kind)
+            ? "a change to a \(kind.name) requires its own plan; change it in a task" : ProtectedKinds.reason(kind)
         return reason.map { "\(actor.kind.name) \(actor.target) acts on \(kind.name) \(target.name): \($0)" }
     }
 }

@@ -54,7 +54,7 @@ public enum ProtectedKinds {
             groups.contains(group) || suffixes.contains(where: group.hasSuffix)
             || (group.isEmpty && coreKinds.contains(kind.name))
         return isProtected
-            ? "agents can never change \(kind.rawValue), because it protects the cluster; a person has to change it"
+            ? "agents can never change \(kind.rawValue), because it protects the cluster; a human must make this change"
             : nil
     }
 
@@ -70,6 +70,6 @@ public enum ProtectedKinds {
             return "tasks can change only pools and agents in \(namespace), the controller's namespace"
         }
         return labels.keys.contains { $0.hasPrefix(InterlockGroup.name + "/") && !usersLabels.contains($0) }
-            ? "Interlock wrote this \(kind.name); change the AgentConfig or GPUNodePool that it belongs to" : nil
+            ? "Interlock manages this \(kind.name); change the AgentConfig or GPUNodePool that it belongs to" : nil
     }
 }

@@ -23,7 +23,7 @@ package struct Reversal: Sendable, Hashable {
         let advice = change.owners.first.map { "; \($0.title) manages it, so make the change in its source" } ?? ""
         if change.operation == .delete {
             guard let live, live[path: "metadata", "uid"]?.stringValue != change.uid else { return nil }
-            (reason, message) = (.reverted, "the change was reverted: \(title) was created again\(advice)")
+            (reason, message) = (.reverted, "the change was reverted: \(title) was recreated\(advice)")
             return
         }
         guard let live else {
@@ -41,7 +41,7 @@ package struct Reversal: Sendable, Hashable {
         if let field = lost.first(where: { hasEarlierValues || listed($0.path) == $0.from }) {
             reason = .reverted
             message =
-                "the change was reverted: \(PlanPath(field.path).text) of \(title) has its earlier value again\(advice)"
+                "the change was reverted: \(PlanPath(field.path).text) of \(title) is back at its previous value\(advice)"
         } else if let field = lost.first {
             reason = .overwritten
             message = "the change was applied, but \(PlanPath(field.path).text) of \(title) has since been overwritten"

@@ -48,12 +48,12 @@ struct CostEstimate: Sendable {
             millionthsBefore += prices.knownMillionths(of: before)
             if let object = change.released {
                 millionthsAfter += prices.knownMillionths(of: before)
-                remarks.append("\(object) goes on costing, and Interlock limits it no longer")
+                remarks.append("\(object) continues to incur costs, and Interlock no longer limits it")
             }
         }
         if millionthsAfter >= Int128(Int64.max) {
             problems.append(
-                ChangeProblem("the targets together cost more than Interlock can count; request fewer nodes"))
+                ChangeProblem("the total cost of the targets is too large to calculate; request fewer nodes"))
         }
     }
 
@@ -96,13 +96,15 @@ struct CostEstimate: Sendable {
         }
         if let field = change.change.unproven.first(where: isNeeded) {
             unproven.append(
-                ChangeProblem("\(change.title): its cost is not known, because \(field.reason)", of: change.change))
+                ChangeProblem("\(change.title): its cost is unknown, because \(field.reason)", of: change.change))
             return
         }
         switch prices.hourly(of: spec) {
         case .success(let cost):
             millionthsAfter += Int128(cost.millionths)
-            if let mix = Self.dearestMix(of: spec, prices) { remarks.append("\(change.title) costs most as \(mix)") }
+            if let mix = Self.dearestMix(of: spec, prices) {
+                remarks.append("\(change.title) is most expensive as \(mix)")
+            }
         case .failure(let problem):
             // A change that changes nothing needs no price.
             if change.hasChanges {

@@ -27,7 +27,7 @@ extension DecodedChange {
     /// For the plan: `2 → 6 nodes`.
     var poolEffect: String? {
         guard case .pool(let before, let after) = content else { return nil }
-        let release = released.map { "lets go of \($0), whose nodes keep running and count to no budget" }
+        let release = released.map { "releases \($0), whose nodes keep running and no longer count toward any budget" }
         let old = release == nil ? before : nil
         guard let spec = after ?? old else { return release }
         let sizes = (old: old?.desiredReplicas ?? 0, new: after?.desiredReplicas ?? 0)

@@ -112,7 +112,7 @@ final class DecodedChange: @unchecked Sendable {
     }
 
     private var ownEffect: String? {
-        if case .cloudResource(_, let after?) = content, after.isReplaced { return "deleted and created anew" }
+        if case .cloudResource(_, let after?) = content, after.isReplaced { return "deleted and recreated" }
         if let job { return "runs with \(job.summary)" }
         if let actor = change.through {
             let old = change.before?["replicas"]?.integerValue
@@ -136,7 +136,7 @@ final class DecodedChange: @unchecked Sendable {
 
     private static func content(of change: TargetChange, title: String) -> Content {
         if change.operation != .delete, change.after == nil {
-            return .unreadable("the spec of \(title) after the change is not known; plan it again")
+            return .unreadable("the spec of \(title) after the change is unknown; plan it again")
         }
         do throws(DecodingFailure) {
             let after = change.operation == .delete ? nil : change.after
@@ -173,8 +173,8 @@ final class DecodedChange: @unchecked Sendable {
         if spec.gpusPerNode > most { return "spec.gpusPerNode of \(spec.gpusPerNode) is too large" }
         if spec.desiredReplicas > most { return "spec.replicas of \(spec.desiredReplicas) is too large" }
         if spec.gpusPerNode < 1 { return "spec.gpusPerNode must be at least 1, not \(spec.gpusPerNode)" }
-        if spec.floor < 0 { return "spec.floor must not be negative, and is \(spec.floor)" }
-        if spec.desiredReplicas < 0 { return "spec.replicas must not be negative, and is \(spec.desiredReplicas)" }
+        if spec.floor < 0 { return "spec.floor must not be negative, but is \(spec.floor)" }
+        if spec.desiredReplicas < 0 { return "spec.replicas must not be negative, but is \(spec.desiredReplicas)" }
         return nil
     }
 }

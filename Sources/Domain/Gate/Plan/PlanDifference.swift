@@ -26,7 +26,7 @@ public enum PlanDifference {
     private static func changes(_ before: [PlannedChange], _ after: [PlannedChange]) -> [String] {
         var parts: [String] = []
         for old in before where !after.contains(where: { $0.name == old.name }) {
-            parts.append("change \(old.name) is no longer part of it")
+            parts.append("change \(old.name) is no longer part of the plan")
         }
         for new in after {
             guard let old = before.first(where: { $0.name == new.name }) else {
@@ -36,26 +36,26 @@ public enum PlanDifference {
             parts += change(old, new)
         }
         let common = before.map(\.name).filter { name in after.contains { $0.name == name } }
-        if parts.isEmpty, common != after.map(\.name) { parts.append("the changes are made in another order") }
+        if parts.isEmpty, common != after.map(\.name) { parts.append("the changes are in a different order") }
         return parts
     }
 
     private static func change(_ old: PlannedChange, _ new: PlannedChange) -> [String] {
         let title = "\(new.kind.name) \(new.target)"
         if old.kind != new.kind || old.target != new.target {
-            return ["change \(new.name) is of \(title) instead of \(old.kind.name) \(old.target)"]
+            return ["change \(new.name) targets \(title) instead of \(old.kind.name) \(old.target)"]
         }
         if old.operation != new.operation {
-            return ["\(title) was to be \(participle(old.operation)) and is to be \(participle(new.operation))"]
+            return ["\(title) will be \(participle(new.operation)) instead of \(participle(old.operation))"]
         }
         var parts: [String] = []
         if let uid = old.uid, uid != new.uid {
-            parts.append("\(title) was deleted" + (new.uid == nil ? "" : " and created again"))
+            parts.append("\(title) was deleted" + (new.uid == nil ? "" : " and recreated"))
         } else if old.uid == nil, new.uid != nil {
             parts.append("\(title) was created by another user")
         }
         if let busy = new.evictions, busy.nodes != old.evictions?.nodes {
-            parts.append("the change of \(title) \(busy.summary) instead of \(old.evictions?.nodes ?? 0)")
+            parts.append("the change to \(title) \(busy.summary) instead of \(old.evictions?.nodes ?? 0)")
         }
         let paths = (old.differences + new.differences).map(\.path).withoutRepetition
         for path in paths {
@@ -65,7 +65,8 @@ public enum PlanDifference {
             if left?.from == right?.from, left?.to == right?.to { continue }
             // An earlier release stored the value that is hidden now.
             let isHidden = right?.isFromHidden == true || right?.isToHidden == true
-            parts.append("\(path) of \(title) " + (isHidden && left != nil ? "has another value" : field(left, right)))
+            parts.append(
+                "\(path) of \(title) " + (isHidden && left != nil ? "has a different value" : field(left, right)))
         }
         if parts.isEmpty, old.beforeDigest != nil, old.beforeDigest != new.beforeDigest {
             parts.append("\(title) was edited")
@@ -82,16 +83,16 @@ public enum PlanDifference {
     }
 
     private static func field(_ left: FieldDifference?, _ right: FieldDifference?) -> String {
-        guard let right else { return "does not change any more" }
-        guard let left else { return "is to be \(text(right.to)) (now \(text(right.from)))" }
+        guard let right else { return "no longer changes" }
+        guard let left else { return "will be \(text(right.to)) (currently \(text(right.from)))" }
         if left.to != right.to {
-            guard right.toDigest == nil, left.toDigest == nil else { return "is to get another value than before" }
+            guard right.toDigest == nil, left.toDigest == nil else { return "will be set to a different value" }
             let (old, new) = texts(left.to, right.to)
-            return "was to be \(old) and is to be \(new)"
+            return "will be \(new) instead of \(old)"
         }
-        guard right.fromDigest == nil, left.fromDigest == nil else { return "has another value now, before the change" }
+        guard right.fromDigest == nil, left.fromDigest == nil else { return "has a different current value" }
         let (old, new) = texts(left.from, right.from)
-        return "was \(old) and is \(new) now, before the change"
+        return "is currently \(new) instead of \(old)"
     }
 
     /// Long texts from shortly before their first difference: their beginnings may be the same.
@@ -122,19 +123,19 @@ public enum PlanDifference {
     private static func cost(_ before: PlanCost?, _ after: PlanCost?) -> [String] {
         switch (before, after) {
         case (nil, nil): return []
-        case (nil, _?): return ["its cost is known now"]
-        case (_?, nil): return ["its cost is not known any more"]
+        case (nil, _?): return ["its cost is now known"]
+        case (_?, nil): return ["its cost is no longer known"]
         case (let before?, let after?):
             if before.currency != after.currency {
                 return ["it is priced in \(after.currency) instead of \(before.currency)"]
             }
             if (before.worstCase == nil) != (after.worstCase == nil) {
-                return [after.worstCase == nil ? "its cost has no limit any more" : "its cost has a limit now"]
+                return [after.worstCase == nil ? "its cost is no longer limited" : "its cost is now limited"]
             }
             let amounts = [
-                ("it costs", " per hour more", before.hourlyDelta, after.hourlyDelta),
-                ("its target costs", " per hour before it", before.hourlyBefore, after.hourlyBefore),
-                ("it can cost", " at worst", before.worstCase ?? .zero, after.worstCase ?? .zero),
+                ("it costs", " more per hour", before.hourlyDelta, after.hourlyDelta),
+                ("its target costs", " per hour before the change", before.hourlyBefore, after.hourlyBefore),
+                ("it can cost", " in the worst case", before.worstCase ?? .zero, after.worstCase ?? .zero),
             ]
             guard let moved = amounts.first(where: { $0.2 != $0.3 }) else { return [] }
             // Less than a cent changes the digest, too.
@@ -150,11 +151,11 @@ public enum PlanDifference {
             let old = before.filter { $0.name.description == name }
             let new = after.filter { $0.name.description == name }
             guard let first = new.first else {
-                parts.append("rule \(name) does not apply any more")
+                parts.append("rule \(name) no longer applies")
                 continue
             }
             guard let last = old.first else {
-                parts.append("rule \(name) decides \(first.decision.rawValue) now")
+                parts.append("rule \(name) now decides \(first.decision.rawValue)")
                 continue
             }
             if old.map(\.decision) != new.map(\.decision) {

@@ -120,7 +120,7 @@ final class RuleFacts: Sendable {
                     && zip(attribute.path, gap.attribute.path).allSatisfy { $0 == $1 }
             }
         }
-        return known?.reason ?? "\(unknown.attributes.first?.description ?? "what it needs") is not known"
+        return known?.reason ?? "\(unknown.attributes.first?.description ?? "a value that it needs") is unknown"
     }
 
     /// Whether a missing field belongs to targets of another kind.
@@ -151,7 +151,7 @@ final class RuleFacts: Sendable {
 
     private static func gaps(of request: ChangeRequest, _ estimate: CostEstimate) -> [Gap] {
         var gaps: [Gap] = []
-        if !estimate.isKnown { gaps.append(Gap(attribute: Attribute("cost"), reason: "the cost is not known")) }
+        if !estimate.isKnown { gaps.append(Gap(attribute: Attribute("cost"), reason: "the cost is unknown")) }
         let evictions = request.changes.compactMap(\.evictions)
         if evictions.contains(where: { $0.unknown != nil || $0.namespaces.count >= PlannedEvictions.maximumNames }) {
             gaps.append(
@@ -163,19 +163,19 @@ final class RuleFacts: Sendable {
             gaps.append(
                 Gap(
                     attribute: Attribute("requester", [.field("username")]),
-                    reason: "the requester is not known"))
+                    reason: "the requester is unknown"))
         }
         if request.requesterGroups == nil {
             gaps.append(
                 Gap(
                     attribute: Attribute("requester", [.field("groups")]),
-                    reason: "the requester's groups are not known"))
+                    reason: "the requester's groups are unknown"))
         }
         if request.namespaceLabels == nil {
             gaps.append(
                 Gap(
                     attribute: Attribute("namespaceObject", [.field("metadata"), .field("labels")]),
-                    reason: "namespace \(request.namespace) is not known"))
+                    reason: "namespace \(request.namespace) is unknown"))
         }
         return gaps
     }

@@ -111,7 +111,7 @@ final class WorkloadChange: Sendable {
     /// Why the cost of an increase is not known.
     var problem: String? {
         guard raises else { return nil }
-        return after.unknownOutside.map { "the GPUs of \(title) are not known: \($0)" }
+        return after.unknownOutside.map { "the GPU count of \(title) is unknown: \($0)" }
             ?? after.unknownPrice.map { "\(title): \($0)" }
     }
 
@@ -140,7 +140,7 @@ final class WorkloadChange: Sendable {
     /// For the plan: `8 → 320 GPUs`.
     var summary: String? {
         if isRestored, before.hasAccelerators, let owner = change.state.owner {
-            return "no GPU is freed, because its \(owner.name) restores it"
+            return "no GPU is freed, because its \(owner.name) recreates it"
         }
         guard before.hasAccelerators || after.hasAccelerators else { return nil }
         guard after.unknownGPUs == nil else { return "an unknown number of GPUs" }

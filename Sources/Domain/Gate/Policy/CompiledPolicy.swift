@@ -159,7 +159,7 @@ public struct PolicySet: Sendable {
         for (index, window) in spec.freeze.enumerated() {
             let field = "spec.freeze[\(index)]"
             if !names.insert(window.name).inserted {
-                problems.append(PolicyProblem(field: field + ".name", message: "\(window.name) occurs twice"))
+                problems.append(PolicyProblem(field: field + ".name", message: "\(window.name) is listed twice"))
             }
             do throws(PolicyProblem) {
                 freezes.append(try Freeze(window, zones: zones))

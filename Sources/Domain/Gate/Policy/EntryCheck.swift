@@ -28,7 +28,7 @@ struct EntryCheck {
         if spec.retention?.endedTasks != nil, spec.matchesByContent {
             report(
                 "retention.endedTasks",
-                "deletes no task in a policy with match.objectSelector or matchConditions; move it to a policy without them"
+                "has no effect in a policy with match.objectSelector or matchConditions; move it to a policy without them"
             )
         }
         checkExpressions(spec)
@@ -59,7 +59,7 @@ struct EntryCheck {
         let isTotal = set.limit.checks.contains { if case .total = $0 { true } else { false } }
         if isTotal, kinds.contains(where: { !$0.isOwn && $0 != .configMap }) { return }
         let titles = possible.map(\.rawValue).joined(separator: " and ")
-        report(path, "can match nothing: it limits \(titles), and spec.match.kinds does not include it")
+        report(path, "cannot match anything: it limits \(titles), which spec.match.kinds does not include")
     }
 
     private mutating func check(_ people: ApproverSet, _ field: String) {
@@ -70,7 +70,7 @@ struct EntryCheck {
     private mutating func check(_ names: [String], _ syntax: NameSyntax, _ field: String) {
         for (index, name) in names.enumerated() {
             guard let rule = syntax.rules.first(where: { EntryRules.rejects(.string(name), by: $0) }) else { continue }
-            report("\(field)[\(index)]", "\"\(String(name.prefix(80)).shown)\" can match nothing: \(rule.message)")
+            report("\(field)[\(index)]", "\"\(String(name.prefix(80)).shown)\" cannot match anything: \(rule.message)")
         }
     }
 

@@ -53,7 +53,7 @@ extension Freeze {
                 throw PolicyProblem(field: "", message: "has a duration or timeZone without a schedule")
             }
             guard let start = window.start, let end = window.end else {
-                throw PolicyProblem(field: "", message: "needs a start and an end, or a schedule and a duration")
+                throw PolicyProblem(field: "", message: "requires a start and an end, or a schedule and a duration")
             }
             guard start < end else { throw PolicyProblem(field: ".end", message: "must be after start") }
             period = .once(start: start, end: end)
@@ -63,10 +63,10 @@ extension Freeze {
             throw PolicyProblem(field: "", message: "has both a schedule and a start or end; use one of them")
         }
         guard let duration = window.duration else {
-            throw PolicyProblem(field: ".duration", message: "is missing: how long a window lasts")
+            throw PolicyProblem(field: ".duration", message: "is required: it sets how long each window lasts")
         }
         guard duration >= .minutes(1), duration <= Self.longest else {
-            throw PolicyProblem(field: ".duration", message: "must be from 1m to \(Self.longest), not \(duration)")
+            throw PolicyProblem(field: ".duration", message: "must be between 1m and \(Self.longest), not \(duration)")
         }
         let zoneName = window.timeZone ?? "UTC"
         guard let zone = zones.zone(named: zoneName) else {

@@ -8,7 +8,7 @@ extension PolicyCheck {
         for (index, rule) in approvals.enumerated() {
             let field = "approvals[\(index)]"
             if rule.name.isEmpty { report("\(field).name", "is empty") }
-            if !names.insert(rule.name).inserted { report("\(field).name", "\(rule.name) occurs twice") }
+            if !names.insert(rule.name).inserted { report("\(field).name", "\(rule.name) is listed twice") }
             if rule.validFor.milliseconds < 1 { report("\(field).validFor", "must be longer than 0") }
             if rule.requiresNoApproval, rule.committee.isEmpty, rule.from == ApproverSet() { continue }
             if rule.committee.isEmpty {
@@ -19,19 +19,21 @@ extension PolicyCheck {
             if rule.secondFactor != .none, !rule.approvers.allSatisfy(\.hasSigners) {
                 report(
                     "\(field).secondFactor",
-                    "\(rule.secondFactor.rawValue) needs signatures: add signers or allowedSigners")
+                    "\(rule.secondFactor.rawValue) requires signatures: add signers or allowedSigners")
             }
         }
     }
 
     private mutating func checkCommittee(_ rule: ApprovalRule, _ field: String) {
         if rule.from != ApproverSet() { report("\(field).from", "cannot be used with a committee: remove one of them") }
-        if rule.quorum != 1 { report("\(field).quorum", "cannot be used with a committee: each seat has its own") }
+        if rule.quorum != 1 {
+            report("\(field).quorum", "cannot be used with a committee: each seat has its own quorum")
+        }
         var names: Set<String> = []
         for (index, seat) in rule.committee.enumerated() {
             let field = "\(field).committee[\(index)]"
             if seat.name.isEmpty { report("\(field).name", "is empty") }
-            if !names.insert(seat.name).inserted { report("\(field).name", "\(seat.name) occurs twice") }
+            if !names.insert(seat.name).inserted { report("\(field).name", "\(seat.name) is listed twice") }
             check(seat.from, quorum: seat.quorum, field)
         }
     }
@@ -41,9 +43,9 @@ extension PolicyCheck {
         if quorum < 1 { report("\(field).quorum", "must be at least 1, not \(quorum)") }
         let people = Set(from.users).union(from.signers.map(\.principal)).count
         if from == ApproverSet() {
-            report("\(field).from", "names no approver")
+            report("\(field).from", "must list at least one approver")
         } else if from.groups.isEmpty, from.allowedSigners.isEmpty, quorum > people {
-            report("\(field).quorum", "\(quorum) cannot be reached: spec.\(field).from names \(people)")
+            report("\(field).quorum", "\(quorum) cannot be reached: spec.\(field).from lists \(people)")
         }
         for (index, signer) in from.signers.enumerated() {
             do throws(SSHSignatureError) {
@@ -60,13 +62,13 @@ extension PolicyCheck {
         for (index, identity) in identities.enumerated() {
             let field = "identities[\(index)]"
             if !labels.insert(identity.person).inserted {
-                report("\(field).person", "\(identity.person.shown) occurs twice")
+                report("\(field).person", "\(identity.person.shown) is listed twice")
             }
             for name in Set(identity.users + identity.principals).sorted() {
                 guard let other = people.updateValue(identity.person, forKey: name), other != identity.person else {
                     continue
                 }
-                report(field, "\(name.shown) is a name of \(other.shown) and of \(identity.person.shown)")
+                report(field, "\(name.shown) is listed for both \(other.shown) and \(identity.person.shown)")
             }
         }
     }
@@ -77,10 +79,10 @@ extension PolicyCheck {
             report("breakGlass.validFor", "must be longer than 0 and at most 1h, not \(terms.validFor)")
         }
         if !(shortest...longest).contains(terms.reviewWithin) {
-            report("breakGlass.reviewWithin", "must be from 1m to 720h, not \(terms.reviewWithin)")
+            report("breakGlass.reviewWithin", "must be between 1m and 720h, not \(terms.reviewWithin)")
         }
         if terms.from.groups.isEmpty, terms.from.users.isEmpty {
-            report("breakGlass.from", "names no user or group")
+            report("breakGlass.from", "must list at least one user or group")
         }
     }
 }

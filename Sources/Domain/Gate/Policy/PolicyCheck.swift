@@ -17,7 +17,7 @@ struct PolicyCheck {
         if !spec.matchConditions.isEmpty, !(spec.routine.isEmpty && spec.harmlessValues.isEmpty) {
             report(
                 "matchConditions",
-                "cannot be combined with routine or harmlessValues; move these to a policy of their own")
+                "cannot be combined with routine or harmlessValues; move these to a separate policy")
         }
         if let terms = spec.breakGlass { check(terms) }
     }
@@ -49,21 +49,22 @@ struct PolicyCheck {
     private mutating func check(_ budget: Budget) {
         let letters = budget.currency.utf8
         if letters.count != 3 || !letters.allSatisfy({ (0x41...0x5A).contains($0) }) {
-            report("budget.currency", "\"\(budget.currency.prefix(20))\" is not an ISO 4217 code, as in USD")
+            report("budget.currency", "\"\(budget.currency.prefix(20))\" is not an ISO 4217 code, such as USD")
         }
         let hasWindow = budget.maxDaily != nil || budget.maxMonthly != nil
         if !budget.alertAt.isEmpty, budget.maxHourly == nil, !hasWindow {
-            report("budget.alertAt", "needs maxHourly, maxDaily or maxMonthly")
+            report("budget.alertAt", "requires maxHourly, maxDaily or maxMonthly")
         }
         for share in budget.alertAt where !(1...100).contains(share) {
-            report("budget.alertAt", "must be from 1 to 100, not \(share)")
+            report("budget.alertAt", "must be between 1 and 100, not \(share)")
         }
         if budget.onExhausted != .block, !hasWindow {
-            report("budget.onExhausted", "needs maxDaily or maxMonthly")
+            report("budget.onExhausted", "requires maxDaily or maxMonthly")
         }
         if budget.chargesRunning, !hasWindow {
             report(
-                "budget.charge", "needs maxDaily or maxMonthly; maxHourly and maxPerTask always count admitted sizes")
+                "budget.charge", "requires maxDaily or maxMonthly; maxHourly and maxPerTask always count admitted sizes"
+            )
         }
     }
 
@@ -91,14 +92,14 @@ struct PolicyCheck {
         for (index, rule) in rules.validations.enumerated() {
             let field = "rules.validations[\(index)]"
             if rule.name.isEmpty { report("\(field).name", "is empty") }
-            if !names.insert(rule.name).inserted { report("\(field).name", "\(rule.name) occurs twice") }
+            if !names.insert(rule.name).inserted { report("\(field).name", "\(rule.name) is listed twice") }
             if rule.approval != nil, rule.decision != .requireApproval {
-                report("\(field).approval", "needs the decision RequireApproval")
+                report("\(field).approval", "requires the decision RequireApproval")
             }
         }
         var variables: Set<String> = []
         for (index, variable) in rules.variables.enumerated() where !variables.insert(variable.name).inserted {
-            report("rules.variables[\(index)].name", "\(variable.name) occurs twice")
+            report("rules.variables[\(index)].name", "\(variable.name) is listed twice")
         }
     }
 }

@@ -34,6 +34,7 @@ extension PriceProblem {
     static func tooLarge(_ spec: GPUNodePoolSpec) -> PriceProblem {
         PriceProblem(
             message:
-                "\(spec.desiredReplicas) nodes of \(spec.gpuClass) cost more than Interlock can count; request fewer")
+                "\(spec.desiredReplicas) nodes of \(spec.gpuClass) have a cost that is too large to calculate; request fewer nodes"
+        )
     }
 }

@@ -49,7 +49,7 @@ extension PriceTable {
         if let problem = soldAfterAll(in: spec) { return problem }
         guard let type = spec.instanceType else {
             return PriceProblem(
-                message: "spec.instanceType is missing; set it, so that the GPUs of the machines are known")
+                message: "spec.instanceType is missing; set it so that Interlock can determine the GPUs of each node")
         }
         switch facts(of: type) {
         case .failure(let problem): return problem
@@ -58,7 +58,7 @@ extension PriceTable {
             return PriceProblem(
                 message:
                     """
-                    the pool has \(spec.gpusPerNode) of \(spec.gpuClass) in a node, and instance type \(type) has \
+                    the pool has \(spec.gpusPerNode) of \(spec.gpuClass) per node, but instance type \(type) has \
                     \(facts.contents) in the PriceBooks; correct one of them
                     """)
         }

@@ -14,7 +14,10 @@ extension PriceTable {
         guard spec.isMixed else { return .success(node(spec.instanceType, spec.gpuClass, spec.gpusPerNode)) }
         guard !spec.allInstanceTypes.isEmpty else {
             return .failure(
-                PriceProblem(message: "spec.instanceTypes is missing; set it, so that the pool's machines are known"))
+                PriceProblem(
+                    message:
+                        "spec.instanceTypes is missing; set it so that Interlock can determine the pool's instance types"
+                ))
         }
         var machines: [GPUNodePoolSpec] = []
         for type in spec.allInstanceTypes {
@@ -27,7 +30,7 @@ extension PriceTable {
                 return .failure(
                     PriceProblem(
                         message: """
-                            instance type \(type) has \(listed.gpuClass) in the PriceBooks, and the pool does not name that \
+                            instance type \(type) has \(listed.gpuClass) in the PriceBooks, but the pool does not list that \
                             class; add it to spec.gpuClasses
                             """))
             }
@@ -79,7 +82,7 @@ extension PriceTable {
         if largest.gpusPerNode != spec.gpusPerNode {
             return PriceProblem(
                 message: """
-                    the pool has \(spec.gpusPerNode) GPUs in its largest node, and instance type \(largest.instanceType ?? "") \
+                    the pool has \(spec.gpusPerNode) GPUs in its largest node, but instance type \(largest.instanceType ?? "") \
                     has \(largest.gpusPerNode) in the PriceBooks; correct spec.gpusPerNode
                     """)
         }

@@ -109,8 +109,8 @@ public struct PriceTable: Sendable {
         else { return nil }
         return PriceProblem(
             message: """
-                no price is known from \(instant) on for \(spec.capacityType.rawValue) \(spec.gpuClass) in \(spec.region); \
-                add one that begins then to a PriceBook
+                no price is known from \(instant) onward for \(spec.capacityType.rawValue) \(spec.gpuClass) in \(spec.region); \
+                add a price that starts at that time to a PriceBook
                 """)
     }
 
@@ -194,21 +194,21 @@ public struct PriceTable: Sendable {
     private static func problem(of books: [PriceBook]) -> String? {
         for book in books {
             let name = book.metadata.name
-            if book.spec.currency.isEmpty { return "PriceBook \(name) names no currency: set spec.currency" }
+            if book.spec.currency.isEmpty { return "PriceBook \(name) has no currency: set spec.currency" }
             for (index, price) in book.spec.prices.enumerated() {
                 let field = "spec.prices[\(index)] of PriceBook \(name)"
                 if (price.gpuClass == nil) == (price.instanceType == nil) {
-                    return "\(field) must be either for a gpuClass or for an instanceType"
+                    return "\(field) must set exactly one of gpuClass and instanceType"
                 }
-                if price.hourly < .zero { return "\(field) is negative (\(price.hourly)): correct its hourly" }
+                if price.hourly < .zero { return "\(field) is negative (\(price.hourly)): correct its hourly field" }
                 if let from = price.from, let until = price.until, from >= until {
-                    return "\(field) ends before it begins: correct its from or until"
+                    return "\(field) ends before it begins: correct its from or until field"
                 }
             }
         }
         let currencies = Set(books.map(\.spec.currency)).sorted()
         guard currencies.count > 1 else { return nil }
         let list = books.map { "\($0.metadata.name) in \($0.spec.currency)" }.joined(separator: ", ")
-        return "the PriceBooks have different currencies (\(list)): keep those of one currency"
+        return "the PriceBooks have different currencies (\(list)): use the same currency in all of them"
     }
 }

@@ -32,27 +32,27 @@ public enum TargetRollback: Sendable, Hashable {
             self = .done
         } else if admitted.operation == .delete {
             let isUntouched = live.map { $0.uid == admitted.uid && !$0.isBeingDeleted } ?? false
-            self = isUntouched ? .done : .keep("was deleted, which cannot be rolled back; create it again")
+            self = isUntouched ? .done : .keep("was deleted, which cannot be rolled back; recreate it")
         } else if let live {
             if let uid = admitted.uid, live.uid != uid {
-                self = .keep("was deleted and created again")
+                self = .keep("was deleted and recreated")
             } else if live.isBeingDeleted {
                 self = isCreated ? .deleting : .keep("is being deleted")
             } else if isCreated {
-                self = live.specDigest == admitted.after ? .delete : .keep("was changed since")
+                self = live.specDigest == admitted.after ? .delete : .keep("has since been changed")
             } else if live.specDigest == admitted.earlierDigest {
                 self = .restored
             } else if admitted.earlierDigest != nil, live.specDigest != admitted.after {
-                self = .keep("was changed since")
+                self = .keep("has since been changed")
             } else if let earlier = admitted.earlier {
                 self = .restore(earlier)
             } else if admitted.sealed != nil {
-                self = .keep("has lost the annotation \(RollbackKey.annotation); restore its earlier values by hand")
+                self = .keep("has lost the annotation \(RollbackKey.annotation); restore its previous values manually")
             } else {
-                self = .keep("has earlier values that were too long to be kept; restore them by hand")
+                self = .keep("has previous values that were too large to store; restore them manually")
             }
         } else {
-            self = isCreated ? .done : .keep("was deleted since")
+            self = isCreated ? .done : .keep("has since been deleted")
         }
     }
 }

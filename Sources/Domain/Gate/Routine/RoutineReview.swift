@@ -128,17 +128,17 @@ struct RoutineReview: Sendable {
         case .scale:
             let (old, new, least) = (replicas(field.from), replicas(field.to), rule.bounds.minReplicas ?? 1)
             if let most = rule.bounds.maxReplicas, new > max(old, most) {
-                return "scales to \(new) replicas, above the \(most) \(allowed)"
+                return "scales to \(new) replicas, above the maximum of \(most) \(allowed)"
             }
-            return new < min(old, least) ? "scales to \(new) replicas, below the \(least) \(allowed)" : nil
+            return new < min(old, least) ? "scales to \(new) replicas, below the minimum of \(least) \(allowed)" : nil
         case .setImage:
             let (old, new) = (repository(of: field.from), repository(of: field.to))
             return old.utf8.elementsEqual(new.utf8) || rule.bounds.repositories.matchesName(new)
-                ? nil : "takes an image from a repository other than those \(allowed)"
+                ? nil : "uses an image from a repository other than those \(allowed)"
         case .setResources:
             let (name, factor) = (FieldPath(field.path).steps.last ?? "", rule.bounds.maxFactor?.approximate ?? 2)
             guard let old = amount(field.from), let new = amount(field.to) else {
-                return "adds or removes an amount of \(name), which no factor can limit"
+                return "adds or removes a request or limit for \(name), which no factor can limit"
             }
             return max(old, new) > min(old, new) * factor * (1 + 1e-9)
                 ? "changes \(name) by more than the factor of \(factor.factorText) \(allowed)" : nil

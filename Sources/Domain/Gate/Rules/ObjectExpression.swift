@@ -35,7 +35,7 @@ public struct ObjectExpression: Sendable {
         switch program.evaluate(activation, limits: Limits(cost: RuleLimits.perExpression)).value {
         case .bool(let holds): return holds
         case .error(let error): throw Problem(description: String(error.message.prefix(300)))
-        case let other: throw Problem(description: "its value is of type \(other.typeName), and not true or false")
+        case let other: throw Problem(description: "its value is of type \(other.typeName), not a boolean")
         }
     }
 

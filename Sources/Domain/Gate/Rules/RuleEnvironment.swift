@@ -52,6 +52,6 @@ struct RuleTypes: TypeProvider {
     func hasStructure(_ name: String) -> Bool { Self.fields[name] != nil }
 
     func make(_ structure: String, fields: [String: Value]) -> Value {
-        .failure(.invalidArgument, "\(structure) is given and cannot be made")
+        .failure(.invalidArgument, "\(structure) is provided by Interlock and cannot be constructed")
     }
 }

@@ -26,11 +26,11 @@ struct CronField: Sendable {
 
     private func bits(ofPart part: Substring) throws(CronProblem) -> UInt64 {
         let halves = part.split(separator: "/", omittingEmptySubsequences: false)
-        guard halves.count <= 2 else { throw problem("\"\(part.prefix(20))\" has two steps") }
+        guard halves.count <= 2 else { throw problem("\"\(part.prefix(20))\" has more than one step") }
         let span = try span(of: halves[0])
         guard halves.count == 2 else { return Self.bits(span.values, every: 1) }
         guard let step = Self.number(halves[1]), step > 0 else {
-            throw problem("a step is a number from 1, and \"\(halves[1].prefix(20))\" is none")
+            throw problem("a step must be a positive integer, not \"\(halves[1].prefix(20))\"")
         }
         guard span.isRange else {
             let first = span.values.lowerBound
@@ -42,13 +42,13 @@ struct CronField: Sendable {
     private func span(of text: Substring) throws(CronProblem) -> (values: ClosedRange<Int>, isRange: Bool) {
         if text == "*" || text == "?" { return (range, true) }
         let ends = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard ends.count <= 2 else { throw problem("\"\(text.prefix(20))\" is no range") }
+        guard ends.count <= 2 else { throw problem("\"\(text.prefix(20))\" is not a valid range") }
         let first = try value(of: ends[0])
         guard ends.count == 2 else { return (first...first, false) }
         let last = try value(of: ends[1])
         guard first <= last else {
             throw problem(
-                "\(text.prefix(20)) runs backwards; write \(ends[0])-\(range.upperBound),\(range.lowerBound)-\(ends[1])"
+                "\(text.prefix(20)) is a descending range; use \(ends[0])-\(range.upperBound),\(range.lowerBound)-\(ends[1])"
             )
         }
         return (first...last, true)
@@ -68,12 +68,12 @@ struct CronField: Sendable {
     private func rejectOtherSyntax(_ text: Substring) throws(CronProblem) {
         if text.contains("#") {
             throw problem(
-                "# (the nth day of week in a month) is not available; list the days of the month")
+                "# (the nth day of week in a month) is not supported; list the days of the month")
         }
         let letters = text.lowercased().split { !$0.isLetter }
         if letters.contains(where: { $0 == "l" || $0 == "lw" || $0 == "w" }) {
             throw problem(
-                "L and W (the last day, the nearest weekday) are not available; list the days of the month"
+                "L and W (the last day, the nearest weekday) are not supported; list the days of the month"
             )
         }
     }

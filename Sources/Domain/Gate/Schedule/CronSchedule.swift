@@ -32,20 +32,21 @@ public struct CronSchedule: Sendable, Hashable {
         let text = Self.nicknames[written] ?? written
         let fields = text.split(separator: " ", omittingEmptySubsequences: true)
         if text.contains("=") {
-            throw CronProblem("cannot contain TZ=; write the zone into timeZone")
+            throw CronProblem("cannot contain TZ=; set timeZone instead")
         }
         if text.hasPrefix("@") {
-            let meant = Self.nicknames[text.lowercased()] ?? "one like 0 20 * * 1-5"
-            throw CronProblem("\"\(text.prefix(20))\" is not a schedule of five fields; write \(meant)")
+            let meant = Self.nicknames[text.lowercased()] ?? "a schedule such as 0 20 * * 1-5"
+            throw CronProblem("\"\(text.prefix(20))\" is not a five-field schedule; use \(meant)")
         }
         if text.unicodeScalars.contains(where: { $0 != " " && $0.properties.isWhitespace }) {
-            throw CronProblem("contains a tab, a line break or another special blank; write blanks between its fields")
+            throw CronProblem(
+                "contains a tab, a line break or other special whitespace; separate its fields with spaces")
         }
         guard fields.count == 5 else {
             throw CronProblem(
                 """
-                has \(fields.count) fields and not the five of minute, hour, day of month, month and day of week; write \
-                one like 0 20 * * 1-5
+                has \(fields.count) fields instead of five (minute, hour, day of month, month and day of week); use \
+                a schedule such as 0 20 * * 1-5
                 """)
         }
         minutes = try CronField.minute.bits(of: fields[0])
@@ -55,7 +56,7 @@ public struct CronSchedule: Sendable, Hashable {
         let named = try CronField.weekday.bits(of: fields[4])
         weekdays = named & 1 << 7 == 0 ? named : named | 1
         needsBothDays = !dialect.restricts(fields[2]) || !dialect.restricts(fields[4])
-        guard hasStart else { throw CronProblem("has days that none of its months has") }
+        guard hasStart else { throw CronProblem("specifies days that do not occur in any of its months") }
     }
 
     private static let nicknames = [

@@ -21,11 +21,11 @@ public struct SystemTimeZones: TimeZoneDatabase {
     public func failure(readingZone name: String) -> String? {
         guard Self.isPlace(name) else { return nil }
         if folder.hasFile(named: name) {
-            return "\(folder.path)/\(name) is not a usable time zone file; install the package tzdata again"
+            return "\(folder.path)/\(name) is not a usable time zone file; reinstall the tzdata package"
         }
         if folder.hasFile(named: "Etc/UTC") { return nil }
         return
-            "\(name) is not known, because \(folder.path) has no time zones; install the package tzdata, or set TZDIR"
+            "\(name) is unknown, because \(folder.path) has no time zones; install the tzdata package, or set TZDIR"
     }
 
     /// Only names of places: the meaning of abbreviations such as EST has changed.

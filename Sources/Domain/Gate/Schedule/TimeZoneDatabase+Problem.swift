@@ -4,15 +4,15 @@ extension TimeZoneDatabase {
         let shown = String(name.prefix(64)).shown
         let letters = name.uppercased().filter { !$0.isWhitespace }
         if ["UTC", "GMT", "Z", "ZULU", "UCT", "ETC/UTC", "ETC/GMT"].contains(letters) {
-            return "write UTC instead of \"\(shown)\""
+            return "use UTC instead of \"\(shown)\""
         }
         if let place = Self.places[letters] {
-            return "\"\(shown)\" does not define when clocks change; write a place, as in \(place)"
+            return "\"\(shown)\" does not define when clocks change; use a location, such as \(place)"
         }
         if let failure = failure(readingZone: name) { return failure }
         let guess = Self.capitalized(name)
-        if guess != name, zone(named: guess) != nil { return "write \(guess) instead of \"\(shown)\"" }
-        return "\"\(shown)\" is not a time zone of the IANA database, as in Europe/Berlin or UTC"
+        if guess != name, zone(named: guess) != nil { return "use \(guess) instead of \"\(shown)\"" }
+        return "\"\(shown)\" is not an IANA time zone, such as Europe/Berlin or UTC"
     }
 
     /// A place for each common abbreviation.

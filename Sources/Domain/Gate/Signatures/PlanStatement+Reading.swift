@@ -18,7 +18,7 @@ extension PlanStatement {
             throw StatementError(.form, "is not of kind \(Self.kind) in \(Self.apiVersion)")
         }
         guard let answer = ApprovalAnswer(rawValue: value("decision")) else {
-            throw StatementError(.form, "decides neither Approve nor Deny")
+            throw StatementError(.form, "has a decision other than Approve or Deny")
         }
         try self.init(
             answer: answer, digest: value("digest"), principal: value("principal"),
@@ -28,7 +28,7 @@ extension PlanStatement {
             throw StatementError(
                 .form,
                 """
-                is not in its canonical form (RFC 8785: one line, sorted members, no blanks); interlock statement \
+                is not in canonical form (RFC 8785: one line, sorted members, no whitespace); interlock statement \
                 prints it
                 """
             )
@@ -41,20 +41,20 @@ extension PlanStatement {
         do throws(JSONError) {
             json = try JSONValue(parsing: text, limits: JSONLimits(maximumDepth: 4))
         } catch {
-            throw StatementError(.form, "does not begin with a statement in JSON (\(error.message))")
+            throw StatementError(.form, "does not begin with a JSON statement (\(error.message))")
         }
         guard case .object(let object) = json else {
-            throw StatementError(.form, "does not begin with a statement in JSON, an object")
+            throw StatementError(.form, "does not begin with a JSON object")
         }
         var members: [String: String] = [:]
         for field in fields {
             guard case .string(let value)? = object[field] else {
-                throw StatementError(.form, "lacks the field \(field), or it is not text")
+                throw StatementError(.form, "is missing the field \(field), or its value is not a string")
             }
             members[field] = value
         }
         guard object.count == fields.count else {
-            throw StatementError(.form, "has other fields than \(fields.joined(separator: ", "))")
+            throw StatementError(.form, "has fields other than \(fields.joined(separator: ", "))")
         }
         return members
     }
@@ -62,7 +62,7 @@ extension PlanStatement {
     /// In UTC with `Z` and whole seconds, so that each time has one text.
     private static func time(_ text: String, _ field: String) throws(StatementError) -> Timestamp {
         guard let time = Timestamp(parsing: text), time.description.utf8.elementsEqual(text.utf8) else {
-            throw StatementError(.form, "has a \(field) that is not written as 2026-12-28T00:00:00Z")
+            throw StatementError(.form, "has a \(field) that is not in the format 2026-12-28T00:00:00Z")
         }
         return time
     }

@@ -46,14 +46,14 @@ public struct PlanStatement: Sendable, Hashable {
     }
 
     private func check() throws(StatementError) {
-        guard answer != .breakGlass else { throw StatementError(.form, "decides neither Approve nor Deny") }
+        guard answer != .breakGlass else { throw StatementError(.form, "has a decision other than Approve or Deny") }
         guard DigestText.isComplete(digest) else {
-            throw StatementError(.form, "does not contain the whole digest of a plan: sha256: and 64 hex digits")
+            throw StatementError(.form, "does not contain the full digest of a plan: sha256: and 64 hex digits")
         }
         guard !principal.isEmpty, principal.utf8.count <= Self.maximumPrincipal, TerminalText.isSafe(principal) else {
             throw StatementError(
                 .form,
-                "has no principal of 1 to \(Self.maximumPrincipal) bytes without invisible characters")
+                "must have a principal of 1 to \(Self.maximumPrincipal) bytes without invisible characters")
         }
         guard justification.utf8.count <= Self.maximumJustification, TerminalText.isSafe(justification) else {
             throw StatementError(
@@ -67,7 +67,7 @@ public struct PlanStatement: Sendable, Hashable {
         guard !task.isEmpty, task.utf8.count <= Self.maximumTask, task.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
             throw StatementError(.form, "does not contain an object's UID")
         }
-        guard time < expires else { throw StatementError(.form, "expires before the time at which it was made") }
+        guard time < expires else { throw StatementError(.form, "expires before it was created") }
         guard expires - time <= Self.maximumLifetime else {
             throw StatementError(.form, "is valid for more than 7 days; sign one that expires sooner")
         }

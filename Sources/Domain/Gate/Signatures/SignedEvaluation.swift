@@ -41,12 +41,12 @@ public struct SignedEvaluation: Sendable, Hashable {
         do throws(StatementError) {
             let parts = annotation.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 1)
             guard annotation.utf8.count <= SignedStatement.maximumText, parts.count == 2 else {
-                throw StatementError(.form, "is no result with a signature")
+                throw StatementError(.form, "is not a signed result")
             }
             let line = String(Substring(parts[0]))
             let result = try SignedEvaluation(line)
             guard result.revision == revision, result.suite == suite else {
-                throw StatementError(.object, "is for another revision or evaluation")
+                throw StatementError(.object, "is for a different revision or evaluation")
             }
             do throws(SSHSignatureError) {
                 let signature = try Signature(armored: String(Substring(parts[1])))
@@ -55,7 +55,7 @@ public struct SignedEvaluation: Sendable, Hashable {
                     keys.append(try PublicKey(openSSH: signer.publicKey))
                 }
                 guard keys.contains(signature.key) else {
-                    throw SSHSignatureError("the policy lists no such key of \(result.principal)")
+                    throw SSHSignatureError("the policy lists no such key for \(result.principal)")
                 }
                 do throws(SSHSignatureError) {
                     _ = try signature.verify(Array(line.utf8), namespace: namespace)
@@ -77,7 +77,7 @@ public struct SignedEvaluation: Sendable, Hashable {
         do throws(JSONError) {
             json = try JSONValue(parsing: line, limits: JSONLimits(maximumDepth: 4))
         } catch {
-            throw StatementError(.form, "does not begin with a result in JSON (\(error.message))")
+            throw StatementError(.form, "does not begin with a JSON result (\(error.message))")
         }
         guard let score = json["score"]?.stringValue.flatMap(FixedDecimal.init(parsing:)) else {
             throw StatementError(.form, "has no score")
@@ -86,7 +86,7 @@ public struct SignedEvaluation: Sendable, Hashable {
             revision: json["revision"]?.stringValue ?? "", suite: json["suite"]?.stringValue ?? "", score: score,
             principal: json["principal"]?.stringValue ?? "")
         guard text.utf8.elementsEqual(line.utf8) else {
-            throw StatementError(.form, "is not as interlock agent evaluation writes it")
+            throw StatementError(.form, "is not in the format that interlock agent evaluation writes")
         }
     }
 }

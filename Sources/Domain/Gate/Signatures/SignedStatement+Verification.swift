@@ -26,7 +26,7 @@ extension SignedStatement {
             guard statement.task.utf8.elementsEqual(uid.utf8) else {
                 throw StatementError(
                     .object,
-                    "is about another object (UID \(statement.task)); a signature is valid for one object only",
+                    "is for a different object (UID \(statement.task)); a signature is valid for one object only",
                     statement: statement)
             }
             let trust = SignerTrust(signers: signers, allowedSigners: allowedSigners, now: now)
@@ -48,7 +48,7 @@ extension SignedStatement {
         guard statement.answer == .approve else { return }
         guard statement.time <= now + maximumClockSkew else {
             throw StatementError(
-                .time, "was made at \(statement.time), which is in the future; correct the clock and sign again",
+                .time, "was created at \(statement.time), which is in the future; correct the clock and sign again",
                 statement: statement)
         }
         guard now < statement.expires else {

@@ -21,7 +21,7 @@ public struct SignerFiles: Sendable {
         return .failure(
             Missing(
                 message: namespace.isEmpty
-                    ? "\(reference.title) was not read here, so it is unknown who may sign"
+                    ? "\(reference.title) was not loaded, so the allowed signers are unknown"
                     : "\(reference.title) does not exist; create the ConfigMap in namespace \(namespace), with the label \(InterlockKey.allowedSigners)"
             ))
     }

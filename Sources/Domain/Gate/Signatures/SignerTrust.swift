@@ -16,7 +16,7 @@ struct SignerTrust {
             do throws(SSHSignatureError) {
                 if try PublicKey(openSSH: signer.publicKey) == key { return nil }
             } catch {
-                problems.append("the policy's key of \(signer.principal) cannot be used: \(error)")
+                problems.append("the policy's key for \(signer.principal) cannot be used: \(error)")
             }
         }
         var reasons: [AllowedSigners.Refusal] = []
@@ -26,7 +26,7 @@ struct SignerTrust {
         }
         // A reason about the key itself is more useful than that the key is missing.
         return problems.first ?? reasons.first(where: \.isListed)?.description
-            ?? "the key \(key.fingerprint) is not one with which \(statement.principal) may sign"
+            ?? "the key \(key.fingerprint) is not an allowed signing key for \(statement.principal)"
     }
 
     /// An approval needs a key that is valid now and was valid when it was made. A denial needs only one of the two.

@@ -26,7 +26,7 @@ package struct UsedSignatures: Sendable {
         guard let entry = entries[Self.key(of: statement)]?.stringValue, !entry.hasPrefix(uid + " ") else {
             return .allowed
         }
-        return .refused("admitted a change of an earlier object with this name, and counts once; sign again")
+        return .refused("was already used for an earlier object with this name and cannot be reused; sign again")
     }
 
     /// A merge patch that adds the statements that count and removes expired ones; nil if none counts.

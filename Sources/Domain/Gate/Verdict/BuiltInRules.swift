@@ -38,7 +38,7 @@ enum BuiltInRules {
     /// The baseline approval, for changes that no approval rule covers.
     static func baseline(impact: Impact) -> (RuleVerdict, ApprovalRequirement) {
         let message = """
-            no matching policy names approvers, so a change of \(impact.rawValue) impact needs the approval of another person
+            no matching policy lists approvers, so a change with \(impact.rawValue) impact requires approval from someone other than the requester
             """
         return approval(because: message)
     }
@@ -53,8 +53,8 @@ enum BuiltInRules {
             else { continue }
             return approval(
                 because: """
-                    this lease continues one that began at \(since.withoutFraction), and together they are longer than \
-                    the \(limit) of bounds.maxLease of \(scope.policy.title), so it needs the approval of another person
+                    this lease extends a lease that began at \(since.withoutFraction), and together they exceed \
+                    the limit of \(limit) set by bounds.maxLease of \(scope.policy.title), so it requires approval from someone other than the requester
                     """)
         }
         return nil
@@ -73,14 +73,14 @@ enum BuiltInRules {
         var problems: [String] = []
         if !agent.isEnabled {
             problems.append(
-                "agent \(agent.name) is disabled; set spec.enabled of its AgentConfig to true to enable it")
+                "agent \(agent.name) is disabled; to enable it, set spec.enabled to true in its AgentConfig")
         }
         if let users = agent.users, !users.contains(where: { $0.utf8.elementsEqual((request.requester ?? "").utf8) }) {
             problems.append(wrongUser(agent, users, request.requester))
         }
         if agent.riskClass == .advisory {
             problems.append(
-                "agent \(agent.name) is Advisory and may not change anything; a ChangeMaking agent or a person has to request the change"
+                "agent \(agent.name) is Advisory and cannot make changes; a ChangeMaking agent or a human must request the change"
             )
         }
         return problems
@@ -91,7 +91,7 @@ enum BuiltInRules {
         let who =
             requester.map { "\($0.shown) requested the change as agent \(agent.name)" }
             ?? "the requester for agent \(agent.name) is unknown"
-        return "\(who), and spec.users of its AgentConfig allows \(names)"
+        return "\(who), but spec.users of its AgentConfig allows \(names)"
     }
 
     /// An agent that could edit this would escape its own rules, limits and halt.
@@ -102,7 +102,7 @@ enum BuiltInRules {
                 return nil
             }
             let message = """
-                \(change.title): a task cannot change spec.users, the users who act as an agent; a person edits it in the \
+                \(change.title): a task cannot change spec.users, the users who act as an agent; a human must edit it in the \
                 AgentConfig
                 """
             return ChangeProblem(message, of: change.change)
@@ -137,12 +137,12 @@ enum BuiltInRules {
         input.workloads.changed.compactMap { job in
             guard let pool = job.change.pool else { return nil }
             let lack =
-                job.after.contradiction.map { "ask for \($0); remove one of the two" }
+                job.after.contradiction.map { "request \($0); remove one of the two" }
                 ?? job.after.missingLabel.map {
                     "do not select its nodes; add \($0) with the name of the node group to their nodeSelector"
                 }
             return lack.map {
-                ChangeProblem("\(job.title) names GPUNodePool \(pool), and its pods \($0)", of: job.change)
+                ChangeProblem("\(job.title) specifies GPUNodePool \(pool), but its pods \($0)", of: job.change)
             }
         }
     }
@@ -153,7 +153,7 @@ enum BuiltInRules {
         guard new > 0, counted + new > CountedWorkload.maximumKept else { return [] }
         return [
             ChangeProblem(
-                "Interlock counts \(counted) workloads with GPUs, and cannot count more than \(CountedWorkload.maximumKept); delete some, or run them on pools"
+                "Interlock tracks \(counted) GPU workloads and cannot track more than \(CountedWorkload.maximumKept); delete some, or run them on pools"
             )
         ]
     }
@@ -198,21 +198,24 @@ enum BuiltInRules {
                 (
                     "maxHourlyIncrease",
                     """
-                    the plan adds \(delta.text)\(currency) per hour, \((delta - limit).text) more than the \(limit.text) of the task's \
+                    the plan adds \(delta.text)\(currency) per hour, \((delta - limit).text) over the limit of \(limit.text) set by the task's \
                     maxHourlyIncrease
                     """
                 ))
         }
         if let limit = bounds.maxTotal, let reason = input.estimate.unlimited {
             denials.append(
-                ("maxTotal", "the plan can cost more than the \(limit.text) of the task's maxTotal, because \(reason)"))
+                (
+                    "maxTotal",
+                    "the plan can cost more than the limit of \(limit.text) set by the task's maxTotal, because \(reason)"
+                ))
         }
         if let limit = bounds.maxTotal, let worstCase, worstCase > max(limit, .zero) {
             denials.append(
                 (
                     "maxTotal",
                     """
-                    the plan can cost up to \(worstCase.text)\(currency), \((worstCase - limit).text) more than the \(limit.text) of \
+                    the plan can cost up to \(worstCase.text)\(currency), \((worstCase - limit).text) over the limit of \(limit.text) set by \
                     the task's maxTotal
                     """
                 ))

@@ -26,7 +26,7 @@ extension BudgetOutlook {
     static func all(of policy: CompiledPolicy, input: GateInput) -> [BudgetOutlook] {
         guard let budget = policy.spec?.budget else { return [] }
         if let known = input.context.prices.currency, known != budget.currency {
-            return unknown(policy, budget, "the budget is in \(budget.currency), and the PriceBook is in \(known)")
+            return unknown(policy, budget, "the budget is in \(budget.currency), but the PriceBook is in \(known)")
         }
         var outlooks: [BudgetOutlook] = []
         if let limit = budget.maxPerTask {

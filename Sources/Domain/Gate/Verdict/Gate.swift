@@ -123,7 +123,7 @@ public enum Gate {
         planned.kind = .sandboxClaim
         planned.target = warmPool
         planned.impact = ImpactTable.sandbox
-        planned.effect = "a sandbox of warm pool \(warmPool)"
+        planned.effect = "a sandbox from warm pool \(warmPool)"
         planned.differences = [FieldDifference(path: "/spec/warmPoolRef/name", from: nil, to: .string(warmPool))]
         return planned
     }

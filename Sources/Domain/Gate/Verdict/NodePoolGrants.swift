@@ -33,9 +33,10 @@ enum NodePoolGrants {
         let grant = NodePoolGrant(name: name, pool: key.description)
         let listing = policies.policies.filter { $0.spec?.nodePools.contains(grant) == true }
         if listing.contains(where: \.problems.isEmpty) { return nil }
-        let lack = "no policy lets GPUNodePool \(key) govern NodePool \(name.shown)"
+        let lack = "no policy allows GPUNodePool \(key) to govern NodePool \(name.shown)"
         if let broken = listing.first { return "\(lack), because policy \(broken.name) has an error; correct it" }
-        return "\(lack); an admin can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
+        return
+            "\(lack); an administrator can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
     }
 
     /// Two pools would write the same limits in turn.

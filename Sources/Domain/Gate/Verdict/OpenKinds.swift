@@ -41,14 +41,14 @@ enum OpenKinds {
         return [
             denial(
                 "warmPools", .warmPool,
-                "no policy allows a sandbox of warm pool \(pool); an admin can add it to bounds.warmPools.allow of a policy",
+                "no policy allows a sandbox from warm pool \(pool); an administrator can add it to bounds.warmPools.allow of a policy",
                 at: VerdictPlace(taskField: "spec.sandbox")
             )
         ]
     }
 
     static func closed(_ title: String, _ kind: TargetKind) -> String {
-        "no policy allows agents to change \(title); an admin can name \(kind.rawValue) in spec.match.kinds of a GuardPolicy"
+        "no policy allows agents to change \(title); an administrator can add \(kind.rawValue) to spec.match.kinds of a GuardPolicy"
     }
 
     private static func problem(with change: DecodedChange, _ input: GateInput) -> String? {
@@ -56,14 +56,14 @@ enum OpenKinds {
         if target.kind == .node, target.direct?.verb == .update {
             let operation = change.routine?.onlyOperation(of: change)
             return operation == .cordon || operation == .uncordon
-                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a person has to make other changes"
+                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a human must make other changes"
         }
         if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
             return reason
         }
         if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
             return """
-                \(change.title): names that end in -agent or in ten hexadecimal digits are for the configuration of agents; \
+                \(change.title): names that end in -agent or in ten hexadecimal digits are reserved for agent configuration; \
                 choose another name
                 """
         }

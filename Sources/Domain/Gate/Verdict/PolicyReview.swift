@@ -96,7 +96,7 @@ struct PolicyReview {
         if unlisted.isEmpty { return }
         let sorted = unlisted.sorted { ($0.key.name, $0.key.kind.rawValue) < ($1.key.name, $1.key.kind.rawValue) }
         for (rule, more) in sorted {
-            let message = "\(rule.name) of \(title) denies \(more.count) more that are not listed"
+            let message = "\(rule.name) of \(title) has \(more.count) more denials that are not listed"
             rules.append(verdict(of: rule, .deny, message, at: more.place))
         }
     }
@@ -110,7 +110,7 @@ struct PolicyReview {
 
     private mutating func reviewProblems() {
         for problem in policy.problems {
-            deny(.valid, "\(title) blocks what it matches until it is corrected: \(problem)")
+            deny(.valid, "\(title) blocks all matching changes until it is corrected: \(problem)")
         }
         guard let currency = policy.content.budget?.currency, let known = input.context.prices.currency,
             currency != known
@@ -118,7 +118,7 @@ struct PolicyReview {
         deny(
             .valid,
             """
-            \(title) blocks what it matches until it is corrected: spec.budget.currency: is \(currency), but the \
+            \(title) blocks all matching changes until it is corrected: spec.budget.currency: is \(currency), but the \
             PriceBook is in \(known)
             """)
     }
@@ -126,9 +126,9 @@ struct PolicyReview {
     private mutating func reviewFreezes() {
         for freeze in policy.freezes {
             switch freeze.end(at: input.context.now) {
-            case .at(let end)?: deny(.freeze, "\(title) allows no change until \(end) (\(freeze.name))")
+            case .at(let end)?: deny(.freeze, "\(title) freezes changes until \(end) (\(freeze.name))")
             case .notBefore(let end)?:
-                deny(.freeze, "\(title) allows no change until \(end) or later (\(freeze.name))")
+                deny(.freeze, "\(title) freezes changes until \(end) or later (\(freeze.name))")
             case nil: break
             }
         }

@@ -21,7 +21,7 @@ enum RuleCost {
         let scope = input.request.scope(budget.division, of: policy)
         let total = PolicyTotal(of: policy, .cost, for: scope ?? .all, input: input)
         if let problem = total.problem ?? total.unknownIncrease?.message {
-            return .failure(.other, "the cost for the budget is not known: \(problem)")
+            return .failure(.other, "the cost for the budget is unknown: \(problem)")
         }
         var entries: [(key: Value, value: Value)] = [
             (.string("currency"), .string(budget.currency)),

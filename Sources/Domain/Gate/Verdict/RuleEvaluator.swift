@@ -23,7 +23,7 @@ final class RuleEvaluator {
         var whyUnanswered: String? {
             switch self {
             case .holds, .fails, .foreign: nil
-            case .unproven(let why): "its condition has no answer yet: \(why)"
+            case .unproven(let why): "its condition cannot be evaluated yet: \(why)"
             case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
             }
         }
@@ -96,7 +96,7 @@ final class RuleEvaluator {
             if policy.content.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
             let reason = describe(error, in: program, of: subject)
             return facts.isGone(error.attribute, inChange: index) ? .gone(reason) : .broken(reason)
-        case let other: return .broken("its value is neither true nor false but of type \(other.typeName)")
+        case let other: return .broken("its value is of type \(other.typeName), not a boolean")
         }
     }
 
@@ -127,7 +127,8 @@ final class RuleEvaluator {
     private func value(of program: Program, for subject: Subject) -> Value {
         guard rest > 0 else {
             return .failure(
-                .costLimit, "the policy's expressions together cost more than \(RuleLimits.perPolicy) for one request")
+                .costLimit,
+                "the policy's expressions exceed the total CEL cost limit of \(RuleLimits.perPolicy) per request")
         }
         let limits = Limits(cost: min(rest, RuleLimits.perExpression))
         let evaluation = program.evaluate(activation(of: subject), limits: limits)

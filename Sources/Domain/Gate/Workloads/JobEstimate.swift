@@ -63,7 +63,7 @@ struct JobEstimate: Sendable, Hashable {
 
     /// For the plan: `8 GPUs for at most 2h, at most 160.00 USD`.
     var summary: String {
-        let use = gpus.map { $0 == 0 ? "no GPU" : NumberText.count($0, "GPU") } ?? "an unknown number of GPUs"
+        let use = gpus.map { $0 == 0 ? "no GPUs" : NumberText.count($0, "GPU") } ?? "an unknown number of GPUs"
         let time = duration.map { " for at most \($0)" } ?? ""
         guard let cost, let currency, cost > .zero else { return use + time }
         return "\(use)\(time), at most \(cost.text) \(currency)"

@@ -98,7 +98,7 @@ private struct DeviceCount {
         case .other?: break
         case .property(let resource)?: implied.insert(resource)
         case .accelerator(let parts, let resource)?:
-            guard let amount else { return miss("a claim takes all devices of class \(name.shown); give it a count") }
+            guard let amount else { return miss("a claim requests all devices of class \(name.shown); set a count") }
             sum.add(min(amount, 1 << 20) * parts, of: resource)
         case nil: miss("\(name.shown) may be an accelerator; list it in spec.devices of a PriceBook")
         }
@@ -106,7 +106,8 @@ private struct DeviceCount {
 
     mutating func add(_ claim: DeviceClaim, requests: [JSONValue]?) {
         guard let requests else {
-            return miss("\(claim.title.shown) cannot be read; create it first, and let Interlock get it")
+            return miss(
+                "\(claim.title.shown) cannot be read; create it first, and grant Interlock permission to get it")
         }
         for request in requests {
             // The first version of the API has the fields of `exactly` in the request itself.

@@ -61,7 +61,8 @@ extension PriceTable {
                     ? "pods without a GPU are priced by their share of the CPUs or memory of \(dearest.name)"
                     : "each pod without a GPU is priced as a whole \(dearest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
-                assumption = "priced as \(dearest.name), the dearest in the PriceBooks, because the pods select no GPU"
+                assumption =
+                    "priced as \(dearest.name), the most expensive option in the PriceBooks, because the pods do not select a GPU"
             }
         }
         return .success((sum, assumption))
@@ -96,7 +97,7 @@ extension PriceTable {
     /// Not empty. Whatever the selectors name needs a price.
     private func offers(of resource: String?, at placement: PodPlacement) throws(PriceProblem) -> [Offer] {
         func missing(_ what: String, _ field: String) -> PriceProblem {
-            let place = books.isEmpty ? "create a PriceBook with" : "add to a PriceBook"
+            let place = books.isEmpty ? "create a PriceBook with" : "update a PriceBook with"
             return PriceProblem(message: "no price is known for \(what); \(place) a price for \(field)")
         }
         var found: [Offer] = []

@@ -34,7 +34,7 @@ extension ObjectWrite {
         do {
             after = try JSONPatch(.array(write.patch.map(JSONValue.object))).apply(to: base ?? [:])
         } catch {
-            throw Problem(message: "the patch does not fit \(title); request the write again")
+            throw Problem(message: "the patch cannot be applied to \(title); request the write again")
         }
         self.init(
             write.verb, write.target, stored: live, after: write.verb == .delete && write.patch.isEmpty ? nil : after)

@@ -71,23 +71,24 @@ extension ControllerReport.Fault {
         case .cachesUnusable:
             (
                 .leaderNotReconciling,
-                "the leader admits nothing, because its caches are out of date or contain an unreadable object",
+                "the leader is not admitting changes because its caches are out of date or contain an unreadable object",
                 ObservedObject.checkController
             )
         case .noProgress:
             (
-                .leaderNotReconciling, "the leader holds its lock but completes no reconcile, so no lease ends",
+                .leaderNotReconciling,
+                "the leader holds its lock but is not completing reconciles, so leases do not end",
                 ObservedObject.checkController
             )
         case .clockSetBack:
             (
                 .clockSetBack, "the controller's clock was set back, so leases end late and spend is not counted",
-                "correct the clock of the controller's node; if it is right now, restart the controller"
+                "correct the clock of the controller's node; if it is already correct, restart the controller"
             )
         case .certificateLost:
             (
                 .certificateLost, "the webhook's certificate is missing or has expired",
-                "read why in the controller's log; if you bring your own certificate, restore its Secret"
+                "check the controller's log for the cause; if you provide your own certificate, restore its Secret"
             )
         }
     }

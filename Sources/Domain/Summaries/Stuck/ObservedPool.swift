@@ -44,7 +44,9 @@ struct ObservedPool {
         return object.item(
             .limitNotLowered, since: end, after: StuckAfter.limit,
             "a lease has expired, but the pool still admits \(admitted.sizeText(admitted.desiredReplicas))",
-            remedy: "check that a controller leads, that its clock is right, and that the API server answers it")
+            remedy:
+                "check that a controller is the leader, that its clock is correct, and that it can reach the API server"
+        )
     }
 
     private func unwrittenSize(_ admitted: GPUNodePoolSpec) -> StuckItem? {
@@ -62,7 +64,9 @@ struct ObservedPool {
             \(provider.kind) \(provider.name) still allows \(admitted.sizeText(written)), but the pool admits \
             \(admitted.desiredReplicas)\(cause)
             """,
-            remedy: "remove what blocks the controller's write to \(provider.kind) \(provider.name); it keeps retrying")
+            remedy:
+                "fix whatever blocks the controller's write to \(provider.kind) \(provider.name); the controller keeps retrying"
+        )
     }
 
     var surplus: StuckItem? {
@@ -113,7 +117,7 @@ struct ObservedPool {
         return object.item(
             .deletionBlocked, since: since, after: .zero,
             """
-            its deletion waits for \(status.needs ?? "approval"), but the namespace is terminating and has lost its \
+            its deletion is pending approval (needs \(status.needs ?? "an approver")), but the namespace is terminating and has lost its \
             RoleBindings, so the nodes keep running
             """,
             remedy: """

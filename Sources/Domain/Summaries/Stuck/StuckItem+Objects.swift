@@ -37,7 +37,7 @@ struct ObservedObject {
         let since: Timestamp
     }
 
-    static let checkController = "read the log of the leading controller; restart it if the log shows no cause"
+    static let checkController = "check the log of the leader; restart the leader if the log shows no cause"
 
     let document: PackedJSON
     let kind: ResourceKind
@@ -88,9 +88,9 @@ struct ObservedObject {
         guard let state = self[condition: ConditionType.reconciling], !isHeld,
             state.reason == ConditionReason.awaitingApproval
         else { return nil }
-        let needs = document.string(at: "status", "needs").map { " by \($0)" } ?? ""
+        let needs = document.string(at: "status", "needs").map { " (needs \($0))" } ?? ""
         return item(
-            .approvalOverdue, since: start(of: state), after: StuckAfter.approval, "it waits for approval\(needs)",
+            .approvalOverdue, since: start(of: state), after: StuckAfter.approval, "it is pending approval\(needs)",
             remedy: "approve or deny it; \(command("why")) shows the plan")
     }
 

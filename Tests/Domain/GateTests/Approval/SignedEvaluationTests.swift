@@ -43,7 +43,7 @@ struct SignedEvaluationTests {
         for other in [try result(revision: "sha256:b"), try result(suite: "contract")] {
             let text = other.text + "\n" + (try key.sign(other.text))
             let error = #expect(throws: StatementError.self) { try verify(text).get() }
-            #expect(error?.description.contains("is for another revision or evaluation") == true)
+            #expect(error?.description.contains("is for a different revision or evaluation") == true)
         }
     }
 

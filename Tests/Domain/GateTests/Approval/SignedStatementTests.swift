@@ -131,11 +131,12 @@ import Testing
     @Test(
         "a value without a signed statement is rejected with a message",
         arguments: [
-            ("", "does not begin with a statement"), ("approve 0123456789ab why", "does not begin with a statement"),
+            ("", "does not begin with a JSON statement"),
+            ("approve 0123456789ab why", "does not begin with a JSON statement"),
             ("LINE", "no signature after"), ("LINE\n", "does not begin with a line"),
-            ("LINE\n\nARMOR", "does not begin with a line"), ("LINE ARMOR", "does not begin with a statement"),
-            ("ARMOR", "does not begin with a statement"), ("ARMOR\nLINE", "does not begin with a statement"),
-            ("\nLINE\nARMOR", "does not begin with a statement"), ("LINE\r\nARMOR", "canonical"),
+            ("LINE\n\nARMOR", "does not begin with a line"), ("LINE ARMOR", "does not begin with a JSON statement"),
+            ("ARMOR", "does not begin with a JSON statement"), ("ARMOR\nLINE", "does not begin with a JSON statement"),
+            ("\nLINE\nARMOR", "does not begin with a JSON statement"), ("LINE\r\nARMOR", "canonical"),
             ("LINE\nARMOR\nLINE", "does not end"), ("LINE\nLINE\nARMOR", "does not begin with a line"),
             ("LINE\nARMORARMOR", "not valid base64"), ("LINE\nLONG", "longer than"),
         ])

@@ -36,9 +36,10 @@ import Testing
             ("alice@example.com KEY", nil), ("*@example.com KEY", nil), ("*,!mallory@* KEY", nil),
             ("bob@example.com KEY", "not as alice@example.com"), ("*@example.com,!alice@* KEY", "not as alice"),
             ("* namespaces=\"git\" KEY", "may not sign in the namespace"), ("* namespaces=\"plan@*\" KEY", nil),
-            ("* cert-authority KEY", "is not one with which"), ("* valid-before=\"202611211230Z\" KEY", "until"),
+            ("* cert-authority KEY", "is not an allowed signing key"),
+            ("* valid-before=\"202611211230Z\" KEY", "until"),
             ("* valid-after=\"202611211230Z\" KEY", "from"), ("* valid-after=\"202611211200Z\" KEY", nil),
-            ("", "is not one with which"),
+            ("", "is not an allowed signing key"),
         ])
     func readsAllowedSigners(_ line: String, _ words: String?) throws {
         var value = try SignedValue(PlanStatementTests.statement(), by: key)

@@ -44,27 +44,28 @@ struct ApprovalFlowTests {
         },
         Swap(
             testDescription: "the target is to be another size",
-            reason: "/spec/replicas of GPUNodePool h100 was to be 3 and is to be 5"
+            reason: "/spec/replicas of GPUNodePool h100 will be 5 instead of 3"
         ) {
             assess { $0.changes = [Fixture.change(to: Fixture.pool(replicas: 5))] }
         },
         Swap(
             testDescription: "the target was another size",
-            reason: "/spec/replicas of GPUNodePool h100 was 2 and is 1 now, before the change"
+            reason: "/spec/replicas of GPUNodePool h100 is currently 1 instead of 2"
         ) {
             assess {
                 $0.changes = [Fixture.change(from: Fixture.pool(replicas: 1), to: Fixture.pool(replicas: 3))]
             }
         },
-        Swap(testDescription: "the target was made anew", reason: "GPUNodePool h100 was deleted and created again") {
+        Swap(testDescription: "the target was made anew", reason: "GPUNodePool h100 was deleted and recreated") {
             assess { $0.changes[0].targetUID = "another" }
         },
         Swap(
-            testDescription: "another target", reason: "change scale is of GPUNodePool big instead of GPUNodePool h100"
+            testDescription: "another target",
+            reason: "change scale targets GPUNodePool big instead of GPUNodePool h100"
         ) {
             assess { $0.changes = [Fixture.change(target: "big", to: Fixture.pool(replicas: 3))] }
         },
-        Swap(testDescription: "a deletion", reason: "GPUNodePool h100 was to be changed and is to be deleted") {
+        Swap(testDescription: "a deletion", reason: "GPUNodePool h100 will be deleted instead of changed") {
             assess { $0.changes = [Fixture.change(to: nil as GPUNodePoolSpec?)] }
         },
         Swap(testDescription: "one change more", reason: "change more is new") {
@@ -72,7 +73,7 @@ struct ApprovalFlowTests {
                 $0.changes.append(Fixture.change("more", target: "big", to: Fixture.pool(replicas: 3)))
             }
         },
-        Swap(testDescription: "another price", reason: "it costs 88.00 USD per hour more instead of 80.00") {
+        Swap(testDescription: "another price", reason: "it costs 88.00 USD more per hour instead of 80.00") {
             Gate.assess(
                 Fixture.request(),
                 in: Fixture.context(
@@ -129,7 +130,7 @@ struct ApprovalFlowTests {
         #expect(Self.users(["agent-user"], requester: "agent-user").isEmpty)
         #expect(
             Self.users(["agent-user"], requester: "eve") == [
-                "eve requested the change as agent devops, and spec.users of its AgentConfig allows only agent-user"
+                "eve requested the change as agent devops, but spec.users of its AgentConfig allows only agent-user"
             ])
         #expect(Self.users(["agent-user"], requester: "\u{430}gent-user").count == 1)
         #expect(Self.users([], requester: "agent-user").count == 1)

@@ -13,12 +13,12 @@ struct AuthorAttackTests {
             $0.trust = .none(reason: "the admission policies are not there")
             $0.annotate("alice")
         },
-        Attack("a key that is nobody's", "its key is not a user's name as Interlock writes it; use interlock approve") {
+        Attack("a key that is nobody's", "its key is not a username in Interlock's format; use interlock approve") {
             $0.notes = [
                 ApprovalAnnotation(key: "a_4", text: ApprovalTests.yes, groups: ["approvers"], authorCheck: .allowed)
             ]
         },
-        Attack("a slot for a name without the name", "its key is not a user's name") {
+        Attack("a slot for a name without the name", "its key is not a username") {
             $0.notes = [
                 ApprovalAnnotation(
                     key: "other__1", text: ApprovalTests.yes, groups: ["approvers"], authorCheck: .allowed)
@@ -54,19 +54,19 @@ struct AuthorAttackTests {
             $0.rule.from = ApprovalTests.users("\u{E9}")
             $0.annotate("e\u{301}")
         },
-        Attack("the requester", "agent-user asked for the change, and guard/people needs another approver") {
+        Attack("the requester", "agent-user requested the change, and guard/people requires a different approver") {
             $0.annotate("agent-user")
         },
         Attack("the requester while nobody can be named", "the requester is unknown") {
             $0.requester = nil
             $0.annotate("alice")
         },
-        Attack("the requester under a second name", "alice-admin is alice, who asked for the change") {
+        Attack("the requester under a second name", "alice-admin is alice, who requested the change") {
             $0.requester = "alice"
             $0.assessment.identities = [PersonIdentity(person: "Alice A.", users: ["alice", "alice-admin"])]
             $0.annotate("alice-admin")
         },
-        Attack("the requester by way of two policies", "alice-root is alice, who asked for the change") {
+        Attack("the requester by way of two policies", "alice-root is alice, who requested the change") {
             $0.requester = "alice"
             $0.assessment.identities = [
                 PersonIdentity(person: "Alice A.", users: ["alice"], principals: ["alice@example.com"]),
@@ -74,7 +74,7 @@ struct AuthorAttackTests {
             ]
             $0.annotate("alice-root")
         },
-        Attack("the requester by signature", "alice@example.com is alice, who asked for the change") {
+        Attack("the requester by signature", "alice@example.com is alice, who requested the change") {
             let key = StatementSigner()
             $0.requester = "alice"
             $0.assessment.identities = [
@@ -95,14 +95,15 @@ struct AuthorAttackTests {
             $0.allowedSigners("*@example.com \(key.publicKey)")
             try $0.addSignature(key, as: "bob@example.com")
         },
-        Attack("a user with the name of the requester's principal", "alice@example.com asked for the change") {
+        Attack("a user with the name of the requester's principal", "alice@example.com requested the change") {
             let key = StatementSigner()
             $0.requester = "alice@example.com"
             $0.signers(key.signer("alice@example.com"))
             try $0.addSignature(key, as: "alice@example.com")
         },
         Attack(
-            "who is on call for the agent", "carol is on call for agent devops, and guard/people needs another approver"
+            "who is on call for the agent",
+            "carol is on call for agent devops, and guard/people requires a different approver"
         ) {
             $0.assessment.involved = [InvolvedPerson(name: "carol", part: .owner(agent: "devops"))]
             $0.annotate("carol")
@@ -112,7 +113,7 @@ struct AuthorAttackTests {
             $0.assessment.identities = [PersonIdentity(person: "Carol", users: ["carol", "carol-admin"])]
             $0.annotate("carol-admin")
         },
-        Attack("the agent's own user", "bot acts as agent devops, and guard/people needs another approver") {
+        Attack("the agent's own user", "bot acts as agent devops, and guard/people requires a different approver") {
             $0.assessment.involved = [InvolvedPerson(name: "bot", part: .user(agent: "devops"))]
             $0.annotate("bot")
         },

@@ -27,40 +27,41 @@ struct BreakGlassTests {
     }
 
     static let attacks: [Attack] = [
-        Attack("without a policy that allows it", "no policy that blocks this change allows a break-glass") {
+        Attack("without a policy that allows it", "no policy that blocks this change allows break-glass") {
             $0.annotate("bob", Scene.emergency, groups: ["on-call"])
         },
-        emergency("by somebody not named", "alice may not use the break-glass of policy guard") {
+        emergency("by somebody not named", "alice is not allowed to use break-glass for policy guard") {
             $0.annotate("alice", Scene.emergency, groups: ["approvers"])
         },
         emergency("without the right in RBAC", "bob has not the verb breakglass") {
             $0.annotate(
                 "bob", Scene.emergency, groups: ["on-call"], authorCheck: .refused("bob has not the verb breakglass"))
         },
-        emergency("without proof of who asks", "needs a proven author") {
+        emergency("without proof of who asks", "requires a verified author") {
             $0.trust = .unverified
             $0.annotate("bob", Scene.emergency, groups: ["on-call"])
         },
-        emergency("without a reason", "a break-glass needs a justification after the digest") {
+        emergency("without a reason", "break-glass requires a justification after the digest") {
             $0.annotate("bob", "breakglass \(ApprovalTests.prefix) \u{200B}", groups: ["on-call"])
         },
         emergency("for another plan", "is for an older plan") {
             $0.annotate("bob", "breakglass ffffffffffff down", groups: ["on-call"])
         },
-        emergency("a quarter of an hour later", "expired at 2027-01-15T08:00:00Z; write a new break-glass") {
+        emergency("a quarter of an hour later", "expired at 2027-01-15T08:00:00Z; use break-glass again") {
             $0.annotate("bob", Scene.emergency, groups: ["on-call"])
             $0.earlier = [seen("bob", at: $0.now + .seconds(-900))]
         },
-        emergency("once more", "admitted a change already") {
+        emergency("once more", "was already used to admit a change") {
             $0.annotate("bob", Scene.emergency, groups: ["on-call"])
             $0.used = [UsedApproval.mark(of: $0.notes[0])]
         },
-        emergency("by a user of the agent", "bot acts as agent devops, and an agent cannot use a break-glass") {
+        emergency("by a user of the agent", "bot acts as agent devops, and an agent cannot use break-glass") {
             $0.assessment.involved = [InvolvedPerson(name: "bot", part: .user(agent: "devops"))]
             $0.annotate("bot", Scene.emergency, groups: ["on-call"])
         },
         Attack(
-            "by whoever asked for an agent's change", "asked for an agent's change, and cannot use a break-glass for it"
+            "by whoever asked for an agent's change",
+            "requested the change as an agent, and cannot use break-glass for it"
         ) {
             $0.breakGlass(isForAgent: true)
             $0.annotate("agent-user", Scene.emergency, groups: ["on-call"])

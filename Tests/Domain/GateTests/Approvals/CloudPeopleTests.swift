@@ -81,20 +81,20 @@ struct CloudPeopleTests {
         Attack(
             "a later session of the requester's role",
             """
-            \(session("b1")) may be \(session("a1")), who asked for the change, and guard/people needs another approver: \
+            \(session("b1")) may be \(session("a1")), who requested the change, and guard/people requires a different approver: \
             all sessions of the IAM role platform count as one person, because the caller chooses the session name; \
-            sign in with IAM Identity Center, or give each person a role
+            sign in with IAM Identity Center, or give each person their own role
             """
         ) {
             $0.requester = session("a1")
             $0.annotate(session("b1"))
         },
-        Attack("two sessions for a quorum", "count once: all sessions of the IAM role platform") {
+        Attack("two sessions for a quorum", "count as one approver: all sessions of the IAM role platform") {
             $0.rule.quorum = 2
             $0.annotate(session("alice"))
             $0.annotate(session("bob"))
         },
-        Attack("two permission sets for a quorum", "count once: they are one person") {
+        Attack("two permission sets for a quorum", "count as one approver: they are the same person") {
             $0.rule.quorum = 2
             $0.annotate(signOn("alice"))
             $0.annotate(signOn("alice", as: "Dev"))
@@ -108,18 +108,17 @@ struct CloudPeopleTests {
             $0.assessment.involved = [InvolvedPerson(name: session("a1"), part: .editor)]
             $0.annotate(session("b1"))
         },
-        Attack("a break-glass by a session of the agent's role", "and an agent cannot use a break-glass: all sessions")
-        {
+        Attack("a break-glass by a session of the agent's role", "and an agent cannot use break-glass: all sessions") {
             $0.breakGlass()
             $0.assessment.involved = [InvolvedPerson(name: session("bot"), part: .user(agent: "devops"))]
             $0.annotate(session("bob"), Scene.emergency, groups: ["on-call"])
         },
-        Attack("a break-glass for an agent's change that one asked for", "cannot use a break-glass for it") {
+        Attack("a break-glass for an agent's change that one asked for", "cannot use break-glass for it") {
             $0.breakGlass(isForAgent: true)
             $0.requester = signOn("alice")
             $0.annotate(signOn("alice", as: "OnCall"), Scene.emergency, groups: ["on-call"])
         },
-        Attack("the signature of the single-sign-on user who asked", "who asked for the change") {
+        Attack("the signature of the single-sign-on user who asked", "who requested the change") {
             let key = StatementSigner()
             $0.signers(key.signer("alice@example.com"))
             $0.requester = signOn("alice-example.com")

@@ -92,13 +92,13 @@ struct CountingAttackTests {
             $0.annotate("alice", groups: ["owners"])
             $0.annotate("carol", groups: ["finance"])
         },
-        Attack("somebody outside the committee", "eve is not an approver for guard/people, which needs group") {
+        Attack("somebody outside the committee", "eve is not an approver for guard/people, which requires group") {
             $0.rule.committee = [seat("owners", "owners"), seat("money", "finance")]
             $0.annotate("eve", groups: ["approvers"])
         },
         Attack(
             "a service account, where the rule names nobody",
-            "system:serviceaccount:shop:ci is a service account, and guard/people needs a person"
+            "system:serviceaccount:shop:ci is a service account, and guard/people requires a human approver"
         ) {
             $0.rule.from = ApproverSet()
             $0.annotate("system:serviceaccount:shop:ci")
@@ -149,11 +149,11 @@ struct CountingAttackTests {
     static let twin = "sha256:" + ApprovalTests.prefix + String(repeating: "0", count: 52)
 
     static let texts: [Attack] = [
-        Attack("a note that was used", "admitted a change already, and counts once; approve again") {
+        Attack("a note that was used", "was already used to admit a change and cannot be reused; approve again") {
             $0.annotate("alice")
             $0.used = [UsedApproval.mark(of: $0.notes[0])]
         },
-        Attack("a note that was used, of whose author nobody was asked again", "admitted a change already") {
+        Attack("a note that was used, of whose author nobody was asked again", "was already used to admit a change") {
             $0.annotate("alice", authorCheck: .unknown("not asked"))
             $0.used = [UsedApproval.mark(of: $0.notes[0])]
         },
@@ -179,7 +179,7 @@ struct CountingAttackTests {
         },
         Attack(
             "first digits that an earlier plan was made to share",
-            "matches the digest of an earlier plan, too; write the whole"
+            "also matches the digest of an earlier plan; use the full"
         ) {
             $0.assessment.plan.previous = [PreviousPlan(digest: Self.twin, reason: "/spec/x was 1 and is 2", at: nil)]
             $0.annotate("alice")
@@ -201,21 +201,21 @@ struct CountingAttackTests {
             $0.annotate("alice", "approve \(ApprovalTests.prefix)\u{301} ok")
         },
         Attack("eleven digits", "\"0123456789a\" is not a digest") { $0.annotate("alice", "approve 0123456789a ok") },
-        Attack("an answer with a character that is drawn as nothing", "begins with neither approve nor deny") {
+        Attack("an answer with a character that is drawn as nothing", "must begin with approve or deny") {
             $0.annotate("alice", "approve\u{200B} \(ApprovalTests.prefix) ok")
         },
         Attack("more than a text may hold", "is longer than 8192 bytes") {
             $0.annotate("alice", ApprovalTests.yes + String(repeating: "x", count: 9_000))
         },
-        Attack("a justification of white space", "guard/people needs a justification after the digest") {
+        Attack("a justification of white space", "guard/people requires a justification after the digest") {
             $0.rule.requireJustification = true
             $0.annotate("alice", "approve \(ApprovalTests.prefix) \u{3000}\u{2003}\t")
         },
-        Attack("a justification of characters that are drawn as nothing", "needs a justification") {
+        Attack("a justification of characters that are drawn as nothing", "requires a justification") {
             $0.rule.requireJustification = true
             $0.annotate("alice", "approve \(ApprovalTests.prefix) \u{200B}\u{2060}\u{3164}\u{115F}\u{2800}\u{E0041}")
         },
-        Attack("a justification of punctuation", "needs a justification") {
+        Attack("a justification of punctuation", "requires a justification") {
             $0.rule.requireJustification = true
             $0.annotate("alice", "approve \(ApprovalTests.prefix) …-.!")
         },

@@ -22,7 +22,7 @@ struct DenialTests {
         },
         Attack(
             "a denial stood there when the policies came into force",
-            "it is not known yet whether the denial of bob counts: it was written before the policies; deny again"
+            "it is not yet known whether the denial of bob counts: it was written before the policies; deny again"
         ) {
             $0.annotate("alice")
             $0.annotate("bob", no, authorCheck: setAside)
@@ -90,14 +90,15 @@ struct DenialTests {
             $0.assessment.verdict.decision = .allow
             $0.annotate("bob", no, authorCheck: setAside)
         },
-        Attack("a denial with a key that is nobody's", "is not one with which \(alice) may sign") {
+        Attack("a denial with a key that is nobody's", "is not an allowed signing key for \(alice)") {
             let key = StatementSigner()
             $0.allowedSigners("\(alice) \(key.signer(alice).publicKey)")
             $0.rule.from.groups = ["approvers"]
             $0.annotate("bob")
             try $0.addSignature(StatementSigner(), as: alice, .deny)
         },
-        Attack("a signed denial by a stranger, where no file of signers is asked for", "may sign") {
+        Attack("a signed denial by a stranger, where no file of signers is asked for", "is not an allowed signing key")
+        {
             try signed(&$0, StatementSigner())
             try $0.addSignature(StatementSigner(), as: "eve@example.com", .deny)
         },

@@ -54,7 +54,7 @@ struct SignatureAttackTests {
     }
 
     static let attacks: [Attack] = [
-        signing("copied from another task", "is about another object (UID other)") {
+        signing("copied from another task", "is for a different object (UID other)") {
             try $0.addSignature($1, as: alice, task: "other")
         },
         signing("of an older plan", "is for an older plan: /spec/replicas was 4 and is 6") {
@@ -65,11 +65,11 @@ struct SignatureAttackTests {
             ]
             try $0.addSignature($1, as: alice, digest: "sha256:" + String(repeating: "f", count: 64))
         },
-        signing("once more after it was used", "admitted a change already, and counts once") {
+        signing("once more after it was used", "was already used to admit a change and cannot be reused") {
             try $0.addSignature($1, as: alice)
             $0.used = mark($0)
         },
-        signing("used, then carried under another key with another armor", "admitted a change already") {
+        signing("used, then carried under another key with another armor", "was already used to admit a change") {
             try $0.addSignature($1, as: alice)
             $0.used = mark($0)
             var note = $0.notes[0]
@@ -81,7 +81,7 @@ struct SignatureAttackTests {
             #expect(note.text != $0.notes[0].text)
             $0.notes = [note]
         },
-        signing("used, and signed once more with the same words", "admitted a change already") {
+        signing("used, and signed once more with the same words", "was already used to admit a change") {
             try $0.addSignature($1, as: alice)
             $0.used = mark($0)
             try $0.addSignature($1, as: alice)
@@ -89,11 +89,11 @@ struct SignatureAttackTests {
         signing("made for another purpose", "interlock", StatementSigner(namespace: "git")) {
             try $0.addSignature($1, as: alice)
         },
-        signing("by a key that nobody named", "is not one with which alice@example.com may sign") {
+        signing("by a key that nobody named", "is not an allowed signing key for alice@example.com") {
             try $0.addSignature(StatementSigner(), as: alice)
             _ = $1
         },
-        signing("in the name of somebody else", "is not one with which bob@example.com may sign") {
+        signing("in the name of somebody else", "is not an allowed signing key for bob@example.com") {
             try $0.addSignature($1, as: "bob@example.com")
         },
         signing("over other words", "has an invalid signature") {
@@ -102,13 +102,13 @@ struct SignatureAttackTests {
         signing("over an answer that was turned round", "has an invalid signature") {
             try $0.addSignature($1, as: alice, .deny) { $0.replacing("\"Deny\"", with: "\"Approve\"") }
         },
-        signing("with a statement written otherwise", "is not in its canonical form") {
+        signing("with a statement written otherwise", "is not in canonical form") {
             try $0.addSignature($1, as: alice) { $0.replacing("{\"apiVersion\"", with: "{ \"apiVersion\"") }
         },
-        signing("that says break-glass", "decides neither Approve nor Deny") {
+        signing("that says break-glass", "has a decision other than Approve or Deny") {
             try $0.addSignature($1, as: alice) { $0.replacing("\"Approve\"", with: "\"BreakGlass\"") }
         },
-        signing("that is none", "does not begin with a statement in JSON") { scene, _ in
+        signing("that is none", "does not begin with a JSON statement") { scene, _ in
             scene.notes = [ApprovalAnnotation(key: "x", text: ApprovalTests.yes, form: .signature)]
         },
         signing("that is larger than any", "is longer than") { scene, _ in
@@ -150,11 +150,14 @@ struct SignatureAttackTests {
             $0.files = [:]
             try $0.addSignature(key, as: alice)
         },
-        signing("without the second factor", "a signature by a hardware key that is touched") {
+        signing("without the second factor", "a signature from a hardware key that verifies presence by touch") {
             $0.rule.secondFactor = .securityKey
             try $0.addSignature($1, as: alice)
         },
-        signing("by a hardware key that nobody touched", "a signature by a hardware key that is touched", untouched) {
+        signing(
+            "by a hardware key that nobody touched", "a signature from a hardware key that verifies presence by touch",
+            untouched
+        ) {
             $0.rule.secondFactor = .securityKey
             try $0.addSignature($1, as: alice)
         },
@@ -164,12 +167,15 @@ struct SignatureAttackTests {
             $0.rule.secondFactor = .securityKeyVerified
             try $0.addSignature($1, as: alice)
         },
-        Attack("an annotation where a second factor is asked for", "a signature by a hardware key that is touched") {
+        Attack(
+            "an annotation where a second factor is asked for",
+            "a signature from a hardware key that verifies presence by touch"
+        ) {
             $0.rule.from.signers = [StatementSigner().signer(alice)]
             $0.rule.secondFactor = .securityKey
             $0.annotate("bob")
         },
-        Attack("a signature where only users may approve", "is not one with which alice@example.com may sign") {
+        Attack("a signature where only users may approve", "is not an allowed signing key for alice@example.com") {
             try $0.addSignature(StatementSigner(), as: alice)
         },
     ]

@@ -48,7 +48,7 @@ struct RequestLimitsTests {
         #expect(
             verdict?.message == """
                 agent ops has 500 open tasks in namespace shop, and the built-in limit is 500 (autonomy.maxOpenTasks); \
-                ask again when some of them have ended or are deleted
+                retry after some of them have finished or been deleted
                 """)
     }
 

@@ -67,7 +67,7 @@ struct DatedBudgetTests {
         let denied = Self.assess(monthly, to: 3, at: Self.end)
         #expect(denied.verdict.decision == .deny)
         let message = denied.messages(of: "guard/budget.maxMonthly").first
-        #expect(message?.contains("GPUNodePool shop/h100: no price is known from 2026-11-20T12:00:00Z on") == true)
+        #expect(message?.contains("GPUNodePool shop/h100: no price is known from 2026-11-20T12:00:00Z onward") == true)
         #expect(Self.assess(monthly, to: 1, at: Self.end).verdict.decision == .allow)
         #expect(Self.assess(WindowBudgetTests.policy(daily: 5_760), to: 3, at: Self.end).ruleNames == [])
         #expect(

@@ -127,8 +127,8 @@ struct RunningBudgetTests {
     func whileClosed() {
         var world = Self.closed()
         let sentence = """
-            too little is left of the 20,000.00 USD of budget.maxMonthly of policy guard, and autoscaled pools are closed until \
-            2026-12-01T00:00:00Z; ask again then, or have the amount raised
+            the budget of 20,000.00 USD set by budget.maxMonthly of policy guard is exhausted, and autoscaled pools are closed until \
+            2026-12-01T00:00:00Z; retry then, or ask an administrator to increase the budget
             """
         #expect(world.denials("h100", to: World.spec(2)).map(\.message) == [sentence])
         #expect(world.denials("new", to: World.spec(1)).map(\.message) == [sentence])

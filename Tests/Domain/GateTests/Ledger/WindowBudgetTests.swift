@@ -95,11 +95,11 @@ struct WindowBudgetTests {
         #expect(
             messages == [
                 """
-                the change costs 37,440.00 USD until 2026-12-01T00:00:00Z, and 4,800.00 of the 120,000.00 of budget.maxMonthly of policy \
-                guard are left: 40,320.00 are spent and 74,880.00 committed
+                the change costs 37,440.00 USD until 2026-12-01T00:00:00Z, but only 4,800.00 of the 120,000.00 set by budget.maxMonthly of policy \
+                guard remains: 40,320.00 is spent and 74,880.00 is committed
                 """,
                 """
-                a whole month with the change costs 178,560.00 USD, more than the 120,000.00 of budget.maxMonthly of policy guard; \
+                a full month with the change costs 178,560.00 USD, which exceeds the limit of 120,000.00 set by budget.maxMonthly of policy guard; \
                 without the change it costs 119,040.00
                 """,
             ])
@@ -116,8 +116,8 @@ struct WindowBudgetTests {
             .messages(of: "guard/budget.maxDaily")
         #expect(
             messages.first == """
-                the change costs 959.98 USD until 2026-11-12T00:00:00Z, and 959.00 of the 4,799.00 of budget.maxDaily of policy \
-                guard are left: 1,920.05 are spent and 1,919.96 committed
+                the change costs 959.98 USD until 2026-11-12T00:00:00Z, but only 959.00 of the 4,799.00 set by budget.maxDaily of policy \
+                guard remains: 1,920.05 is spent and 1,919.96 is committed
                 """)
     }
 
@@ -128,8 +128,8 @@ struct WindowBudgetTests {
         let ahead = Self.ledger(Self.spent, through: Self.now + .seconds(601))
         let uncounted = SpendLedger(metadata: ObjectMeta(name: "guard-2026-11"), spec: SpendMeterTests.spec())
         for (ledgers, words) in [
-            ([], "there is no SpendLedger of policy guard"), ([stale], "more than 10m ago"),
-            ([ahead], "after the clock's"), ([uncounted], "was not counted yet"),
+            ([], "there is no SpendLedger for policy guard"), ([stale], "more than 10m ago"),
+            ([ahead], "after the current time"), ([uncounted], "has not been updated yet"),
         ] {
             let assessment = Self.assess(policy, to: 3, ledgers: ledgers)
             #expect(assessment.verdict.decision == .deny)

@@ -54,7 +54,7 @@ struct MixedPlanTests {
         let plan = Mixed.assess(from: nil, to: Mixed.pool(18, ["l4.1", "h100.8"])).plan
         #expect(plan.changes.first?.effect == "governs NodePool gpu with up to 18 GPUs")
         #expect(plan.cost?.hourlyAfter == Money(162))
-        #expect(plan.cost?.note == "GPUNodePool gpu costs most as 2 × h100.8 OnDemand and 2 × l4.1 OnDemand")
+        #expect(plan.cost?.note == "GPUNodePool gpu is most expensive as 2 × h100.8 OnDemand and 2 × l4.1 OnDemand")
     }
 
     @Test("the deletion of a reference saves nothing, and needs an approval")
@@ -62,7 +62,7 @@ struct MixedPlanTests {
         let assessment = Mixed.assess(from: Mixed.pool(14, ["l4.1"]), to: nil)
         #expect(
             assessment.plan.changes.first?.effect
-                == "lets go of NodePool gpu, whose nodes keep running and count to no budget")
+                == "releases NodePool gpu, whose nodes keep running and no longer count toward any budget")
         #expect(assessment.plan.cost?.hourlyDelta == .zero)
         #expect(assessment.plan.impact == .destructive && assessment.verdict.decision == .requireApproval)
     }
@@ -72,7 +72,7 @@ struct MixedPlanTests {
         let after = Mixed.pool(2, ["l4.1"]) { $0.provider.nodePool?.name = "other" }
         let plan = Mixed.assess(from: Mixed.pool(14, ["l4.1"]), to: after).plan
         #expect(
-            plan.changes.first?.effect?.hasPrefix("governs NodePool other with up to 2 GPUs; lets go of NodePool gpu")
+            plan.changes.first?.effect?.hasPrefix("governs NodePool other with up to 2 GPUs; releases NodePool gpu")
                 == true)
         #expect(plan.cost?.hourlyDelta == Money(2) && plan.impact == .high)
     }

@@ -21,7 +21,7 @@ struct NodePoolGrantTests {
     @Test("a pool that names a NodePool without a grant is denied, and told what to add")
     func missing() {
         let message =
-            "no policy lets GPUNodePool shop/gpu govern NodePool gpu; an admin can add {name: gpu, pool: shop/gpu} to spec.nodePools of a GuardPolicy"
+            "no policy allows GPUNodePool shop/gpu to govern NodePool gpu; an administrator can add {name: gpu, pool: shop/gpu} to spec.nodePools of a GuardPolicy"
         #expect(Self.denials([]) == [message])
         #expect(Self.denials(to: Mixed.pool(0, ["l4.1"]), []) == [message])
         #expect(Self.denials([Mixed.grant(to: "other/gpu")]) == [message])

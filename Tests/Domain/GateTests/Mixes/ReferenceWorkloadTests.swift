@@ -83,7 +83,7 @@ struct ReferenceWorkloadTests {
         let world = Self.world(Self.group)
         #expect(
             world.assess(Self.job(on: Self.group)).messages(of: "baseline/content") == [
-                "Job tune names GPUNodePool gpu, and its pods do not select its nodes; add cloud.google.com/gke-nodepool with the name of the node group to their nodeSelector"
+                "Job tune specifies GPUNodePool gpu, but its pods do not select its nodes; add cloud.google.com/gke-nodepool with the name of the node group to their nodeSelector"
             ])
         let selector: JSONValue = ["cloud.google.com/gke-nodepool": "l4"]
         #expect(world.assess(Self.job(on: Self.group, selecting: selector)).ruleNames == [])

@@ -156,6 +156,6 @@ struct ClosedByDefaultTests {
             ])
         let allowed = assess(change, task: task) { $0.bounds?.warmPools = NameBounds(allow: ["big"]) }
         #expect(allowed.verdict.decision == .allow && allowed.plan.impact == .medium)
-        #expect(allowed.plan.changes.last?.effect == "a sandbox of warm pool big")
+        #expect(allowed.plan.changes.last?.effect == "a sandbox from warm pool big")
     }
 }

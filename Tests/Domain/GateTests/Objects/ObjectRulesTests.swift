@@ -65,7 +65,7 @@ struct ObjectRulesTests {
         },
         Case(
             "an image by its tag", job(pods(image: "example.com/eval:latest")),
-            "image example.com/eval:latest of Job eval has no digest, as requireImageDigests of policy guard requires; write it as example.com/eval:latest@sha256:…"
+            "image example.com/eval:latest of Job eval has no digest, which requireImageDigests of policy guard requires; specify it as example.com/eval:latest@sha256:…"
         ) { $0.requireImageDigests = true },
         Case(
             "another image in an init container",
@@ -81,7 +81,7 @@ struct ObjectRulesTests {
         ) { $0.serviceAccounts = NameBounds(allow: ["evaluator"]) },
         Case(
             "more GPUs by parallel pods", job(pods(gpus: 4).merging(["parallelism": 3])),
-            "12 GPUs of Job eval are more than the 8 of maxJobGPUs of policy guard"
+            "12 GPUs of Job eval exceed the limit of 8 set by maxJobGPUs of policy guard"
         ) { $0.maxJobGPUs = 8 },
         Case(
             "more GPUs by a sidecar",
@@ -90,16 +90,16 @@ struct ObjectRulesTests {
                     $0["initContainers"] = [
                         ["name": "side", "restartPolicy": "Always", "resources": ["limits": ["nvidia.com/gpu": 5]]]
                     ]
-                }), "9 GPUs of Job eval are more than the 8 of maxJobGPUs of policy guard"
+                }), "9 GPUs of Job eval exceed the limit of 8 set by maxJobGPUs of policy guard"
         ) { $0.maxJobGPUs = 8 },
         Case(
             "GPUs through resource claims",
             job(pods { $0["resourceClaims"] = [["name": "gpu", "resourceClaimName": "card"]] }),
-            "the GPUs of Job eval are not known, and maxJobGPUs of policy guard limits them: ResourceClaim card cannot be read; create it first, and let Interlock get it"
+            "the GPU count of Job eval is unknown, and maxJobGPUs of policy guard limits it: ResourceClaim card cannot be read; create it first, and grant Interlock permission to get it"
         ) { $0.maxJobGPUs = 8 },
         Case(
             "a Job that runs too long", job(pods(), seconds: 7_201),
-            "Job eval may run for 2h1s, longer than the 2h of maxJobDuration of policy guard"
+            "Job eval may run for 2h1s, which exceeds the limit of 2h set by maxJobDuration of policy guard"
         ) { $0.maxJobDuration = .hours(2) },
         Case(
             "a Job without an end", job(pods(), seconds: nil),
@@ -107,26 +107,26 @@ struct ObjectRulesTests {
         ) { $0.maxJobDuration = .hours(2) },
         Case(
             "a Job that is too expensive", job(pods(gpus: 8), seconds: 7_200),
-            "the GPUs of Job eval may cost 160, more than the 100 of maxJobCost of policy guard"
+            "the GPUs of Job eval may cost 160, which exceeds the limit of 100 set by maxJobCost of policy guard"
         ) { $0.maxJobCost = Money(100) },
         Case(
             "a Job that names no pool, at the dearest price", job(pods(gpus: 16), pool: nil),
-            "the GPUs of Job eval may cost 160, more than the 100 of maxJobCost of policy guard"
+            "the GPUs of Job eval may cost 160, which exceeds the limit of 100 set by maxJobCost of policy guard"
         ) { $0.maxJobCost = Money(100) },
         Case(
             "a Job whose pool does not exist", job(pods(gpus: 1), pool: "gone"),
-            "the cost of Job eval is not known, and maxJobCost of policy guard limits it: GPUNodePool gone does not exist or is not admitted"
+            "the cost of Job eval is unknown, and maxJobCost of policy guard limits it: GPUNodePool gone does not exist or is not admitted"
         ) { $0.maxJobCost = Money(100) },
         Case(
             "an object that Interlock wrote", job(pods(), labels: ["interlock.dev/agent": "a"]),
-            "Job eval: Interlock wrote this Job; change the AgentConfig or GPUNodePool that it belongs to"),
+            "Job eval: Interlock manages this Job; change the AgentConfig or GPUNodePool that it belongs to"),
     ]
 
     @Test("a Job that asks for more than its policy allows is denied", arguments: cases)
     func denied(row: Case) {
         // What cannot be counted has no price, either.
         let denials = Self.denials(row.change, row.bounds).filter {
-            !$0.hasPrefix("the GPUs of Job eval are not known: ")
+            !$0.hasPrefix("the GPU count of Job eval is unknown: ")
         }
         #expect(denials == [row.denial])
     }

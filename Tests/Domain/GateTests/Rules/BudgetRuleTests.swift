@@ -120,7 +120,7 @@ struct BudgetRuleTests {
     func outlookUnknown() {
         let unknown = Gate.budgets(of: Fixture.request(), in: context(budget(monthly: 10), []))
         #expect(unknown.map(\.left) == [nil])
-        #expect(unknown.first?.problem?.contains("there is no SpendLedger of policy guard") == true)
+        #expect(unknown.first?.problem?.contains("there is no SpendLedger for policy guard") == true)
         let beyond = Gate.budgets(of: Fixture.request(), in: context(budget(hourly: 200), []))
         #expect(beyond.map(\.left) == [Money(-40)])
         let unpriced = Fixture.request([
@@ -139,7 +139,7 @@ struct BudgetRuleTests {
         let outlooks = Gate.budgets(of: Fixture.request(), in: context(policy, [ledger([])]))
         #expect(outlooks.map(\.field) == ["maxHourly", "maxDaily"])
         #expect(outlooks.allSatisfy { $0.left == nil && $0.spent == nil && $0.committed == nil })
-        #expect(outlooks.allSatisfy { $0.problem == "the budget is in EUR, and the PriceBook is in USD" })
+        #expect(outlooks.allSatisfy { $0.problem == "the budget is in EUR, but the PriceBook is in USD" })
     }
 
     @Test("the outlook has the permanent cost where only that exceeds the amount")

@@ -24,13 +24,16 @@ struct ExplanationTests {
 
     /// From 2 to 3 nodes, and from 160 to 240 USD per hour.
     static let answers: [(String, [String])] = [
-        ("true", ["it asks for every change that it matches"]),
-        ("plan.impact in ['High'] || cost.hourlyDelta > 50.0", ["the added cost per hour is 80.00 USD, more than 50"]),
+        ("true", ["it requires approval for every change that it matches"]),
+        (
+            "plan.impact in ['High'] || cost.hourlyDelta > 50.0",
+            ["the cumulative added cost per hour is 80.00 USD, more than 50"]
+        ),
         ("plan.impact in ['Medium', 'High']", ["the impact is Medium"]),
-        ("!(plan.impact in ['None', 'Low'])", ["the impact is Medium, none of [None, Low]"]),
+        ("!(plan.impact in ['None', 'Low'])", ["the impact is Medium, not one of [None, Low]"]),
         (
             "!(cost.hourlyDelta <= 50 || agent.name == 'x')",
-            ["the added cost per hour is 80.00 USD, more than 50", "the agent is devops, not x"]
+            ["the cumulative added cost per hour is 80.00 USD, more than 50", "the agent is devops, not x"]
         ),
         ("2 < object.spec.replicas", ["object.spec.replicas is 3, more than 2"]),
         (
@@ -54,7 +57,7 @@ struct ExplanationTests {
         ),
         ("namespaceObject.metadata.labels.env == 'prod'", ["namespaceObject.metadata.labels.env is prod"]),
         ("object.spec.nothing == 1 || plan.impact == 'Medium'", ["the impact is Medium"]),
-        ("requester.groups.size() > 0", ["its condition has no answer yet: the requester's groups are not known"]),
+        ("requester.groups.size() > 0", ["its condition cannot be evaluated yet: the requester's groups are unknown"]),
     ]
 
     @Test("the parts of a condition that are true are named, with their values", arguments: answers)

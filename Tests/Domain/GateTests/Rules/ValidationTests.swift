@@ -285,7 +285,7 @@ struct ValidationTests {
             problems.contains { $0.hasPrefix("spec.rules.validations[1].expression:1:3: expected type 'bool'") },
             "\(problems)")
         #expect(problems.contains("spec.rules.validations[2].approval: spec.approvals has no rule nobody-known"))
-        #expect(problems.contains("spec.rules.validations[3].name: asks occurs twice"))
+        #expect(problems.contains("spec.rules.validations[3].name: asks is listed twice"))
         #expect(Self.assess(policy).verdict.decision == .deny)
     }
 

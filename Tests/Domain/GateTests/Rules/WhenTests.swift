@@ -57,7 +57,7 @@ struct WhenTests {
     func mistake(text: String, expected: String) throws {
         let assessment = Self.assess(text)
         #expect(assessment.verdict.decision == .deny)
-        let prefix = "policy guard blocks what it matches until it is corrected: spec.approvals[0].when:"
+        let prefix = "policy guard blocks all matching changes until it is corrected: spec.approvals[0].when:"
         let message = try #require(assessment.messages(of: "guard/valid").first)
         #expect(message.hasPrefix(prefix + expected), "\(message)")
     }
@@ -68,7 +68,7 @@ struct WhenTests {
             ("object.spec.nothing == 1", "its condition could not be evaluated: no such key: nothing"),
             (
                 "requester.groups.exists(g, g == 'ops')",
-                "its condition has no answer yet: the requester's groups are not known"
+                "its condition cannot be evaluated yet: the requester's groups are unknown"
             ),
             ("agent.spec.model == 'x'", "its condition could not be evaluated: no such key: spec"),
         ])

@@ -34,7 +34,7 @@ struct FreezeTests {
     func night(now: String, end: String?) throws {
         #expect(
             try Self.messages(Self.nights, at: now)
-                == (end.map { ["policy guard allows no change until \($0) (nights)"] } ?? []))
+                == (end.map { ["policy guard freezes changes until \($0) (nights)"] } ?? []))
     }
 
     @Test("windows that meet or overlap are one freeze with the end of the last")
@@ -43,12 +43,12 @@ struct FreezeTests {
         let weekend = Self.window("0 20 * * fri,sat,sun", .hours(24))
         #expect(
             try Self.messages(weekend, at: "2026-01-02T21:00:00Z") == [
-                "policy guard allows no change until 2026-01-05T20:00:00Z (nights)"
+                "policy guard freezes changes until 2026-01-05T20:00:00Z (nights)"
             ])
         let hours = Self.window("0 9-17 * * *", .minutes(90))
         #expect(
             try Self.messages(hours, at: "2026-01-02T09:00:00Z") == [
-                "policy guard allows no change until 2026-01-02T18:30:00Z (nights)"
+                "policy guard freezes changes until 2026-01-02T18:30:00Z (nights)"
             ])
     }
 
@@ -56,7 +56,7 @@ struct FreezeTests {
     func endless() throws {
         let message = try #require(
             try Self.messages(Self.window("0 0 * * *", .hours(24)), at: "2026-01-02T09:00:00Z").first)
-        #expect(message.hasPrefix("policy guard allows no change until 2028-"))
+        #expect(message.hasPrefix("policy guard freezes changes until 2028-"))
         #expect(message.hasSuffix(" or later (nights)"))
     }
 
@@ -85,7 +85,7 @@ struct FreezeTests {
         #expect(
             PolicySet.compile(policy).problems.map(\.description) == [
                 """
-                spec.freeze[0].timeZone: "Test/Zone" is not a time zone of the IANA database, as in Europe/Berlin or UTC
+                spec.freeze[0].timeZone: "Test/Zone" is not an IANA time zone, such as Europe/Berlin or UTC
                 """
             ])
         #expect(Zones.Zone().instants(ofLocal: 999_999) == [999_999])

@@ -41,7 +41,7 @@ struct SystemTimeZonesTests {
             #expect(zones.zone(named: name) == nil, "\(name)")
         }
         #expect(zones.problem(withZone: "Moon/Cut").contains("is not a usable time zone file"))
-        #expect(zones.problem(withZone: "Asia/Tokyo").hasSuffix("install the package tzdata, or set TZDIR"))
+        #expect(zones.problem(withZone: "Asia/Tokyo").hasSuffix("install the tzdata package, or set TZDIR"))
         #expect(zones.zone(named: "UTC") != nil)
     }
 

@@ -9,16 +9,16 @@ struct TimeZoneNameTests {
         arguments: [
             (
                 "EST",
-                "\"EST\" does not define when clocks change; write a place, as in America/New_York"
+                "\"EST\" does not define when clocks change; use a location, such as America/New_York"
             ),
             (
                 "MESZ",
-                "\"MESZ\" does not define when clocks change; write a place, as in Europe/Berlin"
+                "\"MESZ\" does not define when clocks change; use a location, such as Europe/Berlin"
             ),
-            ("GMT", "write UTC instead of \"GMT\""), ("utc", "write UTC instead of \"utc\""),
-            ("asia/tokyo", "write Asia/Tokyo instead of \"asia/tokyo\""),
-            ("Asia/Tokyo ", "write Asia/Tokyo instead of \"Asia/Tokyo \""),
-            ("+02:00", "\"+02:00\" is not a time zone of the IANA database, as in Europe/Berlin or UTC"),
+            ("GMT", "use UTC instead of \"GMT\""), ("utc", "use UTC instead of \"utc\""),
+            ("asia/tokyo", "use Asia/Tokyo instead of \"asia/tokyo\""),
+            ("Asia/Tokyo ", "use Asia/Tokyo instead of \"Asia/Tokyo \""),
+            ("+02:00", "\"+02:00\" is not an IANA time zone, such as Europe/Berlin or UTC"),
         ])
     func refused(name: String, message: String) {
         var window = FreezeTests.nights

@@ -69,7 +69,7 @@ struct WorkloadPriceTests {
         (["amd.com/gpu": 1], [:], "no price is known for its amd.com/gpu"),
         (["nvidia.com/gpu": 1], affinity([["big", "huge"]]), "no price is known for instance type huge"),
         (["nvidia.com/gpu": 1], ["nodeSelector": ["karpenter.k8s.aws/instance-gpu-name": "l40s"]], "for GPU l40s"),
-        (["example.com/npu": 1], [:], "the GPUs of Deployment chat are not known: example.com/npu may be"),
+        (["example.com/npu": 1], [:], "the GPU count of Deployment chat is unknown: example.com/npu may be"),
     ]
 
     @Test("more of what has no price is denied, and less of it is allowed", arguments: unpriced)
@@ -119,6 +119,6 @@ struct WorkloadPriceTests {
         world.pools = [Fixture.committed("h100", Fixture.pool())]
         #expect(
             world.assess(World.job(gpus: 1, on: "h100", pod: pod)).messages(of: "baseline/content")
-                == ["Job tune names GPUNodePool h100, and its pods ask for \(other); remove one of the two"])
+                == ["Job tune specifies GPUNodePool h100, but its pods request \(other); remove one of the two"])
     }
 }

@@ -19,7 +19,7 @@ struct WorkloadTotalTests {
         world.add(existing: World.scale("old", from: 2, to: 2), in: "elsewhere")
         #expect(
             Gate.assess(request, in: world.context).messages(of: "guard/maxGPUs") == [
-                "32 GPUs in all matching pools and workloads are more than the 30 of maxGPUs of policy guard; before the change there are 28"
+                "32 GPUs in all matching pools and workloads exceed the limit of 30 set by maxGPUs of policy guard; before the change, the total is 28"
             ])
         world.existing = []
         // The other way round: the workload leaves no room for a fourth node.

@@ -17,9 +17,9 @@ struct SeparationOfDuties {
     /// Why a person cannot approve for a rule that separates duties; nil where the person can.
     func reason(against name: String, _ person: IdentityMap.ID, for requirement: ApprovalRequirement) -> String? {
         guard requirement.separationOfDuties else { return nil }
-        let needs = "and \(requirement.rule) needs another approver"
+        let needs = "and \(requirement.rule) requires a different approver"
         if let requester, people.mayBeOne(requester.person, person) {
-            return sentence((name, person), requester, "asked for the change, \(needs)")
+            return sentence((name, person), requester, "requested the change, \(needs)")
         }
         guard let found = involved.first(where: { people.mayBeOne($0.party.person, person) }) else { return nil }
         return sentence((name, person), found.party, "\(found.role.description), \(needs)")
@@ -32,10 +32,11 @@ struct SeparationOfDuties {
             let isSure = people.doubt(person, found.party.person) == nil
             return sentence(
                 (name, person), isSure ? (name, person) : found.party,
-                "\(found.role.description), and an agent cannot use a break-glass")
+                "\(found.role.description), and an agent cannot use break-glass")
         }
         guard isForAgent, let requester, people.mayBeOne(requester.person, person) else { return nil }
-        return sentence((name, person), requester, "asked for an agent's change, and cannot use a break-glass for it")
+        return sentence(
+            (name, person), requester, "requested the change as an agent, and cannot use break-glass for it")
     }
 
     private func sentence(_ author: Party, _ other: Party, _ predicate: String) -> String {

@@ -34,19 +34,19 @@ public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
     public static func about(user: String, on platform: Platform? = nil) -> SeparationWarning? {
         if let login = UserName(user).login {
             return SeparationWarning(
-                users: [user], reason: "\(login.reason), and one who also has another login counts twice",
+                users: [user], reason: "\(login.reason), and anyone who also has another login counts twice",
                 remedy: login.remedy)
         }
         if user.hasPrefix("system:serviceaccount:") || user.lowercased().hasSuffix(".gserviceaccount.com") {
             return SeparationWarning(
-                users: [user], reason: "everybody who can get a token of a service account has its name",
-                remedy: "let people approve under their own names")
+                users: [user], reason: "anyone who can get a token for a service account can act under its name",
+                remedy: "have users approve with their own accounts")
         }
         guard platform == .eks, !user.hasPrefix("arn:"), !user.hasPrefix("system:") else { return nil }
         return SeparationWarning(
             users: [user],
-            reason: "if an access entry or aws-auth gives this name to an IAM role, it does not prove a person",
-            remedy: "leave the user name of the access entry empty, so that the name shows the role")
+            reason: "if an access entry or aws-auth maps an IAM role to this name, the name does not identify a person",
+            remedy: "leave the username of the access entry empty, so that the name shows the role")
     }
 
     /// The warnings about the users that a policy or a RoleBinding lists, in their order: one for all names of a
@@ -58,8 +58,9 @@ public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
         let people = Dictionary(grouping: users, by: UserName.init)
         for user in users {
             let twice = SeparationWarning(
-                users: people[UserName(user)] ?? [], reason: "these are names of one person, who counts once",
-                remedy: "name other people too, if a rule needs more")
+                users: people[UserName(user)] ?? [],
+                reason: "these names belong to the same person, who counts as one approver",
+                remedy: "add other approvers if a rule requires more than one")
             guard var warning = about(user: user, on: platform) else {
                 if twice.users.count > 1, twice.users.first == user { warnings.append(twice) }
                 continue
@@ -92,11 +93,12 @@ public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
                     on EKS, all sessions of an ordinary IAM role count as one person, and a person who can assume two \
                     such roles counts twice
                     """,
-                remedy: "let approvers sign in with IAM Identity Center")
+                remedy: "have approvers sign in with IAM Identity Center")
         case .aks:
             SeparationWarning(
                 users: [],
-                reason: "on AKS, all who use the local accounts have one name, and count a second time with their own",
+                reason:
+                    "on AKS, all users of the local accounts share one name, and count a second time under their own names",
                 remedy: "use Microsoft Entra ID and disable local accounts")
         case .gke: nil
         }

@@ -28,15 +28,15 @@ enum SharedLogin: Sendable, Hashable {
             "all federated users of account \(account.shown) count as one person, because the caller chooses the name"
         case .sessions(let prefix):
             (prefix.isEmpty ? "all generated session names" : "all names that begin with \(prefix.shown)")
-                + " count as one person, because they are sessions of an IAM role, which the caller names"
-        case .administrator(let title): "everybody who uses \(title.shown) has the same name"
+                + " count as one person, because they are sessions of an IAM role, and the caller chooses the session name"
+        case .administrator(let title): "everyone who uses \(title.shown) has the same name"
         }
     }
 
     var remedy: String {
         switch self {
-        case .role, .federation, .sessions: "sign in with IAM Identity Center, or give each person a role"
-        case .administrator: "give each person a login"
+        case .role, .federation, .sessions: "sign in with IAM Identity Center, or give each person their own role"
+        case .administrator: "give each person their own login"
         }
     }
 }

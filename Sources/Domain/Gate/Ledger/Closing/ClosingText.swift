@@ -9,8 +9,8 @@ struct ClosingText {
     func closed(_ closing: BudgetClosing) -> String {
         let pools = "\(subject) \(isEnforced ? "has closed" : "would have closed") \(pools(of: closing))"
         return """
-            \(pools) until \(closing.until?.description ?? "its end"), unless the amount is raised: \
-            what is left of \(amount(of: closing)) is needed for what is committed, and for closing
+            \(pools) until \(closing.until?.description ?? "the end of the period"), unless the budget is increased: \
+            the remainder of \(amount(of: closing)) is needed for committed spend and for the cost of scaling down
             """
     }
 
@@ -20,7 +20,7 @@ struct ClosingText {
         }
         return """
             \(subject) \(isEnforced ? "will" : "would") close \(pools(of: closing)) at about \(at) if the same nodes \
-            go on running, to stay within \(amount(of: closing))
+            keep running, to stay within \(amount(of: closing))
             """
     }
 

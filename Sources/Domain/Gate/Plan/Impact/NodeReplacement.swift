@@ -27,7 +27,7 @@ struct NodeReplacement: Sendable {
     /// For the plan: `replaces 3 nodes`.
     var summary: String {
         guard let existing else { return "replaces up to \(Self.count(most))" }
-        return existing > 0 ? "replaces \(Self.count(existing))" : "replaces no node that exists now"
+        return existing > 0 ? "replaces \(Self.count(existing))" : "replaces no existing nodes"
     }
 
     private static func count(_ nodes: Int) -> String { NumberText.count(nodes, "node") }

@@ -44,7 +44,7 @@ struct RequesterSum: Sendable {
     ///
     /// - Parameter total: with the request.
     func summary(total: Money, currency: String) -> String {
-        "\(total.signedText) \(currency) per hour with the requester's other changes within \(window) without approval"
+        "\(total.signedText) \(currency) per hour, including the requester's other unapproved changes within \(window)"
     }
 }
 

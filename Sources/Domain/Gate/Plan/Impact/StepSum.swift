@@ -54,7 +54,7 @@ struct StepSum: Sendable {
     func summary(at prices: PriceTable) -> String {
         guard isGrowth else {
             return
-                "from a floor of \(start.floor) to \(after.desiredReplicas) \(after.sizeUnit) within \(window) without approval"
+                "from a minimum size of \(start.floor) to \(after.desiredReplicas) \(after.sizeUnit) within \(window) without approval"
         }
         let nodes =
             "\(start.desiredReplicas) → \(after.desiredReplicas) \(after.sizeUnit) within \(window) without approval"

@@ -62,7 +62,7 @@ struct WorkloadEvaluation {
         for programs in kind.podSets {
             for item in try list(programs.forEach, "forEach", orElse: [.null]) {
                 guard sets.count < Self.mostSets else {
-                    throw Failure(message: "it has more than \(Self.mostSets) groups of pods")
+                    throw Failure(message: "it has more than \(Self.mostSets) pod sets")
                 }
                 activation["item"] = Value(item)
                 sets.append(try podSet(programs))
@@ -124,6 +124,6 @@ struct WorkloadEvaluation {
     }
 
     private static func mistyped(_ field: String, _ type: String) -> Failure {
-        Failure(message: "\(field) of its definition gives no \(type)")
+        Failure(message: "\(field) of its definition does not return the expected type (\(type))")
     }
 }

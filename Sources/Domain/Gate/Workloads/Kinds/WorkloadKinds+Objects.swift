@@ -71,7 +71,9 @@ extension WorkloadKinds {
             for reference in try evaluation.references() where change.state.references[reference.referenceKey] == .null
             {
                 return WorkloadShape(
-                    unknown: "\(reference.kind.name) \(reference.name.shown) cannot be read; let Interlock get it")
+                    unknown:
+                        "\(reference.kind.name) \(reference.name.shown) cannot be read; grant Interlock permission to get it"
+                )
             }
             if let reason = try evaluation.whyUnknown() { return WorkloadShape(unknown: reason) }
             var shape = WorkloadShape()

@@ -43,7 +43,8 @@ package struct WorkloadKinds: Sendable {
     /// Why nothing is known about the pods of a kind, and what to do; nil if it has a usable definition.
     package func problem(with kind: TargetKind) -> String? {
         guard let definition = self[kind] else {
-            return "\(kind.rawValue) has no definition; an admin can add one to spec.workloadKinds of a GuardPolicy"
+            return
+                "\(kind.rawValue) has no definition; an administrator can add one to spec.workloadKinds of a GuardPolicy"
         }
         let policies = declared[kind]?.map(\.policy) ?? []
         if policies.count > 1 {
