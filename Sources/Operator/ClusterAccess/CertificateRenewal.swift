@@ -6,7 +6,8 @@ package enum CertificateRenewal {
     package static let renewalTime: Duration = .seconds(365 * 86_400)
     /// From this time before its expiry, the controller warns. cert-manager renews its certificates two days earlier.
     package static let warningTime: Duration = .seconds(28 * 86_400)
-    package static let remedy: String = "renew it if it is your own; otherwise the controller's log says why it cannot"
+    package static let remedy: String =
+        "renew it if you manage it; otherwise, see the controller's log for why the renewal fails"
 
     package static func message(timeLeft: Duration) -> String {
         timeLeft <= .zero

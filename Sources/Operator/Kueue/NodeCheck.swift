@@ -57,6 +57,6 @@ struct NodeCheck: Sendable, Hashable {
     var condition: Condition {
         Condition(
             type: "Active", status: problem == nil ? .yes : .no, reason: problem == nil ? "Active" : "BadParameters",
-            message: problem ?? "workloads get nodes of GPUNodePool \(pool)", observedGeneration: generation)
+            message: problem ?? "workloads get nodes from GPUNodePool \(pool)", observedGeneration: generation)
     }
 }

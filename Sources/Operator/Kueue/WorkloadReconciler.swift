@@ -74,7 +74,7 @@ struct WorkloadReconciler: Reconciler {
                 // The cache may be older than an earlier attempt.
                 guard error.isAlreadyExists else { throw error }
             }
-            logger.info("asks for nodes", metadata: ["workload": "\(tasks.workload.key)", "nodes": "\(nodes)"])
+            logger.info("requesting nodes", metadata: ["workload": "\(tasks.workload.key)", "nodes": "\(nodes)"])
         case .change(let nodes): try await edit(key, task: task, spec: ["changes": [tasks.change(nodes: nodes)]])
         case .renew:
             guard let task else { return }
@@ -104,8 +104,11 @@ struct WorkloadReconciler: Reconciler {
                 "spec": ["active": .bool(isActive)],
             ])
         logger.info(
-            isActive ? "starts again" : "waits without quota",
-            metadata: ["workload": "\(workload.key)", "reason": "\(reason.stringValue ?? "it may have its nodes")"])
+            isActive ? "reactivated the workload" : "deactivated the workload to release its quota",
+            metadata: [
+                "workload": "\(workload.key)",
+                "reason": "\(reason.stringValue ?? "it is no longer waiting for a decision")",
+            ])
     }
 
     private func edit(_ key: ObjectKey, task: AgentTask?, spec: JSONValue) async throws {

@@ -69,13 +69,14 @@ struct WorkloadSituation: Sendable {
         if let objection = objection(toPodsIn: pool, admitted) { return objection }
         if case .failure(let problem) = devices.machines(of: admitted) {
             return .answer(
-                .retry, "the machines of \(title(pool)) are not known: \(problem.message)", requeueAfter: Self.retry)
+                .retry, "the instance types of \(title(pool)) are unknown: \(problem.message)", requeueAfter: Self.retry
+            )
         }
         guard let size = workload.pods.size(of: admitted, devices), let needed = neededSize(of: admitted) else {
             let most = admitted.isMixed ? "any node" : "the \(admitted.gpusPerNode) of a node"
-            return .answer(.rejected, "a pod needs more GPUs than \(most) in \(title(pool))")
+            return .answer(.rejected, "a pod requests more GPUs than \(most) in \(title(pool))")
         }
-        if size == 0 { return .answer(.ready, "it needs no GPU") }
+        if size == 0 { return .answer(.ready, "the workload requests no GPUs") }
         // A lease would be denied, and the workload would then wait for a person instead of the budget.
         if admitted.desiredReplicas < needed, let closure = pool.status.scaleDowns.first(where: \.isClosure) {
             return .answer(.retry, "a budget has closed \(title(pool)): \(closure.message)", requeueAfter: Self.retry)
@@ -89,7 +90,7 @@ struct WorkloadSituation: Sendable {
         case .applying, .verifying:
             // The task also waits for the pool to be Ready. The pods need only the limit.
             if podsDecideNodes(of: pool), admitted.desiredReplicas >= needed { return isReady(needed, of: pool) }
-            return waiting("\(needed) \(admitted.sizeUnit) of \(title(pool)) are on their way")
+            return waiting("\(needed) \(admitted.sizeUnit) of \(title(pool)) are being provisioned")
         case .denied where task.isRefused:
             // A limit on asking passes by itself, so the workload needs no person.
             let since = task.status.session?.lastProgressAt ?? now
@@ -100,7 +101,7 @@ struct WorkloadSituation: Sendable {
         case .planning, .stalled, .suspended, nil:
             let since = task.status.session?.startedAt ?? now
             return since + Self.patience <= now
-                ? held(task) : waiting("Interlock decides on \(needed) \(admitted.sizeUnit)")
+                ? held(task) : waiting("Interlock is evaluating the request for \(needed) \(admitted.sizeUnit)")
         }
     }
 
@@ -120,18 +121,19 @@ struct WorkloadSituation: Sendable {
             let pod = set.accelerators(on: admitted, devices)
             if let other = pod.foreignResource(besidesAny: offered) {
                 let classes = admitted.allGPUClasses.joined(separator: ", ")
-                return .answer(.rejected, "its pods need \(other), and \(title(pool)) has \(classes)")
+                return .answer(.rejected, "the workload's pods request \(other), but \(title(pool)) has \(classes)")
             }
             // A pod that names its GPUs gets nodes for these. Too few cost nothing: the pool never has more than is admitted.
             if pod.total == 0, let reason = pod.unknown {
-                return .answer(.retry, "the GPUs of its pods are not known: \(reason)", requeueAfter: Self.retry)
+                return .answer(
+                    .retry, "the GPU requests of the workload's pods are unknown: \(reason)", requeueAfter: Self.retry)
             }
         }
         return nil
     }
 
     private func again(after task: AgentTask) -> WorkloadAction {
-        .answer(.retry, "it got no nodes: \(task.status.message ?? "")", requeueAfter: Self.retry)
+        .answer(.retry, "the workload did not get its nodes: \(task.status.message ?? "")", requeueAfter: Self.retry)
     }
 
     /// Such a provider makes nodes only for pods, and Kueue makes pods only after the answer.
@@ -143,12 +145,12 @@ struct WorkloadSituation: Sendable {
         let unit = (pool.status.admitted ?? pool.spec).sizeUnit
         if podsDecideNodes(of: pool) {
             return pool.status.provider?.replicas ?? 0 >= needed
-                ? .answer(.ready, "\(title(pool)) makes its nodes when its pods ask for them")
-                : waiting("the provider of \(title(pool)) does not have the limit of \(needed) \(unit) yet")
+                ? .answer(.ready, "\(title(pool)) provisions nodes when the workload's pods are pending")
+                : waiting("the provider of \(title(pool)) has not applied the limit of \(needed) \(unit) yet")
         }
         let ready = pool.status.readyReplicas ?? 0
         return ready >= needed
-            ? .answer(.ready, "its nodes in \(title(pool)) are ready")
+            ? .answer(.ready, "the workload's nodes in \(title(pool)) are ready")
             : waiting("\(ready) of \(needed) \(unit) of \(title(pool)) are ready")
     }
 

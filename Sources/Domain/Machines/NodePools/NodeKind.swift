@@ -36,7 +36,7 @@ public struct NodeKind: Hashable, Sendable {
         if let kind = NodeKind(name, on: cloud ?? .aws, described: described) {
             self = kind
         } else if cloud == nil {
-            self.init(notKnown: "Interlock does not know the machine type \(name.printable(limit: 64))")
+            self.init(notKnown: "Interlock does not know the instance type \(name.printable(limit: 64))")
         } else {
             return nil
         }
@@ -44,7 +44,7 @@ public struct NodeKind: Hashable, Sendable {
 
     /// A machine about which nothing is known.
     init(notKnown reason: String) {
-        name = "machines of an unknown type"
+        name = "instances of an unknown type"
         cloud = .aws
         isType = false
         isProven = false

@@ -36,7 +36,7 @@ public struct NodePoolRoom: Hashable, Sendable {
         if resources.contains(nil) || resources.count > 1 {
             resources = [free.allSatisfy { $0.usage["cpu"] != nil } ? "cpu" : "nodes"]
         }
-        return "no limit holds for \(names), so the pool can have any number of nodes; limit "
+        return "no limit applies to \(names), so the pool can have any number of nodes; limit "
             + "\(resources.compactMap(\.self).joined()), or exclude \(free.count > 1 ? "them" : "it")"
     }
 

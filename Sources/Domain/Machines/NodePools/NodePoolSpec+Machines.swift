@@ -23,7 +23,7 @@ extension NodePoolSpec {
         }
         if let reason = unreadable?.obstacle, !kinds.isEmpty { kinds = [NodeKind(notKnown: reason)] }
         if kinds.count > Self.maximumKinds {
-            kinds = [NodeKind(notKnown: "there are more than \(Self.maximumKinds) machine types to choose from")]
+            kinds = [NodeKind(notKnown: "there are more than \(Self.maximumKinds) instance types to choose from")]
         }
         return kinds
     }
@@ -56,6 +56,6 @@ extension NodePoolSpec {
 
     /// A type whose name has the form of no known cloud. If the pool's cloud is known, such a type does not exist.
     private func foreign(_ type: String) -> NodeKind? {
-        clouds.count == 1 ? nil : NodeKind(notKnown: "Interlock does not know the machine type \(type)")
+        clouds.count == 1 ? nil : NodeKind(notKnown: "Interlock does not know the instance type \(type)")
     }
 }

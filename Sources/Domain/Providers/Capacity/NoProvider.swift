@@ -16,6 +16,6 @@ public struct NoProvider: CapacityProvider {
         let nodes = NumberText.count(count, "node counts", plural: "nodes count")
         return ProviderStatus(
             isReady: true, reason: ConditionReason.ready, replicas: count, readyReplicas: count,
-            message: "\(nodes) as ready: the pool has no provider")
+            message: "\(nodes) as ready, because the pool has no provider")
     }
 }

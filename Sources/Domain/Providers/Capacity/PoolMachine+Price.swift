@@ -65,7 +65,7 @@ public struct MachineDeviation: Sendable, Hashable {
     public var found: String
     public var admitted: String
 
-    public var message: String { "node \(node) has \(field) \(found), and \(admitted) is admitted" }
+    public var message: String { "node \(node) has \(field) \(found), but \(admitted) is admitted" }
 }
 
 extension PoolMachine {

@@ -82,13 +82,13 @@ public struct ProviderCapabilities: Sendable, Hashable {
             let state = definition.isBeingDeleted ? "is being deleted" : "is not established"
             return ProvisioningError(
                 .providerMissing,
-                "the cluster does not serve \(name): its definition \(state); install the provider, or use another spec.provider"
+                "the cluster does not serve \(name): its CRD \(state); install the provider, or use another spec.provider"
             )
         }
         let others = definition.servedVersions.joined(separator: ", ")
         return ProvisioningError(
             .providerMissing,
-            "the cluster serves \(kind.qualifiedPlural) only as \(others.isEmpty ? "no version" : others), and Interlock needs \(name); update the provider"
+            "the cluster serves \(kind.qualifiedPlural) only as \(others.isEmpty ? "no version" : others), but Interlock needs \(name); update the provider"
         )
     }
 

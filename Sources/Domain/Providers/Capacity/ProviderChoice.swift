@@ -23,7 +23,7 @@ public enum ProviderChoice: Sendable {
         }
         self =
             type.init(spec.provider).map { .provider($0) }
-            ?? .unavailable("spec.provider.\(name.rawValue) has no settings; correct it, or use another provider")
+            ?? .unavailable("spec.provider.\(name.rawValue) has no settings; fix it, or use another provider")
     }
 
     /// The provider, if it makes machines.
@@ -39,14 +39,14 @@ extension GPUNodePoolSpec {
         var parts: [String] = []
         if hasMachines, allInstanceTypes.isEmpty {
             parts.append(
-                "spec.instanceType is missing; set the instance type of the provider's machines, as a PriceBook lists it"
+                "spec.instanceType is missing; set the instance type of the provider's nodes, as a PriceBook lists it"
             )
         }
         if hasMachines, countsGPUs, provider.nodePool == nil {
-            parts.append("spec.sizeIn GPUs needs spec.provider.nodePool; give the size in nodes")
+            parts.append("spec.sizeIn GPUs needs spec.provider.nodePool; specify the size in nodes")
         } else if hasMachines, isMixed, !isReference {
             parts.append(
-                "lists of instance types, GPU classes and capacity types need spec.provider.nodePool or nodeGroup; name one of each"
+                "lists of instance types, GPU classes and capacity types need spec.provider.nodePool or nodeGroup; specify one of each"
             )
         }
         let choice = ProviderChoice(for: self)

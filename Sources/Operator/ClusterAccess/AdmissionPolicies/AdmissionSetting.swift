@@ -26,13 +26,13 @@ package enum AdmissionSetting: String, Sendable, CaseIterable {
         switch self {
         case .syncAccounts:
             return name.wholeMatch(of: /system:serviceaccount:[a-z0-9-]+:[a-z0-9.-]+/) == nil
-                ? "is not a service account; write system:serviceaccount:NAMESPACE:NAME" : nil
-        case .policyEditorGroups: return name.isEmpty ? "is empty; name a group" : nil
+                ? "is not a service account; use the form system:serviceaccount:NAMESPACE:NAME" : nil
+        case .policyEditorGroups: return name.isEmpty ? "is empty; specify a group" : nil
         case .foreignAnnotations, .foreignLabels:
             if name.contains("interlock.dev/") || name.contains("karpenter.sh/") {
-                return "decides who owns an object, so it cannot be ignored"
+                return "determines who owns an object, so it cannot be ignored"
             }
-            return name.wholeMatch(of: /[A-Za-z0-9._\/-]+/) == nil ? "is not a key; write it in full" : nil
+            return name.wholeMatch(of: /[A-Za-z0-9._\/-]+/) == nil ? "is not a valid key; specify the full key" : nil
         }
     }
 

@@ -76,7 +76,7 @@ package enum PolicyComparison {
         guard let change = JSONDifference.between(before: expected.spec, after: found).first else { return nil }
         let field = "spec" + dotted(change.path)
         switch (change.from, change.to) {
-        case (_, nil): return "was altered: \(field) is gone"
+        case (_, nil): return "was altered: \(field) was removed"
         case (nil, _): return "was altered: \(field) was added"
         case (let from?, let to?):
             guard let from = short(from), let to = short(to) else { return "was altered at \(field)" }

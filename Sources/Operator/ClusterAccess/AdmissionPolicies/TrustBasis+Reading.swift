@@ -22,7 +22,7 @@ extension TrustBasis {
             case .inForce(let versions):
                 let record = EnforcementRecord(namespace: namespace, versions: versions)
                 guard let policies = try await client.get(record.reference).flatMap(record.policiesInForce(by:)) else {
-                    return .none(reason: "the controller has not recorded yet that the admission policies are in force")
+                    return .none(reason: "the controller has not yet recorded that the admission policies are in force")
                 }
                 return .proven(by: policies)
             }
@@ -32,7 +32,7 @@ extension TrustBasis {
     }
 
     package static let withoutPolicies = TrustBasis.none(
-        reason: "no admission policies are configured that prove who wrote them")
+        reason: "no admission policies are configured to verify who wrote them")
 }
 
 extension ExpectedAdmission {

@@ -71,7 +71,7 @@ extension InterlockController {
             if trustsUnverifiedApprovals { return .unverified }
             return .none(
                 reason: """
-                    no admission policies are configured that prove who wrote them (to test without: \
+                    no admission policies are configured to verify who wrote them (for testing, use \
                     --trust-unverified-approvals)
                     """)
         }

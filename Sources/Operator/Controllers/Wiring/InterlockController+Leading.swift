@@ -38,7 +38,7 @@ extension InterlockController {
         if shard == 0 { escalations.begin(leading) }
         // Shard 0 makes the admissions of all namespaces.
         controllers.enqueueAll { shard == 0 || leadership.shards.shard(of: $0) == shard }
-        logger.info("works as leader", metadata: ["term": "\(term.number)", "shard": "\(shard)"])
+        logger.info("started leading", metadata: ["term": "\(term.number)", "shard": "\(shard)"])
         _ = await term.waitUntilClosing()
         if shard == 0 { escalations.end() }
         leadership.end(shard: shard)
@@ -46,7 +46,9 @@ extension InterlockController {
 
     /// Why this process leads without reconciling; nil if it works or does not lead. For the readiness check.
     package var leaderProblem: String? {
-        leadership?.obstacle.map { "this process leads, but reconciles nothing until its caches are current: \($0)" }
+        leadership?.obstacle.map {
+            "this process is the leader, but does not reconcile until its caches are up to date: \($0)"
+        }
     }
 
     /// A new leader decides from caches that were filled while another process led. A watch that is behind would hide

@@ -129,7 +129,8 @@ public final class InterlockController: Service {
         }
         if configuration.trustsUnverifiedApprovals {
             logger.warning(
-                "approvals count without proof of their author; any user who can write an annotation can approve")
+                "approvals count without verification of their author; any user who can write an annotation can approve"
+            )
         }
     }
 

@@ -33,7 +33,7 @@ final class WriteEndpoint: Sendable {
     func answer(_ request: HTTPServer.Request, _ certificate: WebhookCertificate, peers: HTTPClient) async
         -> HTTPServer.Response
     {
-        var failure = "no controller leads at the moment"
+        var failure = "no controller is currently the leader"
         if let leadership, leadership.admitting == nil, request.headers[Self.forwardedHeader] == nil,
             let identity = leadership.admittingLeader, let separator = identity.lastIndex(of: Self.addressSeparator)
         {
@@ -66,7 +66,7 @@ final class WriteEndpoint: Sendable {
         guard leadership == nil || lead != nil else { return nil }
         guard await proofs.take(review.digest) else {
             return .undecided(
-                "nothing proves that the review comes from the API server; if this stays, an admin should run interlock doctor"
+                "the review cannot be verified as coming from the API server; if this persists, an administrator should run interlock doctor"
             )
         }
         var services = services

@@ -113,15 +113,15 @@ struct CapacityProviderTests {
             }
         ),
         (
-            "expireAfter is \"30 days\", which is no duration",
+            "expireAfter is \"30 days\", which is not a duration",
             karpenter { $0.provider.karpenter?.expireAfter = "30 days" }
         ),
         (
-            "terminationGracePeriod is \"Never\", which is no duration",
+            "terminationGracePeriod is \"Never\", which is not a duration",
             karpenter { $0.provider.karpenter?.terminationGracePeriod = "Never" }
         ),
         (
-            "disruption.consolidateAfter is \"10\", which is no duration",
+            "disruption.consolidateAfter is \"10\", which is not a duration",
             karpenter {
                 var disruption = KarpenterDisruption()
                 disruption.consolidateAfter = "10"

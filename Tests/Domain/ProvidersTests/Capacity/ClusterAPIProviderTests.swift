@@ -173,7 +173,7 @@ struct ClusterAPIProviderTests {
             Issue.record("the removal does not wait for the drain")
             return
         }
-        #expect(message.contains("drains 2 machines"))
+        #expect(message.contains("is draining 2 Machines"))
         guard case .apply(let back) = try removal(empty) else {
             Issue.record("it is not given back")
             return
@@ -272,7 +272,7 @@ struct ClusterAPIProviderTests {
             machines: ["a", "b", "c"].map { machine($0) } + [
                 #"{"metadata": {"name": "d"}, "spec": {"providerID": "aws:///d"}}"#
             ],
-            reason: "Replacing", ready: 3, there: 4, says: "1 machine has not joined"),
+            reason: "Replacing", ready: 3, there: 4, says: "1 Machine has not joined"),
         Case(
             testDescription: "an autoscaler that needs no more than the floor",
             target: target(annotations: bounds, status: seen),
@@ -291,7 +291,7 @@ struct ClusterAPIProviderTests {
         Case(
             testDescription: "an autoscaler that keeps too many", target: target(annotations: bounds, status: seen),
             machines: ["a", "b", "c", "d"].map { machine($0) }, reason: "Draining", ready: 4, there: 4,
-            says: "has 4 machines, and 3 are admitted"),
+            says: "has 4 Machines, but 3 are admitted"),
         Case(
             testDescription: "a MachinePool without Machines counts the nodes in its status",
             target: target(

@@ -243,7 +243,7 @@ struct DeparturesTests {
         let second = leaving(rest, admitted: 2, pods: pods, after: first, terms: terms)
         #expect(second.map(\.drainAt) == [Self.now + .seconds(30)])
         let stopped = leaving(rest, admitted: 2, pods: pods, after: second, isFailing: true)
-        #expect(drained(stopped).isEmpty && stopped.first?.heldBy == "the provider cannot make its replacement")
+        #expect(drained(stopped).isEmpty && stopped.first?.heldBy == "the provider cannot provision its replacement")
     }
 
     @Test("a node whose pods cannot be read is not drained")
@@ -262,7 +262,8 @@ struct DeparturesTests {
     func slowDrain(seconds: Int) {
         let machines = ["a", "b"].map { Self.machine($0, .draining(since: Self.now + .seconds(-seconds))) }
         let held = leaving(machines, admitted: 0, pods: ["a": Self.busy]).compactMap(\.heldBy)
-        #expect(held == (seconds < 300 ? [] : ["pod n/p has not ended", "the provider has not removed it within 5m"]))
+        #expect(
+            held == (seconds < 300 ? [] : ["pod n/p has not terminated", "the provider has not removed it within 5m"]))
     }
 
     @Test("pods of the node itself and ended ones hold nothing, and protection for a time ends")
@@ -279,7 +280,7 @@ struct DeparturesTests {
         #expect(Self.pod(budgets: [budget("a", allows: 1), budget("other", allows: 0)])?.obstacle == nil)
         #expect(
             Self.pod(budgets: [budget("a", allows: 0)])?.obstacle
-                == "PodDisruptionBudget b allows no eviction of pod n/p")
+                == "PodDisruptionBudget b does not allow the eviction of pod n/p")
         #expect(
             Self.pod(budgets: [budget("a", allows: 1), budget("a", allows: 1)])?.obstacle?.contains("several") == true)
     }

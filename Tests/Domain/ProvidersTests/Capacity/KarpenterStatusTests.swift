@@ -52,7 +52,7 @@ struct KarpenterStatusTests {
             says: "feature gate StaticCapacity", waited: 60),
         Case(
             testDescription: "no Karpenter runs", target: target("", isStatic: false), reason: "Provisioning",
-            says: "check that it runs"),
+            says: "check that Karpenter is running"),
         Case(
             testDescription: "Karpenter confirms a changed NodePool again",
             target: target(
@@ -96,14 +96,14 @@ struct KarpenterStatusTests {
             testDescription: "one too many",
             claims: [claim("a", node: "a"), claim("b", node: "b"), claim("c", node: "c"), claim("d", node: "d")],
             nodes: [node("a"), node("b"), node("c"), node("d")], reason: "Draining", ready: 4, there: 4,
-            says: "4 nodes exist, and 3 are admitted"),
+            says: "4 nodes exist, but 3 are admitted"),
         Case(
             testDescription: "one more drains and still costs",
             claims: [
                 claim("a", node: "a"), claim("b", node: "b"), claim("c", node: "c"),
                 claim("d", node: "d", more: going),
             ], nodes: [node("a"), node("b"), node("c"), node("d")], reason: "Ready", ready: 3, there: 4,
-            says: "1 more node drains, and costs until it is gone"),
+            says: "1 more node is draining and incurs cost"),
         Case(
             testDescription: "the NodeClass is not ready",
             target: target(
@@ -130,7 +130,7 @@ struct KarpenterStatusTests {
                 claim("a", node: "a"), claim("b", node: "b"), claim("c", node: "c"),
                 claim("d", node: "d", more: going), claim("e", node: "e", more: going),
             ], nodes: ["a", "b", "c", "d", "e"].map { node($0) }, reason: "Ready", ready: 3, there: 5,
-            says: "2 more nodes drain, and cost until they are gone"),
+            says: "2 more nodes are draining and incur cost"),
         Case(
             testDescription: "limits that Karpenter overran",
             target: target(isStatic: false),
@@ -183,7 +183,8 @@ struct KarpenterStatusTests {
         )
         #expect(
             try CapacityFixture.provider(of: pool).status(of: pool, observed: observed).message
-                == "no node is admitted, so pods get none; a task or spec.replicas adds nodes, up to the ceiling of 6")
+                == "no nodes are admitted, so pods cannot be scheduled; add nodes with a task or spec.replicas, up to the maximum size of 6"
+        )
     }
 
     @Test("labels of the NodeClaim count before labels of the Node")

@@ -88,7 +88,7 @@ struct NodePoolProviderTests {
         var world = World(gpus: 3, isTakenOver: false)
         world.run("g6.12xlarge", capacity: ["nvidia.com/gpu": "4"])
         #expect(throws: DecodingFailure.self) { try world.manifest }
-        #expect(try world.status.message.hasSuffix("so raise spec.replicas to 4 first"))
+        #expect(try world.status.message.hasSuffix("so increase spec.replicas to 4 first"))
         #expect(try world.status.nodes.isEmpty)
         // Whoever may annotate the NodePool cannot have its nodes drained with that.
         world.annotations[PoolKey.governedBy] = "ml/l4"
@@ -198,7 +198,7 @@ struct NodePoolProviderTests {
         world.run("g6.xlarge", capacity: ["nvidia.com/gpu": "1"])
         #expect(try world.status.drift == nil && world.status.isReady)
         world.requirements[key] = values
-        #expect(try world.status.drift?.hasPrefix("the template of NodePool gpu allows \(named), and") == true)
+        #expect(try world.status.drift?.hasPrefix("the template of NodePool gpu allows \(named), which") == true)
         #expect(try world.status.reason == "NotProven")
         #expect(try world.written == ["nvidia.com/gpu": 8])
         world.pool.correctsDrift = true

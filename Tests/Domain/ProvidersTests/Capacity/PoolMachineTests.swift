@@ -91,6 +91,6 @@ struct PoolMachineTests {
         #expect(wrong.map(\.field) == ["instanceType", "region", "zones", "capacityType"])
         #expect(
             wrong.first?.message
-                == "node n has instanceType p4d.24xlarge, and p5.48xlarge is admitted")
+                == "node n has instanceType p4d.24xlarge, but p5.48xlarge is admitted")
     }
 }

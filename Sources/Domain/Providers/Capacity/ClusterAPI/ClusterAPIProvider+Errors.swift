@@ -31,12 +31,13 @@ extension ClusterAPIProvider {
         guard let confirmed = annotation(PoolKey.instanceType, of: target), !confirmed.isEmpty else {
             return ProvisioningError(
                 .unconfirmedType,
-                "\(name) does not name its instance type; its author must set the annotation \(PoolKey.instanceType)")
+                "\(name) does not declare its instance type; its author must set the annotation \(PoolKey.instanceType)"
+            )
         }
         guard confirmed != type else { return nil }
         return ProvisioningError(
             .unconfirmedType,
-            "\(name) has the instance type \(ProviderConditions.bounded(confirmed)) in its annotation \(PoolKey.instanceType), and the pool has \(type.isEmpty ? "none" : type); correct the wrong one"
+            "\(name) has the instance type \(ProviderConditions.bounded(confirmed)) in its annotation \(PoolKey.instanceType), but the pool has \(type.isEmpty ? "none" : type); make them match"
         )
     }
 
@@ -50,7 +51,7 @@ extension ClusterAPIProvider {
         } else {
             return nil
         }
-        return ProvisioningError(.paused, "\(place) pauses \(name), so Interlock does not change it; end the pause")
+        return ProvisioningError(.paused, "\(place) pauses \(name), so Interlock does not change it; unpause it")
     }
 
     private func annotation(_ key: String, of target: JSONValue) -> String? {

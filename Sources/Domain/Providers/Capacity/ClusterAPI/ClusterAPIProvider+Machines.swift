@@ -32,7 +32,7 @@ extension ClusterAPIProvider {
             return Fleet.Machine(
                 reference: ResourceReference(kind: .machine, key: key), uid: metadata?["uid"]?.stringValue ?? "",
                 created: ProviderConditions.created(machine), isReady: false, state: .draining(since: since),
-                message: message.isEmpty ? nil : "message of Cluster API: \(ProviderConditions.bounded(message))")
+                message: message.isEmpty ? nil : "Cluster API reports: \(ProviderConditions.bounded(message))")
         }
         return Fleet(machines: draining.sorted { $0.name < $1.name })
     }
@@ -45,7 +45,7 @@ extension ClusterAPIProvider {
         for machine in machines {
             guard let node = PoolMachine(named: machine[path: "status", "nodeRef", "name"]?.stringValue, machine) else {
                 let name = machine[path: "metadata", "name"]?.stringValue ?? ""
-                throw UnknownCapacity(message: "machine \(name) of the pool has not joined its cluster yet")
+                throw UnknownCapacity(message: "Machine \(name) of the pool has not joined its cluster yet")
             }
             found.append(node)
         }

@@ -57,15 +57,15 @@ extension ClusterAPIProvider {
         {
             let waiting = inventory.staying - inventory.joined
             let late =
-                waiting > 0 ? "; \(NumberText.count(waiting, "machine has", plural: "machines have")) not joined" : ""
+                waiting > 0 ? "; \(NumberText.count(waiting, "Machine has", plural: "Machines have")) not joined" : ""
             return ProviderProgress(
                 ConditionReason.replacing,
-                "Cluster API replaces the \(wanted) machines of \(name), and runs \(inventory.staying) meanwhile\(late)"
+                "Cluster API is replacing the \(wanted) Machines of \(name), and is running \(inventory.staying) in the meantime\(late)"
             )
         }
         if inventory.staying > wanted {
             return ProviderProgress(
-                ConditionReason.draining, "\(name) has \(inventory.staying) machines, and \(wanted) are admitted")
+                ConditionReason.draining, "\(name) has \(inventory.staying) Machines, but \(wanted) are admitted")
         }
         guard Self.hasObservedSpec(target) else {
             return ProviderProgress(
@@ -76,11 +76,11 @@ extension ClusterAPIProvider {
         if inventory.ready >= required {
             let draining = inventory.machines.count - inventory.staying
             return ProviderProgress(
-                ConditionReason.ready, count + (draining > 0 ? "; \(draining) more drain" : ""), isReady: true)
+                ConditionReason.ready, count + (draining > 0 ? "; \(draining) more draining" : ""), isReady: true)
         }
         return ProviderProgress(
             failure?.progressReason ?? ConditionReason.provisioning,
-            count + (failure.map { "; message of Cluster API: \($0.message)" } ?? ""),
+            count + (failure.map { "; Cluster API reports: \($0.message)" } ?? ""),
             providerMessage: failure?.summary)
     }
 

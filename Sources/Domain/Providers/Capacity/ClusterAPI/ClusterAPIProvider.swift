@@ -76,7 +76,7 @@ public struct ClusterAPIProvider: MachineProvider {
         let isMarked = named(target, by: pool).owner == pool.uid
         let name = describe(pool)
         if target[path: "metadata", "deletionTimestamp"] != nil {
-            return .waiting("\(name) is being deleted with its machines")
+            return .waiting("\(name) is being deleted with its Machines")
         }
         if let paused = pause(of: target, name) { return .blocked(paused) }
         let size = ClusterAPISize(target, minimum: 0, maximum: 0)
@@ -85,7 +85,7 @@ public struct ClusterAPIProvider: MachineProvider {
         }
         let left = max(observed.machines.count, ProviderConditions.count(target[path: "status", "replicas"]))
         guard left == 0, Self.hasObservedSpec(target) else {
-            return .waiting("Cluster API drains \(NumberText.count(left, "machine")) of \(name)")
+            return .waiting("Cluster API is draining \(NumberText.count(left, "Machine")) of \(name)")
         }
         return isMarked ? .apply(object(of: pool, target, size: size, owner: nil)) : .done
     }

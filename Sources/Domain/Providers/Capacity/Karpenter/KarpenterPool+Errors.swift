@@ -29,14 +29,15 @@ extension KarpenterPool {
         let reasons = ["Underutilized", "Empty", "Drifted"]
         return (disruption?.budgets ?? []).flatMap { budget in
             var messages = budget.reasons.filter { !reasons.contains($0) }.map {
-                "\(place) has the reason \"\($0)\", which Karpenter does not know; use Underutilized, Empty or Drifted"
+                "\(place) has the reason \"\($0)\", which Karpenter does not support; use Underutilized, Empty or Drifted"
             }
             if let schedule = budget.schedule, !Self.isSchedule(schedule) {
                 messages.append(
-                    "\(place).schedule is \"\(schedule)\", which is no cron expression; write it like 0 9 * * mon-fri")
+                    "\(place).schedule is \"\(schedule)\", which is not a cron expression; use a form such as 0 9 * * mon-fri"
+                )
             }
             if let duration = budget.duration, !Self.isWindow(duration) {
-                messages.append("\(place).duration is \"\(duration)\"; write hours before minutes, like 8h or 1h30m")
+                messages.append("\(place).duration is \"\(duration)\"; put hours before minutes, as in 8h or 1h30m")
             }
             return messages
         }
@@ -55,7 +56,7 @@ extension KarpenterPool {
         var messages: [String] = []
         var seen: Set<[String]> = []
         for taint in spec.taints + startupTaints {
-            if taint.value == "" { messages.append("the taint \(taint.key) has an empty value; leave value out") }
+            if taint.value == "" { messages.append("the taint \(taint.key) has an empty value; omit the value") }
             if !seen.insert([taint.key, taint.effect.rawValue]).inserted {
                 messages.append("the taint \(taint.key) with effect \(taint.effect.rawValue) is set twice; remove one")
             }
@@ -75,7 +76,7 @@ extension KarpenterPool {
         }
         return long.map { "the key \($0) is too long; use at most 63 characters after a domain of at most 253" }
             + values.map {
-                "spec.provider.karpenter.requirements on \($0.key) has a value that no label can have; correct it"
+                "spec.provider.karpenter.requirements on \($0.key) has a value that is not a valid label value; fix it"
             }
     }
 
@@ -84,7 +85,7 @@ extension KarpenterPool {
         func check(_ text: String?, _ name: String, mayBeNever: Bool = false) {
             guard let text, !Self.isDuration(text), !(mayBeNever && text == "Never") else { return }
             messages.append(
-                "spec.provider.karpenter.\(name) is \"\(text)\", which is no duration; write it like 90m or 24h"
+                "spec.provider.karpenter.\(name) is \"\(text)\", which is not a duration; use a form such as 90m or 24h"
                     + (mayBeNever ? ", or Never" : ""))
         }
         check(expireAfter, "expireAfter", mayBeNever: true)

@@ -22,7 +22,7 @@ extension KarpenterProvider {
         var found: [PoolMachine] = []
         for node in nodes {
             guard let machine = PoolMachine(named: node[path: "metadata", "name"]?.stringValue, node) else {
-                throw UnknownCapacity(message: "a Node of the pool has no name or no time of creation")
+                throw UnknownCapacity(message: "a Node of the pool has no name or no creation time")
             }
             found.append(machine)
         }
@@ -30,7 +30,7 @@ extension KarpenterProvider {
         for claim in machines {
             guard let node = claim[path: "status", "nodeName"]?.stringValue, names.contains(node) else {
                 let name = claim[path: "metadata", "name"]?.stringValue ?? ""
-                throw UnknownCapacity(message: "machine \(name) of the pool has not joined the cluster yet")
+                throw UnknownCapacity(message: "node \(name) of the pool has not joined the cluster yet")
             }
         }
         return found

@@ -42,7 +42,7 @@ extension KarpenterProvider {
         guard Self.isAccepted(target) else {
             return ProviderProgress(
                 ConditionReason.provisioning,
-                "Karpenter has not accepted NodePool \(name) yet; if that lasts, check that it runs"
+                "Karpenter has not accepted NodePool \(name) yet; if this persists, check that Karpenter is running"
                     + (wanted == 0 ? "; \(Self.withoutNodes(pool))" : ""))
         }
         let draining = Self.draining(inventory.machines.count - inventory.staying)
@@ -57,12 +57,13 @@ extension KarpenterProvider {
         }
         guard isStatic else {
             return ProviderProgress(
-                ConditionReason.ready, "\(count); Karpenter makes nodes when pods need them\(draining)", isReady: true)
+                ConditionReason.ready, "\(count); Karpenter provisions nodes when pods need them\(draining)",
+                isReady: true)
         }
         if inventory.ready >= wanted { return ProviderProgress(ConditionReason.ready, count + draining, isReady: true) }
         let waited = pool.waitingSince.flatMap { since in observed.now.map { $0 - since } } ?? .zero
         let isIdle = observed.machines.isEmpty && inventory.machines.isEmpty && waited >= .seconds(60)
-        let advice = "; Karpenter has started no machine, so check that its feature gate StaticCapacity is on"
+        let advice = "; Karpenter has not launched any nodes, so check that its StaticCapacity feature gate is enabled"
         return ProviderProgress(ConditionReason.provisioning, count + (isIdle ? advice : ""))
     }
 
@@ -85,8 +86,8 @@ extension KarpenterProvider {
 
     /// People take `floor` and `ceiling` for the bounds of an autoscaler.
     static func withoutNodes(_ pool: AdmittedPool) -> String {
-        let ceiling = pool.spec.ceiling.map { ", up to the ceiling of \($0)" } ?? ""
-        return "no node is admitted, so pods get none; a task or spec.replicas adds nodes\(ceiling)"
+        let ceiling = pool.spec.ceiling.map { ", up to the maximum size of \($0)" } ?? ""
+        return "no nodes are admitted, so pods cannot be scheduled; add nodes with a task or spec.replicas\(ceiling)"
     }
 
     /// Nil unless the pool has nodes that are not admitted.
@@ -103,7 +104,7 @@ extension KarpenterProvider {
         guard inventory.staying - (wanted > 0 ? replaced : 0) > wanted else { return nil }
         return ProviderProgress(
             ConditionReason.draining,
-            "\(NumberText.count(inventory.staying, "node exists", plural: "nodes exist")), and \(wanted) \(wanted == 1 ? "is" : "are") admitted"
+            "\(NumberText.count(inventory.staying, "node exists", plural: "nodes exist")), but \(wanted) \(wanted == 1 ? "is" : "are") admitted"
         )
     }
 
@@ -120,7 +121,7 @@ extension KarpenterProvider {
                 failure.type == "Launched" && !isStatic ? ConditionReason.launchFailed : ConditionReason.provisioning
             return ProviderProgress(
                 failure.reason.contains("InsufficientCapacity") ? ConditionReason.insufficientCapacity : reason,
-                "message of Karpenter: \(failure.summary)",
+                "Karpenter reports: \(failure.summary)",
                 providerMessage: failure.summary)
         }
         guard inventory.staying < pool.spec.desiredReplicas, let warning = KarpenterWarning.latest(for: pool, observed)
@@ -132,8 +133,8 @@ extension KarpenterProvider {
     static func draining(_ count: Int) -> String {
         switch count {
         case ...0: ""
-        case 1: "; 1 more node drains, and costs until it is gone"
-        default: "; \(count) more nodes drain, and cost until they are gone"
+        case 1: "; 1 more node is draining and incurs cost until it is removed"
+        default: "; \(count) more nodes are draining and incur cost until they are removed"
         }
     }
 }

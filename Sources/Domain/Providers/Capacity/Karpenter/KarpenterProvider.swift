@@ -79,12 +79,12 @@ public struct KarpenterProvider: MachineProvider {
             return left == 0
                 ? .done
                 : .waiting(
-                    "the NodePool is deleted, and \(NumberText.count(left, "node is", plural: "nodes are")) left")
+                    "the NodePool was deleted, and \(NumberText.count(left, "node is", plural: "nodes are")) left")
         }
         // A NodePool of another owner stays. None of its nodes belongs to the pool.
         guard Self.isOwned(target, by: pool) else { return .done }
         if target[path: "metadata", "deletionTimestamp"] != nil {
-            return .waiting("Karpenter drains the nodes of NodePool \(reference.key.name)")
+            return .waiting("Karpenter is draining the nodes of NodePool \(reference.key.name)")
         }
         return .delete(reference, uid: target[path: "metadata", "uid"]?.stringValue ?? "")
     }
@@ -104,7 +104,7 @@ public struct KarpenterProvider: MachineProvider {
         }
         if target[path: "metadata", "deletionTimestamp"] != nil {
             return ProvisioningError(
-                .beingDeleted, "NodePool \(name) is being deleted; Interlock creates it again when its nodes are gone")
+                .beingDeleted, "NodePool \(name) is being deleted; Interlock recreates it after its nodes are removed")
         }
         return immutableField(name, target)
     }

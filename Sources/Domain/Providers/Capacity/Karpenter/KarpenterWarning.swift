@@ -54,12 +54,13 @@ enum KarpenterWarning: String, CaseIterable {
         let spec = pool.spec
         let place = spec.zones.isEmpty ? spec.region : spec.zones.joined(separator: " or ")
         let bought = spec.allCapacityTypes.map(\.karpenterValue).joined(separator: " or ")
-        let machine = "\(bought) \(spec.instanceType ?? "machine") in \(place)"
+        let machine = "\(bought) \(spec.instanceType ?? "instance") in \(place)"
         let settings = spec.isReference ? "the NodePool's" : "the pool's instanceType, zones or"
         return switch self {
         case .noMatchingMachine:
             "Karpenter finds no \(machine) (event \(rawValue)); correct \(settings) requirements"
-        case .noCapacity: "the cloud has no \(machine) now (event \(rawValue)); wait, or use another zone or type"
+        case .noCapacity:
+            "the cloud currently has no capacity for \(machine) (event \(rawValue)); wait, or use another zone or instance type"
         }
     }
 }

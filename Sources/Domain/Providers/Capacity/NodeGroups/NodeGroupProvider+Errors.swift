@@ -29,7 +29,8 @@ extension NodeGroupProvider {
         {
             throw ProvisioningError(
                 .targetMissing,
-                "\(layout.operatorName) has not created \(title) yet, so Interlock does not change it; wait")
+                "\(layout.operatorName) has not created \(title) yet, so Interlock does not change it; wait until it exists"
+            )
         }
         guard
             let size = NodeGroupSize(
@@ -38,7 +39,7 @@ extension NodeGroupProvider {
         else {
             throw ProvisioningError(
                 .unconfirmedType,
-                "\(title) counts its nodes per zone, and names no zones; set its spec.nodeLocations, or wait until \(layout.operatorName) has created it"
+                "\(title) counts its nodes per zone, but lists no zones; set its spec.nodeLocations, or wait until \(layout.operatorName) has created it"
             )
         }
         if !pool.records(group.object), let error = surplus(of: group, above: size, in: pool.spec) { throw error }
@@ -58,7 +59,7 @@ extension NodeGroupProvider {
             let needed = facts.step.map { (most + $0 - 1) / $0 * $0 } ?? most
             return ProvisioningError(
                 .conflict,
-                "\(title) has \(NumberText.count(most, "node")), and the pool allows \(size.limit)\(zones), so Interlock does not take it over; set spec.replicas to \(needed), and lower it afterwards"
+                "\(title) has \(NumberText.count(most, "node")), but the pool allows \(size.limit)\(zones), so Interlock does not take it over; set spec.replicas to \(needed), and scale down afterward"
             )
         }
         guard group.source == .unknown, group.exists, size.limit < facts.limit ?? .max else { return nil }
@@ -80,12 +81,13 @@ extension NodeGroupProvider {
                 : layout.machineTypes.joined(separator: ".")
             return ProvisioningError(
                 .unconfirmedType,
-                "\(title) does not name its instance type, so the pool can only shrink; its author must set \(advice)")
+                "\(title) does not declare its instance type, so the pool can only scale down; its author must set \(advice)"
+            )
         }
         return Self.difference(of: facts, from: spec).map { found, admitted in
             ProvisioningError(
                 .unconfirmedType,
-                "\(title) has \(ProviderConditions.bounded(found)), and the pool has \(admitted), so the pool can only shrink; correct the wrong one"
+                "\(title) has \(ProviderConditions.bounded(found)), but the pool has \(admitted), so the pool can only scale down; make them match"
             )
         }
     }
@@ -105,7 +107,7 @@ extension NodeGroupProvider {
             let classes = facts.accelerators.map { MachineType.gpuClass(ofGoogleAccelerator: $0.type) ?? $0.type }
             if count != spec.gpusPerNode || !classes.allSatisfy(spec.allGPUClasses.contains) {
                 let found = count == 0 ? "no accelerator" : "\(count) \(classes.joined(separator: " and "))"
-                return ("\(found) in each node", "\(spec.gpusPerNode) \(spec.allGPUClasses.joined(separator: " or "))")
+                return ("\(found) per node", "\(spec.gpusPerNode) \(spec.allGPUClasses.joined(separator: " or "))")
             }
         }
         if !spec.allCapacityTypes.contains(facts.capacityType) {

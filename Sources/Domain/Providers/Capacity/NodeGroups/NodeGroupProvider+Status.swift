@@ -65,20 +65,20 @@ extension NodeGroupProvider {
     ) -> ProviderProgress {
         let title = group.target.title
         let failure = group.failure
-        let cause = failure.map { "; message of \(layout.operatorName): \($0.summary)" } ?? ""
+        let cause = failure.map { "; \(layout.operatorName) reports: \($0.summary)" } ?? ""
         func progress(_ reason: String, _ message: String, isReady: Bool = false) -> ProviderProgress {
             ProviderProgress(reason, message + cause, isReady: isReady, providerMessage: failure?.summary)
         }
         if size.limit > wanted {
             return progress(
                 ConditionReason.providerRefused,
-                "\(title) is a system pool, which keeps at least \(NumberText.count(size.limit, "node")); raise spec.floor, or make it a user pool"
+                "\(title) is a system pool, which keeps at least \(NumberText.count(size.limit, "node")); increase spec.floor, or make it a user pool"
             )
         }
         if group.staying > size.limit {
             return progress(
                 ConditionReason.draining,
-                "\(title) has \(NumberText.count(group.staying, "node")), and the pool allows \(size.limit)")
+                "\(title) has \(NumberText.count(group.staying, "node")), but the pool allows \(size.limit)")
         }
         let count = Self.count(of: group, size, wanted: wanted)
         let reason = failure?.progressReason ?? ConditionReason.provisioning
@@ -94,7 +94,7 @@ extension NodeGroupProvider {
     private static func count(of group: ObservedGroup, _ size: NodeGroupSize, wanted: Int) -> String {
         let most = size.isAutoscaled ? "at most " : ""
         let zones = group.facts.zones.count
-        let rounding = size.limit < wanted ? " (\(wanted) are admitted, but \(zones) zones have equal sizes)" : ""
+        let rounding = size.limit < wanted ? " (\(wanted) are admitted, but \(zones) zones must have equal sizes)" : ""
         let ready = "\(group.ready) of \(most)\(NumberText.count(size.limit, "node is", plural: "nodes are")) ready"
         switch group.source {
         case .nodes: return ready + rounding
@@ -105,7 +105,7 @@ extension NodeGroupProvider {
                 group.facts.cluster == nil && group.exists
                 ? "; if they join this cluster, annotate it with \(NodeGroupKey.cluster)=this" : ""
             return
-                "\(most)\(NumberText.count(size.limit, "node"))\(rounding); how many \(group.target.title) has is unknown"
+                "\(most)\(NumberText.count(size.limit, "node"))\(rounding); the actual size of \(group.target.title) is unknown"
                 + advice
         }
     }

@@ -36,7 +36,8 @@ public struct NodeGroupProvider: MachineProvider {
         var errors: [String] = []
         if let error = spec.removal?.error(whereChosenBy: layout.service) { errors.append(error) }
         if spec.capacityTypes.count > 1 {
-            errors.append("a node group buys all nodes in one way; set spec.capacityType instead of spec.capacityTypes")
+            errors.append(
+                "a node group has a single capacity type; set spec.capacityType instead of spec.capacityTypes")
         }
         return errors
     }

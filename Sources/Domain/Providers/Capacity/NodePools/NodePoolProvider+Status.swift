@@ -18,7 +18,7 @@ extension NodePoolProvider {
         let progress =
             error.map { ProviderProgress($0.reason.rawValue, $0.message) }
             ?? widening.map {
-                let effect = pool.correctsDrift ? "the pool gets no new node" : "its limit does not rise"
+                let effect = pool.correctsDrift ? "the pool gets no new nodes" : "its limit is not increased"
                 return ProviderProgress(
                     ProvisioningError.Reason.unconfirmedType.rawValue, "\($0); until then \(effect)")
             } ?? progress(of: pool, accelerators, inventory.karpenter, ready: ready)
@@ -59,12 +59,12 @@ extension NodePoolProvider {
         if staying > wanted {
             return ProviderProgress(
                 ConditionReason.draining,
-                "\(title) has \(spec.sizeText(staying)), and \(wanted) \(wanted == 1 ? "is" : "are") admitted")
+                "\(title) has \(spec.sizeText(staying)), but \(wanted) \(wanted == 1 ? "is" : "are") admitted")
         }
         guard KarpenterProvider.isAccepted(target) else {
             return ProviderProgress(
                 ConditionReason.provisioning,
-                "Karpenter has not accepted \(title) yet; if that lasts, check that it runs")
+                "Karpenter has not accepted \(title) yet; if this persists, check that Karpenter is running")
         }
         let draining = KarpenterProvider.draining(inventory.machines.count - inventory.staying)
         guard wanted > 0 else {
@@ -79,7 +79,7 @@ extension NodePoolProvider {
         }
         let growth =
             KarpenterProvider.isStatic(target)
-            ? "spec.replicas of \(title) sets the number of nodes" : "Karpenter makes nodes when pods need them"
+            ? "spec.replicas of \(title) sets the number of nodes" : "Karpenter provisions nodes when pods need them"
         return ProviderProgress(ConditionReason.ready, "\(count); \(growth)\(draining)", isReady: true)
     }
 }

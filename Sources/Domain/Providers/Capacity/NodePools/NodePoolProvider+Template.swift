@@ -25,8 +25,8 @@ extension NodePoolProvider {
         let fields = excess.map { field, _ in "spec.\(field)" }.joined(separator: " and ")
         return ProviderConditions.bounded(
             """
-            the template of \(title) allows \(names), and Interlock did not admit that; narrow the template, or correct the \
-            pool's \(fields)
+            the template of \(title) allows \(names), which Interlock did not admit; narrow the template, or correct \
+            the pool's \(fields)
             """)
     }
 

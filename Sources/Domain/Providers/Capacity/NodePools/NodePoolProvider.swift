@@ -103,8 +103,8 @@ public struct NodePoolProvider: MachineProvider {
         return ProvisioningError(
             .conflict,
             """
-            \(title) has \(pool.spec.sizeText(running)), and the pool has \(pool.spec.desiredReplicas); taking it over removes no \
-            node, so raise spec.replicas to \(running) first
+            \(title) has \(pool.spec.sizeText(running)), but the pool has \(pool.spec.desiredReplicas); a takeover \
+            never removes nodes, so increase spec.replicas to \(running) first
             """)
     }
 

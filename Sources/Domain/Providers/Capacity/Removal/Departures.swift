@@ -65,7 +65,7 @@ package struct Departures: Sendable {
             // Where the new type cannot be had, the other old nodes keep their pods running.
             let mayGo = pods.isEmpty || !fleet.isFailing && (wasChosen(machine) || isNext && isEvictable(pods))
             if machine.state == .ofEarlierType, fleet.removesSurplus, isTemplateWritten, mayGo {
-                let cause = "the pool has another instance type; to keep the node, restore the earlier type"
+                let cause = "the pool has a different instance type; to keep the node, restore the previous type"
                 leaving.append(removed(machine, .outdated, pods, cause: cause))
                 isNext = false
             } else {
@@ -180,7 +180,9 @@ package struct Departures: Sendable {
 
     /// Why a busy node is not drained, whatever notice its pods had.
     private func hold(on pods: NodePods) -> String? {
-        if spec.waitsForPods { return Self.remainder(of: pods).map { "\($0), and the pool waits for its pods" } }
+        if spec.waitsForPods {
+            return Self.remainder(of: pods).map { "\($0), and the pool waits for its pods to finish" }
+        }
         if case .unknown = pods { return Self.remainder(of: pods) }
         return terms.halt
     }
@@ -200,7 +202,7 @@ package struct Departures: Sendable {
         guard case .draining(let since) = machine.state else {
             var node = entry(machine, .outdated, pods)
             let isStopped = fleet.isFailing && machine.state != .beingReplaced
-            node.heldBy = pods.obstacle ?? (isStopped ? "the provider cannot make its replacement" : nil)
+            node.heldBy = pods.obstacle ?? (isStopped ? "the provider cannot provision its replacement" : nil)
             return node
         }
         var node = entry(machine, earlier[machine.uid]?.reason ?? .draining, pods)
@@ -218,7 +220,7 @@ package struct Departures: Sendable {
 
     private static func remainder(of pods: NodePods) -> String? {
         if case .unknown(let reason) = pods { return "its pods are unknown (\(reason))" }
-        return pods.pods.first.map { "pod \($0.key) has not ended" }
+        return pods.pods.first.map { "pod \($0.key) has not terminated" }
     }
 }
 
@@ -242,6 +244,6 @@ extension NodeRemoval {
     func error(whereChosenBy provider: String) -> String? {
         guard busyNodes != .drain || deadline != nil else { return nil }
         return
-            "spec.removal can have only a notice, because \(provider) chooses and drains the nodes; remove busyNodes and deadline"
+            "spec.removal supports only notice, because \(provider) chooses and drains the nodes; remove busyNodes and deadline"
     }
 }

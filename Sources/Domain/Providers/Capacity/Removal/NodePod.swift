@@ -68,7 +68,7 @@ public struct NodePod: Sendable, Hashable {
         let isExempt =
             budget[path: "spec", "unhealthyPodEvictionPolicy"] == "AlwaysAllow"
             && !pod.isTrue(condition: "Ready")
-        return isExempt ? nil : "PodDisruptionBudget \(names[0]) allows no eviction of pod \(key)"
+        return isExempt ? nil : "PodDisruptionBudget \(names[0]) does not allow the eviction of pod \(key)"
     }
 }
 

@@ -18,7 +18,7 @@ package struct RemovalTerms: Sendable {
     private var approvedSize: Int?
     private var isDeletionApproved: Bool = false
     /// Why the pool has a surplus, and how to keep a node.
-    var cause: String = "the pool has more nodes than are admitted; to keep the node, raise the pool's size"
+    var cause: String = "the pool has more nodes than are admitted; to keep the node, scale up the pool"
 
     /// A surplus that appears later than this after an approval is not the one that the approver saw.
     private static let approvalLife: Duration = .seconds(600)
@@ -33,10 +33,10 @@ package struct RemovalTerms: Sendable {
         if let scaleDown = status.scaleDowns.last {
             let remedy =
                 scaleDown.reason == .budgetExhausted && scaleDown.isClosure
-                ? "raise the budget" : "request the pool's size again"
+                ? "increase the budget" : "request the pool's size again"
             cause = "\(scaleDown.summary); to keep the node, \(remedy)"
         } else if history.first?.leasedSince != nil {
-            cause = "a lease has ended; to keep the node, request a new lease or raise the pool's size"
+            cause = "a lease has ended; to keep the node, request a new lease or scale up the pool"
         }
     }
 
@@ -48,8 +48,8 @@ package struct RemovalTerms: Sendable {
         terms.isDeletionApproved = isDeleted && status.isDeletionApproved == true
         terms.cause =
             isDeleted
-            ? "the pool is deleted; a halt keeps the node"
-            : "the pool moves to another provider; to keep the node, restore the earlier one"
+            ? "the pool is being deleted; to keep the node, start a halt"
+            : "the pool is moving to another provider; to keep the node, restore the previous provider"
         return terms
     }
 
@@ -72,7 +72,7 @@ extension ScaleDown {
         case .idle: "the pool's GPUs were idle"
         case .leaseEnded: "the pool's own lease has ended"
         case .noCapacity: "the pool was scaled down because its provider had no capacity"
-        case .budgetExhausted: "the budget of policy \(policy ?? "") cannot pay for the node"
+        case .budgetExhausted: "the budget of policy \(policy ?? "") cannot cover the node"
         }
     }
 }

@@ -84,17 +84,18 @@ actor AccessReviewer {
             return .unknown(failure(question, error))
         }
         guard let isAllowed = status?["allowed"]?.boolValue else {
-            return .unknown(failure(question, "it answered neither yes nor no"))
+            return .unknown(failure(question, "the response contains no decision"))
         }
         if isAllowed, !isDenied { return .allowed }
         return .refused(
-            "\(question.user) may not \(question.verb) \(question.kind.plural) here; RBAC has to grant that verb")
+            "\(question.user) is not allowed to \(question.verb) \(question.kind.plural) here; grant that verb with RBAC"
+        )
     }
 
     private static func failure(_ question: Question, _ error: String) -> String {
         """
-        the API server did not say whether \(question.user) may \(question.verb) \(question.kind.plural) \
-        (\(error.prefix(200))); the controller asks again
+        the API server did not report whether \(question.user) may \(question.verb) \(question.kind.plural) \
+        (\(error.prefix(200))); the controller will retry
         """
     }
 }

@@ -108,8 +108,8 @@ struct Provenance: Sendable, Hashable {
             // Without policies in force, `trust` already contains the reason.
             guard basis.policies != nil else { return }
             unknownRequesterReason = """
-                the requester \(user) is not proven, because the admission policies were not in force when the request \
-                was written; \(subject == .creator ? "create the task again" : "change the spec again")
+                the requester \(user) cannot be verified, because the admission policies were not in force when the \
+                request was written; \(subject == .creator ? "create the task again" : "change the spec again")
                 """
             return
         }
@@ -124,15 +124,15 @@ struct Provenance: Sendable, Hashable {
         let annotations = metadata.annotations
         guard annotations[Self.changedGeneration] == String(metadata.generation) else {
             return """
-                the last editor of the spec is unknown, because writes such as kubectl scale do not name one; edit the \
-                spec itself
+                the last editor of the spec is unknown, because writes such as kubectl scale do not record one; edit \
+                the spec itself
                 """
         }
         guard let others = annotations[Self.alsoChangedBy].map(StampedGroups.groups), others.contains("*") else {
             return nil
         }
         return """
-            an editor of the waiting change is unknown, because writes such as kubectl scale do not name one; revert \
+            an editor of the pending change is unknown, because writes such as kubectl scale do not record one; revert \
             that write, and edit the spec itself
             """
     }
@@ -192,8 +192,8 @@ extension Provenance {
 
     private static func setAside(_ answer: ApprovalAnswer) -> String {
         """
-        was written before the admission policies were in force, so its author is not proven; \
-        \(answer == .deny ? "remove it, or deny" : "approve") again with another justification
+        was written before the admission policies were in force, so its author cannot be verified; \
+        \(answer == .deny ? "remove it, or deny" : "approve") again with a different justification
         """
     }
 }

@@ -92,7 +92,7 @@ struct AgentAutonomy: Sendable {
         let open = breakers.filter(\.isOpen)
         guard let end = open.compactMap(\.until).max() else { return nil }
         return """
-            the agent's tasks keep failing: policy \(open.map(\.policy).joined(separator: ", ")) admits none before \
+            the agent's tasks keep failing: policy \(open.map(\.policy).joined(separator: ", ")) admits no task until \
             \(end), and then one at a time until one succeeds
             """
     }

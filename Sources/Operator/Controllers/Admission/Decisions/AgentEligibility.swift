@@ -13,7 +13,7 @@ enum AgentEligibility: Sendable, Hashable {
         switch config {
         case nil:
             self = .denied(
-                "AgentConfig \(name) does not exist in namespace \(namespace); create it, or name another in spec.agent"
+                "AgentConfig \(name) does not exist in namespace \(namespace); create it, or set spec.agent to an existing agent"
             )
         case .failure(let failure)?:
             self = .denied("AgentConfig \(name) cannot be read: \(failure)")
@@ -42,7 +42,7 @@ enum AgentEligibility: Sendable, Hashable {
     private static func unreleased(_ config: AgentConfig) -> AgentEligibility {
         let rollout = config.status.rollout
         let message =
-            "agent \(config.metadata.name) has no released revision, and may not change anything"
+            "agent \(config.metadata.name) is not allowed to make changes, because it has no released revision"
             + (rollout?.message.map { ": \($0)" } ?? " yet")
         return rollout?.phase == .rolledBack ? .denied(message) : .waiting(message)
     }
@@ -52,7 +52,7 @@ enum AgentEligibility: Sendable, Hashable {
         guard config.status.observedGeneration >= 1 else {
             return .waiting("AgentConfig \(name) has not been reconciled yet")
         }
-        let message = "AgentConfig \(name) is not admitted: \(config.status.message ?? "it waits for admission")"
+        let message = "AgentConfig \(name) is not admitted: \(config.status.message ?? "its admission is pending")"
         let isReconciling = config.status.conditions[ConditionType.reconciling]?.status == .yes
         return isReconciling ? .waiting(message) : .denied(message)
     }
@@ -66,7 +66,8 @@ extension AgentEligibility {
         guard let requester = provenance.requester else {
             guard agent.users != nil else { return self }
             switch provenance.trust {
-            case .none(let reason): return .waiting("waits until Interlock can prove who created this task: \(reason)")
+            case .none(let reason):
+                return .waiting("waiting until Interlock can verify who created this task: \(reason)")
             case .apiServer: return .denied(UnprovenRequester.message)
             case .unverified: return self
             }
@@ -74,12 +75,12 @@ extension AgentEligibility {
         let isAgent = !Set(agentGroups).isDisjoint(with: provenance.requesterGroups ?? [])
         guard isAgent, agent.users == nil || agent.hasUnadmittedUsers else { return self }
         if agent.users?.contains(requester) == true {
-            return .waiting("waits until the edit of AgentConfig \(agent.name) that lists \(requester) is admitted")
+            return .waiting("waiting until the edit of AgentConfig \(agent.name) that lists \(requester) is admitted")
         }
         return .denied(
             """
-            \(requester) is an agent, and AgentConfig \(agent.name) does not list it; add it to spec.users, so that no \
-            agent acts as another
+            \(requester) is an agent, and AgentConfig \(agent.name) does not list it; add it to spec.users, because an \
+            agent cannot act as another agent unless it is listed
             """)
     }
 }
@@ -87,7 +88,7 @@ extension AgentEligibility {
 /// The API server records the requester only when a task is created, so no later event can prove it.
 enum UnprovenRequester {
     static let message = """
-        Interlock cannot prove who created this task, because it was created before the current admission policies were \
-        in force; delete it, then create the task again
+        Interlock cannot verify who created this task, because it was created before the current admission policies \
+        were in force; delete it, then create the task again
         """
 }

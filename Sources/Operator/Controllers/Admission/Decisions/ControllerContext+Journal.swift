@@ -27,8 +27,8 @@ extension ControllerContext {
     func missingEvidence(for assessment: Assessment) async -> String? {
         guard let policy = assessment.evidence.first else { return nil }
         guard let journal else {
-            return "GuardPolicy \(policy) requires a journal, and the controller has none; start it with --journal"
+            return "GuardPolicy \(policy) requires a journal, but the controller has none; start it with --journal"
         }
-        return await journal.problem().map { "GuardPolicy \(policy) requires the journal, and \($0)" }
+        return await journal.problem().map { "GuardPolicy \(policy) requires the journal, but \($0)" }
     }
 }

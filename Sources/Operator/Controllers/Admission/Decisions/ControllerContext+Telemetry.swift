@@ -8,10 +8,10 @@ extension ControllerContext {
         let rules = cluster.telemetryRules(ofAgent: task.spec.agent, in: task.metadata.namespace)
         guard let policy = rules.first(where: \.rule.isRequired)?.policy else { return nil }
         let remedy =
-            task.agentTrace.map { "its trace is \($0); does the agent send its spans to the controller?" }
+            task.agentTrace.map { "its trace is \($0); check that the agent sends its spans to the controller" }
             ?? "create the task with annotation \(InterlockKey.traceParent)"
         return
-            "GuardPolicy \(policy) requires telemetry, and \(task.spec.agent) reported no call for this task; \(remedy)"
+            "GuardPolicy \(policy) requires telemetry, but \(task.spec.agent) reported no call for this task; \(remedy)"
     }
 
     /// Says that a task ended without any report of its agent, if a policy expects one.
@@ -21,7 +21,7 @@ extension ControllerContext {
         else { return }
         record(
             task, reason: EventReason.noTelemetry, action: "End",
-            note: "\(task.spec.agent) reported no call for this task, and GuardPolicy \(policy) expects telemetry",
+            note: "\(task.spec.agent) reported no call for this task, but GuardPolicy \(policy) expects telemetry",
             isWarning: true)
     }
 }

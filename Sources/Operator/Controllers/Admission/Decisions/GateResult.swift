@@ -82,7 +82,7 @@ struct GateResult: Sendable {
     }
 
     func waitingMessage(_ needs: String) -> String {
-        "waits for approval of plan \(assessment.plan.digest.prefix(19)): \(needs)"
+        "waiting for approval of plan \(assessment.plan.digest.prefix(19)): \(needs)"
             + (unknownRequesterReason.map { "; \($0)" } ?? "")
     }
 

@@ -7,7 +7,7 @@ extension InterlockMetrics {
             "Decisions on a task or a direct edit: admitted, denied or waiting. A repeated decision counts once.",
         // counter: policy
         "interlock_break_glass_total":
-            "Changes that a break-glass admitted without a policy's approvals or in a freeze.",
+            "Changes admitted by break-glass, without the required approvals or during a freeze.",
         // counter: reason
         "interlock_restraints_total": "Scale-downs by Interlock, by reason.",
     ]

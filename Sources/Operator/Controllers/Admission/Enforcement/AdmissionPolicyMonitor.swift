@@ -102,7 +102,7 @@ final class AdmissionPolicyMonitor: Sendable {
     var enforcement: EnforcementState {
         let (mutates, compared, unenforced) = state.withLock { ($0.mutates, $0.compared, $0.unenforced) }
         guard let mutates else {
-            return Self.unknown("it is not known yet which kinds of admission policies the API server serves")
+            return Self.unknown("the admission policy kinds that the API server serves have not been discovered yet")
         }
         for kind in ResourceKind.admissionKinds where mutates || !kind.isMutating {
             guard let informer = policies[kind], informer.hasSynced, let silence = informer.sinceLastContact else {

@@ -4,6 +4,6 @@ extension InterlockMetrics {
     static let admissionPolicyHelp = [
         // gauge
         admissionPoliciesInForce:
-            "1 while the API server's rules that prove who approves are in force, complete and unaltered; otherwise 0."
+            "1 while the admission policies that verify approvers are in force, complete and unaltered; otherwise 0."
     ]
 }

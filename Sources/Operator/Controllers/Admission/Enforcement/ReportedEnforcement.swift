@@ -23,7 +23,7 @@ final class ReportedEnforcement: Sendable {
             guard case .some(.some) = exchange(.some(nil)), let first = versions.all.first else { return nil }
             return ObservedEvent(
                 .normal, reason: EventReason.admissionPoliciesInForce, action: "Compare",
-                note: "all admission policies are in force again; approvals that are written from now on count",
+                note: "all admission policies are in force again; new approvals count",
                 regarding: ObjectReference(
                     apiVersion: first.kind.apiVersion, kind: first.kind.kind, name: first.name, uid: first.uid))
         }

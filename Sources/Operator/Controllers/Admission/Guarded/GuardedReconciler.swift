@@ -43,7 +43,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
         let now = context.now()
         if resource.status.admitted == nil, resource.metadata.annotations[RestoreKey.restoredFrom] != nil {
             return try await writer.wait(
-                "waits for its status from a backup; run interlock restore again, or remove the annotation \(RestoreKey.restoredFrom)",
+                "waiting for its status from a backup; run interlock restore again, or remove the annotation \(RestoreKey.restoredFrom)",
                 reason: ConditionReason.waiting, for: .seconds(5), resource, earlier: resource.status, now: now)
         }
         if let outcome = try await actuator.advanceLeases(of: resource, now: now) { return outcome }
@@ -64,7 +64,8 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
                 failure = error
                 ready = ReadyState(
                     progress: .reconciling, reason: ConditionReason.failed,
-                    message: "the API server refused to apply the admitted spec, which is tried again: \(error)")
+                    message:
+                        "the API server refused to apply the admitted spec, and the controller will retry: \(error)")
             }
         }
         let nextReview = await writer.breakGlass.review(of: resource, .editor, &status, now: now)

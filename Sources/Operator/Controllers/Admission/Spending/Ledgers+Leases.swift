@@ -19,7 +19,7 @@ extension Ledgers {
             else { return target }
             if let rebuild = pool.rebuild {
                 throw ControllerError.blocked(
-                    "waits until \(rebuild.holder) has replaced the machines of GPUNodePool \(target.name)")
+                    "waiting until \(rebuild.holder) has replaced the nodes of GPUNodePool \(target.name)")
             }
             var target = target
             target.over = pool.nodesBeneathLeases

@@ -37,13 +37,12 @@ extension Ledgers {
             case .missing:
                 requests.requestUpdate(of: policy.name)
                 throw ControllerError.blocked(
-                    "waits for SpendLedger \(identity.names[0]) of policy \(policy.name), which is created within a minute"
+                    "waiting for SpendLedger \(identity.names[0]) of policy \(policy.name), which is created within a minute"
                 )
             case .unreadable(let message):
                 throw ControllerError.blocked(
                     """
-                    \(message); no change that costs more under policy \(policy.name) is admitted before this is \
-                    corrected
+                    \(message); no cost increase under policy \(policy.name) is admitted until this is fixed
                     """)
             }
         }

@@ -77,7 +77,7 @@ struct CertificateKeeper: Sendable {
                 .secret, namespace: namespace, name: name, object: Self.secret(with: made, ownedBy: owners),
                 fieldManager: "\(WebhookTrust.manager)-\(UInt32.random(in: 0...UInt32.max))")
         }
-        let reason = secret == nil ? "the Secret was missing" : "the old one expires or is unreadable"
+        let reason = secret == nil ? "the Secret was missing" : "the previous one is expiring or unreadable"
         logger.notice(
             "generated the webhook's certificate, because \(reason)", metadata: ["secret": "\(namespace)/\(name)"])
         return made

@@ -19,10 +19,13 @@ enum LimitsReview {
             limits[name] = old ?? .null
             // A quantity can be a number or a text.
             guard text(of: old) != text(of: new) else { continue }
-            warnings.append("the limit \(name) stays \(text(of: old)), because \(pool) governs it; change that pool")
+            warnings.append(
+                "the limit \(name) remains \(text(of: old)), because \(pool) governs it; change that pool instead")
         }
         let annotations: JSONObject = written == listed ? [:] : [PoolKey.limitsBefore: .string(listed)]
-        if !annotations.isEmpty { warnings.append("\(PoolKey.limitsBefore) stays as it is; only Interlock changes it") }
+        if !annotations.isEmpty {
+            warnings.append("\(PoolKey.limitsBefore) was not changed; only Interlock can change it")
+        }
         let patch =
             write.operations(setting: limits, at: JSONPointer(["spec", "limits"]))
             + write.operations(setting: annotations, at: JSONPointer(["metadata", "annotations"]))

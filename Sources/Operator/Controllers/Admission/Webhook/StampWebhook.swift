@@ -169,7 +169,7 @@ public final class StampWebhook: Service {
         }
         let bound = try await server.start()
         state.withLock { $0.port = bound.port }
-        logger.notice("the webhook listens", metadata: ["port": "\(bound.port)"])
+        logger.notice("the webhook is listening", metadata: ["port": "\(bound.port)"])
         return Listener(certificate: certificate, server: server)
     }
 

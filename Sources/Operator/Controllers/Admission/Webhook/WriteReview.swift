@@ -84,7 +84,8 @@ struct WriteAnswer: Sendable, Hashable {
 
     /// Interlock could not decide, and may be able to later.
     static func undecided(_ reason: String) -> WriteAnswer {
-        let message = "Interlock cannot judge this write now, so nothing was changed: \(reason). Try again in a minute."
+        let message =
+            "Interlock cannot evaluate this write right now, so nothing was changed: \(reason). Try again in a minute."
         return WriteAnswer(refusal: Status(code: 503, reason: "ServiceUnavailable", message: message))
     }
 }

@@ -100,7 +100,8 @@ struct AgentCall: Sendable, Hashable {
         }
         let count =
             repetition == nil
-            ? tokens.map { ", \($0.input) tokens in, \($0.output) out" } ?? "" : ", more about the same call"
+            ? tokens.map { ", \($0.input) input tokens, \($0.output) output tokens" } ?? ""
+            : ", additional data for the same call"
         return JournalEntry(
             act: kind.act, at: now, id: "\(object.uid)/\(kind.act)/\(span)", object: object, by: agent,
             message: "\(name)\(count)\(hasFailed ? ", failed" : "")", details: details)

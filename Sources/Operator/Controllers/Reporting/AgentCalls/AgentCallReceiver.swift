@@ -85,7 +85,8 @@ final class AgentCallReceiver: Service {
         configuration.onOtherProtocol = { [self] other, client in log.report(other, from: client, at: context.now()) }
         let server = HTTPServer(configuration: configuration) { [self] request in await answer(request) }
         let address = try await server.start()
-        context.logger.info("takes spans of agents", metadata: ["host": "\(address.host)", "port": "\(address.port)"])
+        context.logger.info(
+            "receiving spans from agents", metadata: ["host": "\(address.host)", "port": "\(address.port)"])
         await cancelWhenGracefulShutdown { [self] in
             while !Task.isCancelled {
                 // Cancelled at shutdown, which ends the loop.
@@ -100,7 +101,7 @@ final class AgentCallReceiver: Service {
     private func answer(_ request: HTTPServer.Request) async -> HTTPServer.Response {
         let answer = SpanAnswer(to: request)
         guard let sender = settings.sender(of: request.headers["Authorization"]) else {
-            return answer.refusal(401, "the header Authorization lacks a token of --otlp-token-file")
+            return answer.refusal(401, "the Authorization header does not contain a token from --otlp-token-file")
         }
         let waiting = WaitingRequest(answer)
         return await withTaskCancellationHandler {
@@ -205,7 +206,8 @@ final class AgentCallReceiver: Service {
             group.cancelAll()
         }
         guard open() > 0 else { return }
-        context.logger.error("calls of agents are lost, and no budget counts them", metadata: ["tasks": "\(open())"])
+        context.logger.error(
+            "agent calls were lost and do not count toward any budget", metadata: ["tasks": "\(open())"])
     }
 
     /// Writes what is new into the status of each task.
@@ -232,7 +234,7 @@ final class AgentCallReceiver: Service {
             state.withLock { $0.counts.remove(uid: uid) }
         } catch {
             state.withLock { $0.counts.markFailed(uid: uid, at: now) }
-            context.logger.debug("calls are counted later", metadata: ["task": "\(task)", "error": "\(error)"])
+            context.logger.debug("calls will be counted later", metadata: ["task": "\(task)", "error": "\(error)"])
         }
     }
 }

@@ -22,11 +22,11 @@ final class OtherProtocolLog: Sendable {
         guard isDue else { return }
         let cause =
             switch other {
-            case .http2: "speaks gRPC or HTTP/2; set"
-            case .tls: "speaks TLS, as gRPC does by default; give it an http:// address and set"
+            case .http2: "uses gRPC or HTTP/2; set"
+            case .tls: "uses TLS, as gRPC does by default; give it an http:// address and set"
             }
         logger.warning(
-            "spans are lost, because a client \(cause) OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf, or put an OpenTelemetry Collector in between",
+            "spans are being dropped because a client \(cause) OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf, or put an OpenTelemetry Collector in between",
             metadata: ["client": "\(client)"])
     }
 }

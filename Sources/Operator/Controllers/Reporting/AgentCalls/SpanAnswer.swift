@@ -25,7 +25,7 @@ struct SpanAnswer: Sendable {
     /// Reads the request, which may be large, so ask only for a sender who may send it.
     func spans() -> Result<[ReceivedSpan], Refusal> {
         guard request.path == "/v1/traces" else {
-            return .failure(Refusal(status: 404, message: "only traces are received, at /v1/traces"))
+            return .failure(Refusal(status: 404, message: "only traces are accepted, at /v1/traces"))
         }
         guard request.method == "POST" else { return .failure(Refusal(status: 405, message: "use POST")) }
         let body: [UInt8]
@@ -44,9 +44,9 @@ struct SpanAnswer: Sendable {
     private static func refusal(_ error: CompressionError) -> Refusal {
         switch error {
         case .unknownEncoding(let name):
-            Refusal(status: 415, message: "the compression \(name.prefix(20)) is not known; use gzip or none")
+            Refusal(status: 415, message: "the compression \(name.prefix(20)) is not supported; use gzip or none")
         case .tooLarge(let limit):
-            Refusal(status: 413, message: "the spans have more than \(limit >> 20) MiB; send fewer at a time")
+            Refusal(status: 413, message: "the spans exceed \(limit >> 20) MiB; send fewer at a time")
         case .damaged: Refusal(status: 400, message: "the body cannot be decompressed")
         }
     }

@@ -17,7 +17,7 @@ extension Escalations {
             return EscalationMemory(data: texts)
         } catch {
             logger.warning(
-                "cannot read which messages were sent; no message is sent until this succeeds",
+                "cannot read which notifications were sent; no notification is sent until this succeeds",
                 metadata: ["error": "\(error)"])
             return nil
         }
@@ -58,7 +58,7 @@ extension Escalations {
             return true
         } catch {
             logger.warning(
-                "cannot store which messages were sent; after a restart, some are sent again",
+                "cannot store which notifications were sent; some may be sent again after a restart",
                 metadata: ["error": "\(error)"])
             return false
         }

@@ -24,12 +24,13 @@ extension Escalations {
         case .again where dispatch.attempt == 1:
             record(
                 .warning, EventReason.notificationDelayed,
-                "cannot send to \(receiver): \(answer.message); the controller tries again for \(hours) h"
+                "cannot send to \(receiver): \(answer.message); the controller will retry for \(hours) h"
             )
         case .rejected:
             record(
                 .warning, EventReason.notificationFailed,
-                "cannot send to \(receiver): \(answer.message), which is final; check its URL and format")
+                "cannot send to \(receiver): \(answer.message); the controller will not retry, so check the URL and format"
+            )
         case .gaveUp:
             record(
                 .warning, EventReason.notificationFailed,

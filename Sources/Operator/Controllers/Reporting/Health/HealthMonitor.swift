@@ -91,7 +91,7 @@ final class HealthMonitor: Sendable {
         for item in items where known.insert(item.reason).inserted {
             var metadata: Logger.Metadata = ["reason": "\(item.reason.rawValue)", "detail": "\(item.sentence)"]
             metadata["caches"] = cacheProblem.map { "\($0)" }
-            logger.warning("something is stuck; interlock doctor lists everything", metadata: metadata)
+            logger.warning("an operation is stuck; run interlock doctor for details", metadata: metadata)
         }
     }
 }

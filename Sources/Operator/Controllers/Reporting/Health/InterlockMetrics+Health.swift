@@ -10,11 +10,11 @@ extension InterlockMetrics {
 
     static let healthHelp = [
         // gauge: reason
-        stuck: "The number of things that are stuck for this reason. Every replica reports it.",
+        stuck: "The number of items that are stuck for this reason. Every replica reports it.",
         // gauge: reason
-        stuckAge: "How long the oldest of them has been in that state; 0 if there is none.",
+        stuckAge: "How long the oldest stuck item has been in that state; 0 if there is none.",
         // gauge
-        clock: "The time of day by which this process ends leases, in seconds since 1970.",
+        clock: "The wall-clock time that this process uses to expire leases, in seconds since the Unix epoch.",
     ]
 
     func record(_ items: [StuckItem], at now: Timestamp) {

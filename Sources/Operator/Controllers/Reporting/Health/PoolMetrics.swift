@@ -13,7 +13,7 @@ struct PoolMetrics {
 
     static let help = [
         // gauge: namespace, pool
-        ready: "1 if the pool is Ready. The gauges of pools cover the first 500 by namespace and name.",
+        ready: "1 if the pool is Ready. Pool gauges cover the first 500 pools by namespace and name.",
         // gauge: namespace, pool
         admitted: "The admitted nodes of the pool, or its GPUs with sizeIn GPUs.",
         // gauge: namespace, pool

@@ -30,7 +30,7 @@ extension AgentTask {
             acts.add(
                 ActName.admitted, key: admission.digest, occurrence: [session, admission.at?.microTime],
                 at: admission.at,
-                message: "the plan of \(spec.targets.count.counted(one: "change", many: "changes"))",
+                message: "a plan with \(spec.targets.count.counted(one: "change", many: "changes"))",
                 digest: admission.digest, details: ["hourlyDelta": admission.hourlyDelta.json])
         }
         acts.addEmergencies(status.breakGlass)

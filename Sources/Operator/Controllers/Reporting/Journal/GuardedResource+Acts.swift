@@ -17,14 +17,14 @@ extension GuardedResource {
                 "labels": .object(JSONObject(metadata.labels.sorted { $0.key < $1.key }.map { ($0, .string($1)) })),
             ]
             if let task = source.task { details["task"] = .string(task) }
-            let origin = source.task.map { "the change \(source.change ?? "") of AgentTask \($0)" } ?? "an edit"
+            let origin = source.task.map { "change \(source.change ?? "") of AgentTask \($0)" } ?? "an edit"
             // Leases and scale-downs change what is in effect without a new admission.
             acts.add(
                 ActName.admitted,
                 key: "\(source.digest)/\(source.at?.microTime ?? "")/\(SpecDigest.of(admitted).suffix(12))",
                 occurrence: [status.scaling.first?.at?.microTime],
                 at: status.scaling.first?.at.map { max($0, source.at ?? $0) } ?? source.at, by: source.requester,
-                message: "generation \(source.generation), by \(origin)", digest: source.digest, details: details)
+                message: "generation \(source.generation), from \(origin)", digest: source.digest, details: details)
         }
         acts.addEmergencies(status.breakGlass)
         return acts.entries + ownActs(now: now)
@@ -42,12 +42,12 @@ extension GPUNodePool {
         // The provider also removes nodes that are current, such as empty ones. That is not an act of Interlock.
         for drain in NodeDrain.all(of: self) where !drain.isByProvider && drain.node.drainAt != nil {
             let node: LeavingNode = drain.node
-            let state: String = node.reason == .surplus ? "is no longer admitted" : "was made for an earlier spec"
+            let state: String = node.reason == .surplus ? "is no longer admitted" : "was created for an earlier spec"
             let why: String = node.admittedUntil.map { "is admitted until \($0)" } ?? state
             let cause: String = node.cause.map { ": \($0)" } ?? ""
             acts.add(
                 EventReason.nodeLeaving, key: "\(node.uid)/\(node.since.microTime)", at: node.since,
-                message: "node \(node.name) \(why), and is to be drained\(cause)")
+                message: "node \(node.name) \(why), and will be drained\(cause)")
         }
         return acts.entries
     }

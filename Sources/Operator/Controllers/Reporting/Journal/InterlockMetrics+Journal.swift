@@ -8,7 +8,7 @@ extension InterlockMetrics {
 
     static let journalHelp = [
         // gauge
-        waiting: "Audit events that are not on record yet, because the journal cannot be written.",
+        waiting: "Audit events that have not been recorded yet, because the journal cannot be written.",
         // gauge
         uncopied: "Signed lines of this process that were not in the bucket after the last attempt to copy them.",
         // gauge

@@ -148,14 +148,15 @@ final class Journal: Service {
             let head = try await files.append(batch.entries, signed: signed, at: now()) { self.inForce() }
             batch.end()
             if let problem = files.takeRemovalProblem() {
-                logger.warning("old files of the journal stay", metadata: ["error": "\(problem)"])
+                logger.warning("cannot remove old journal files", metadata: ["error": "\(problem)"])
             }
             return head
         } catch {
             queue.putBack(batch)
             batch.end(error)
             queue.endWaiting(error)
-            logger.error("the journal cannot be written; audit events wait in memory", metadata: ["error": "\(error)"])
+            logger.error(
+                "the journal cannot be written; audit events are buffered in memory", metadata: ["error": "\(error)"])
             return nil
         }
     }

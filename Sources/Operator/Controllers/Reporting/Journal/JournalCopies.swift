@@ -28,7 +28,7 @@ struct JournalCopies: Sendable {
         // The retention may have removed a file meanwhile.
         let failed = problems.isEmpty ? [] : try files.folder.files().compactMap { problems[$0] }
         guard let first = failed.first else { return }
-        let more = failed.count > 1 ? ", and \(failed.count - 1) more files fail" : ""
-        throw EvidenceError("\(first)\(more); all other files are copied")
+        let more = failed.count > 1 ? ", and \(failed.count - 1) more files failed" : ""
+        throw EvidenceError("\(first)\(more); all other files were copied")
     }
 }

@@ -40,7 +40,7 @@ struct JournalHeads: Sendable {
         } catch let status as Status where status.hasCode(.conflict) {
             return
         } catch {
-            logger.warning("the cluster cannot remember the end of the journal", metadata: ["error": "\(error)"])
+            logger.warning("cannot store the journal's latest position in the cluster", metadata: ["error": "\(error)"])
         }
     }
 }

@@ -62,12 +62,12 @@ actor JournalPublisher {
     private func report(_ failure: (any Error)?) {
         defer { isFailing = failure != nil }
         if let failure {
-            context.logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(failure)"])
+            context.logger.error("cannot copy the journal; will retry", metadata: ["error": "\(failure)"])
             record(
                 .warning, reason: EventReason.journalNotCopied,
-                note: "lines of the journal cannot be copied, and are only in its volume: \(failure)")
+                note: "journal lines cannot be copied and exist only on the journal's volume: \(failure)")
         } else if isFailing {
-            record(.normal, reason: EventReason.journalCopied, note: "the journal is copied to its bucket again")
+            record(.normal, reason: EventReason.journalCopied, note: "copying the journal to its bucket has resumed")
         }
     }
 

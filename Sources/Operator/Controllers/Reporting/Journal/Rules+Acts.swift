@@ -11,7 +11,7 @@ extension GuardPolicy {
         let name = metadata.name
         acts.add(
             ActName.policyChanged, key: "\(metadata.generation)",
-            message: "generation \(metadata.generation), halt \(spec.halt)",
+            message: "the policy is at generation \(metadata.generation)" + (spec.halt ? " and halts agents" : ""),
             policies: [name],
             details: [
                 "spec": JournalContent.json(ofPolicy: spec.json),
@@ -22,7 +22,7 @@ extension GuardPolicy {
             let reason = metadata.annotations[InterlockKey.haltReason] ?? ""
             acts.add(
                 "Halted", key: "\(metadata.generation)",
-                message: person.map { "\(reason) (named as the author: \($0))" } ?? reason, policies: [name])
+                message: person.map { "\(reason) (unverified author: \($0))" } ?? reason, policies: [name])
         }
         return acts.entries
     }

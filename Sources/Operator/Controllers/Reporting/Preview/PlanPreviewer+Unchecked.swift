@@ -15,10 +15,11 @@ extension PlanPreviewer {
                 steps.append(
                     UncheckedStep(
                         .validation,
-                        "whether the API server accepts the fields for \(title); a misspelled one is denied"))
+                        "whether the API server accepts the fields for \(title); a misspelled field is denied"))
             }
             if change.kind == .gpuNodePool, isEstimated || request.subject == .edit, change.changesMachines {
-                steps.append(UncheckedStep(.provider, "whether the provider of \(title) accepts its new machines"))
+                steps.append(
+                    UncheckedStep(.provider, "whether the provider of \(title) accepts its new node configuration"))
             }
             if change.evictions != nil {
                 steps.append(
@@ -26,7 +27,7 @@ extension PlanPreviewer {
             }
         }
         steps += Set(assessment.uncounted.map(\.policy)).sorted().map {
-            UncheckedStep(.spending, "the spending under GuardPolicy \($0), whose ledger is not up to date")
+            UncheckedStep(.spending, "the spend under GuardPolicy \($0), whose ledger is not up to date")
         }
         if let task = request.newPlan?.task {
             if (task.spec.verify + task.spec.changes.flatMap(\.verify)).contains(where: { $0.prometheus != nil }) {

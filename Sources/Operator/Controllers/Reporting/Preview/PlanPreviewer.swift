@@ -83,13 +83,13 @@ package struct PlanPreviewer: Sendable {
     private static func caveat(onlyNamespace: String?, unread: [TargetKind]) -> String? {
         let shared = onlyNamespace.map {
             """
-            you may read only the pools and tasks of namespace \($0), so limits that it shares with other \
-            namespaces can have less room than this shows
+            you can read only the pools and tasks in namespace \($0), so limits shared with other namespaces may have \
+            less headroom than shown
             """
         }
         let kinds = unread.map(\.rawValue).sorted().joined(separator: ", ")
         let workloads =
-            "you may not list all objects of \(kinds), so limits that count them can have less room than this shows"
+            "you are not allowed to list all objects of \(kinds), so limits that count them may have less headroom than shown"
         let parts = [shared, unread.isEmpty ? nil : workloads].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }

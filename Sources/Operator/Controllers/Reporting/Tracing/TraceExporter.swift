@@ -53,7 +53,7 @@ final class TraceExporter: Service {
 
     func run() async {
         for remark in settings.remarks {
-            logger.warning("a setting for traces is not followed", metadata: ["reason": "\(remark)"])
+            logger.warning("ignoring a tracing setting", metadata: ["reason": "\(remark)"])
         }
         await cancelWhenGracefulShutdown { [self] in
             for await _ in arrivals {
@@ -81,7 +81,9 @@ final class TraceExporter: Service {
                 logger.warning("the collector refused traces", metadata: ["error": "\(problem.message)"])
                 return true
             }
-            logger.log(level: level, "traces wait for the collector", metadata: ["error": "\(problem.message)"])
+            logger.log(
+                level: level, "traces are queued until the collector is available",
+                metadata: ["error": "\(problem.message)"])
             level = .debug
             do { try await clock.sleep(for: problem.wait ?? delay) } catch { return false }
             delay = min(delay * 2, .seconds(60))

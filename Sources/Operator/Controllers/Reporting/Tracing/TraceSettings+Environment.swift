@@ -33,7 +33,7 @@ extension TraceSettings {
                 encoding = known
             } else {
                 remark(
-                    protocolName, "but traces are sent with http/json; name the collector's port for HTTP, usually 4318"
+                    protocolName, "but traces are sent with http/json; use the collector's HTTP port, usually 4318"
                 )
             }
         }
@@ -42,7 +42,7 @@ extension TraceSettings {
             if let milliseconds = UInt32(text) {
                 timeout = milliseconds == 0 ? nil : .milliseconds(milliseconds)
             } else {
-                remark(timeoutName, "which is no number of milliseconds, so the limit is 10 seconds")
+                remark(timeoutName, "which is not a number of milliseconds, so the timeout is 10 seconds")
             }
         }
         let compressionName = variables.name(of: "COMPRESSION")
@@ -80,7 +80,8 @@ extension TraceSettings {
             else {
                 throw Failure(
                     description:
-                        "\(name) is not a collector; write it as http://collector:4318, without user and password")
+                        "\(name) is not a valid collector URL; use the form http://collector:4318, without user and password"
+                )
             }
             if name == "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT" { return text }
             return (text.hasSuffix("/") ? String(text.dropLast()) : text) + "/v1/traces"
@@ -111,7 +112,7 @@ extension TraceSettings {
             guard (tls.certificate == nil) == (tls.privateKey == nil) else {
                 throw Failure(
                     description:
-                        "\(name(of: "CLIENT_CERTIFICATE")) and \(name(of: "CLIENT_KEY")) need each other; set both")
+                        "\(name(of: "CLIENT_CERTIFICATE")) and \(name(of: "CLIENT_KEY")) must be set together")
             }
             return tls
         }

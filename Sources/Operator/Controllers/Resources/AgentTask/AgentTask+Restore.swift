@@ -39,7 +39,7 @@ extension AgentTask {
             ?? "restored from a backup without its result, which interlock restore recovers"
         (fresh.restoredAt, fresh.counted) = (now, nil)
         fresh.enter(
-            .suspended, message: "\(cause); it runs again only after a change of its spec", generation: generation,
+            .suspended, message: "\(cause); edit its spec to run it again", generation: generation,
             at: now)
         return fresh
     }

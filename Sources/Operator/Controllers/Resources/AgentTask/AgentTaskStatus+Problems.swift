@@ -20,7 +20,7 @@ extension AgentTaskStatus {
         enter(
             .stalled,
             message:
-                "stopped after the same problem \(next.count) times in a row; a person has to edit or delete the task: \(message)",
+                "stopped after the same problem occurred \(next.count) times in a row; edit or delete the task: \(message)",
             generation: generation, at: now)
     }
 

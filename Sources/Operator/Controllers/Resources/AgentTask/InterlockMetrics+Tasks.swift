@@ -7,13 +7,13 @@ extension InterlockMetrics {
         // counter: phase
         "interlock_tasks_total": "AgentTasks that entered a phase.",
         // counter: limit
-        refused: "AgentTasks that a limit on asking denied without a plan.",
+        refused: "AgentTasks that a request limit denied without a plan.",
         // counter: phase
-        deleted: "Ended AgentTasks that Interlock deleted, because of a policy's retention.",
+        deleted: "Finished AgentTasks that Interlock deleted under a policy's retention setting.",
         // histogram
         approvalWait: "Time from a plan that needs approval until its admission.",
         // histogram
-        recovery: "Time from the start of a rollback until everything was as before.",
+        recovery: "Time from the start of a rollback until it completed.",
     ]
 
     /// A minute to a week: people decide more slowly than programs.

@@ -42,7 +42,7 @@ public struct ProposedTask: Sendable {
         let detail = message.map { ": \($0)" } ?? ""
         let end = phase.flatMap { $0.isEnd ? $0 : nil }
         status.enter(
-            end ?? .planning, message: "AgentTask \(key.name) has the changes, and is \(state)\(detail)",
+            end ?? .planning, message: "AgentTask \(key.name) contains the changes and is \(state)\(detail)",
             generation: generation, at: now)
         return TaskReconciler.Update(status: status, outcome: end == nil ? .after(.seconds(10)) : .waitForChange)
     }

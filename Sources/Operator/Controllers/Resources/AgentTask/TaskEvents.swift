@@ -20,7 +20,7 @@ enum TaskEvents {
         // The event Succeeded includes the only change.
         for step in after.steps where step.phase == .done && !(after.phase == .succeeded && after.steps.count == 1) {
             if before.steps.first(where: { $0.name == step.name })?.phase == .done { continue }
-            events.append(ResourceEvent(EventReason.changeApplied, "change \(step.name) is applied"))
+            events.append(ResourceEvent(EventReason.changeApplied, "change \(step.name) was applied"))
         }
         if let message = after.message, after.isHeld, !before.isHeld {
             events.append(ResourceEvent(EventReason.held, message, isWarning: true))

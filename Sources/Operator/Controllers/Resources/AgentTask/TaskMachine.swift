@@ -40,7 +40,7 @@ enum TaskMachine {
         if status.failure != nil, status.admission != nil { return .verify }
         if let end = deadline(spec: spec, status: status), end <= now {
             let length = spec.deadline?.description ?? ""
-            return .fail("the task did not end within its deadline of \(length); edit its spec to start it again")
+            return .fail("the task did not finish within its deadline of \(length); edit its spec to start it again")
         }
         if status.isStuck {
             guard let end = status.problem?.until, end <= now else { return .rest }

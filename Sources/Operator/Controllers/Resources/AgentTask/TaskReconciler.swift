@@ -165,7 +165,7 @@ struct TaskReconciler: Reconciler {
             status.enter(
                 .suspended,
                 message: "suspended; nothing new is started until spec.suspend is false"
-                    + jobs.map { "; Job \($0.name) is not stopped" }.joined(),
+                    + jobs.map { "; Job \($0.name) keeps running" }.joined(),
                 generation: generation, at: now)
             return Update(status: status)
         case .fail(let message):
@@ -205,7 +205,8 @@ struct TaskReconciler: Reconciler {
         let now = context.now()
         var status = currentStatus(of: task, now: now)
         status.enter(
-            status.phase ?? .planning, message: "the API server refused a step, which is tried again: \(error)",
+            status.phase ?? .planning,
+            message: "the API server refused a step, and the controller will retry: \(error)",
             needs: status.needs, generation: task.metadata.generation, at: now)
         return status
     }
@@ -278,7 +279,7 @@ extension TaskReconciler.Update {
         } else if task.spec.lease == nil, status.failure == nil, status.owesPolicyChecks {
             status.failure = reason
             status.enter(
-                .verifying, message: "\(reason); waits for the checks of policies", generation: generation, at: now)
+                .verifying, message: "\(reason); waiting for policy checks", generation: generation, at: now)
             outcome = .requeue
         } else {
             status.failure = nil

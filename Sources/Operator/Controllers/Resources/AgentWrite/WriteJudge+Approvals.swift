@@ -95,7 +95,7 @@ extension WriteJudge {
             }
             guard openTasks(of: write).count < Self.maximumOpenRequests else {
                 return WriteVerdict(
-                    .denied, because: "\(Self.maximumOpenRequests) of your writes are open already",
+                    .denied, because: "\(Self.maximumOpenRequests) of your writes are already pending",
                     advice: ["Wait for their approval, or delete their AgentTasks."])
             }
             try await create(write.task, named: key.name)
@@ -107,7 +107,7 @@ extension WriteJudge {
         ]
         verdict.advice += [
             "Next, run: interlock wait \(key.name) -n \(key.namespace)",
-            "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It then passes once.",
+            "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It is then allowed once.",
         ]
         return verdict
     }
@@ -128,8 +128,8 @@ extension WriteJudge {
         else { return nil }
         return WriteVerdict(
             .denied,
-            because: "AgentTask \(task.metadata.name) asked for this write: \(task.status.message ?? "it was denied")",
-            advice: ["Do not repeat it. Tell a person what you need."])
+            because: "AgentTask \(task.metadata.name) requested this write: \(task.status.message ?? "it was denied")",
+            advice: ["Do not retry. Tell a human what you need."])
     }
 
     private func create(_ task: AgentTask, named name: String) async throws {

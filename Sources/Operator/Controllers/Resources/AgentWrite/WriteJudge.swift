@@ -29,7 +29,7 @@ struct WriteJudge: Sendable {
             verdict = stop
         } else if let label = write.unplannedChange(amongLabels: policies.selectedLabels) {
             verdict = WriteVerdict(
-                .denied, because: "a GuardPolicy selects objects by the label \(label), so only a person can change it")
+                .denied, because: "a GuardPolicy selects objects by the label \(label), so only a human can change it")
             verdict.isAudited = policies.audits(write.request.changes[0], of: write.request)
         } else if write.write.isEmpty || write.retryKey.map({ passed.contains($0, at: context.now()) }) == true {
             return WriteAnswer()
@@ -56,12 +56,12 @@ struct WriteJudge: Sendable {
 
     private static func cause(_ error: any Error) -> String {
         guard let status = error as? Status, status.hasCode(.forbidden) else { return "\(error)" }
-        return "the controller lacks a permission, which an admin has to grant (\(status.message))"
+        return "the controller lacks a permission, which an administrator must grant (\(status.message))"
     }
 
     /// What stops every write of the agent, also during an audit.
     private func stop(of write: AgentWrite, by policies: PolicySet) -> WriteVerdict? {
-        let advice = ["Do not try again, and do not look for another way. Tell a person."]
+        let advice = ["Do not retry, and do not look for a workaround. Tell a human."]
         if let policy = policies.halting(write.request) {
             return WriteVerdict(.denied, because: "GuardPolicy \(policy.name) has halted agents", advice: advice)
         }
@@ -92,7 +92,7 @@ struct WriteJudge: Sendable {
         let telemetry = context.cluster.telemetryRules(ofAgent: write.task.spec.agent, in: write.namespace)
         if let policy = telemetry.first(where: \.rule.isRequired)?.policy {
             return WriteVerdict(
-                .denied, because: "GuardPolicy \(policy) requires telemetry, and a direct write has no trace",
+                .denied, because: "GuardPolicy \(policy) requires telemetry, but a direct write has no trace",
                 advice: ["Request the change with an AgentTask."])
         }
         if let other = pipeline.ledgers.task(raising: request) {
@@ -119,7 +119,7 @@ struct WriteJudge: Sendable {
         let place = write.namespace.isEmpty ? "" : " in namespace \(write.namespace)"
         return WriteVerdict(
             .denied, because: "no admitted AgentConfig\(place) lists \(write.review.user) in spec.users",
-            advice: ["Ask an admin to add this agent, with: interlock agent onboard"])
+            advice: ["Ask an administrator to add this agent with: interlock agent onboard"])
     }
 
     private func protection(of write: AgentWrite) async throws -> String? {
@@ -176,8 +176,9 @@ struct WriteJudge: Sendable {
         if outcome == .denied, let approvable, approvable != allowed {
             sizes.append("up to \(approvable) replicas with approval")
         }
-        guard sizes.isEmpty else { return ["What would pass: \(sizes.joined(separator: ", or "))."] }
+        guard sizes.isEmpty else { return ["What would be allowed: \(sizes.joined(separator: ", or "))."] }
         return outcome == .denied
-            ? ["No approval can lift this. Make a change that keeps the rule, or tell a person."] : []
+            ? ["An approval cannot override this denial. Make a change that complies with the rule, or tell a human."]
+            : []
     }
 }

@@ -26,7 +26,7 @@ extension WriteReview {
         // A custom kind can keep its replicas in any field. For a built-in one, another write has come in between.
         guard parent[path: "spec", "replicas"] == old || ["apps", ""].contains(resource.group) else {
             let message =
-                "Interlock cannot tell which field scale sets in \(resource.plural) \(key.name); patch the object itself"
+                "Interlock cannot determine which field the scale subresource sets in \(resource.plural) \(key.name); patch the object itself"
             throw Status(code: 400, reason: "BadRequest", message: message)
         }
         return ObjectWrite(

@@ -40,7 +40,7 @@ struct WriteVerdict: Sendable {
             self.init(.approvalNeeded, because: reasons.isEmpty ? impact : reasons.joined(separator: "; "))
             let approvers = Set(result.assessment.requirements.map(\.title)).sorted().inWords
             advice = [
-                "It needs \(approvers.replacing("anybody but the requester", with: "a person with the approver role")). You cannot approve it."
+                "It needs \(approvers.replacing("anybody but the requester", with: "a human with the approver role")). You cannot approve it."
             ]
         case .denied:
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
@@ -63,10 +63,10 @@ struct WriteVerdict: Sendable {
         let headline = headline(of: write)
         guard !passes else { return WriteAnswer(warnings: warnings(headline, isDryRun: write.review.isDryRun)) }
         guard outcome != .undecided else { return .undecided(reason) }
-        let state = outcome == .denied ? "denied this write" : "holds this write for approval"
+        let state = outcome == .denied ? "denied this write" : "requires approval for this write"
         let first =
             write.review.isDryRun
-            ? "Interlock would \(outcome == .denied ? "deny this write" : "hold this write for approval"); a dry run records nothing."
+            ? "Interlock would \(outcome == .denied ? "deny this write" : "require approval for this write"); a dry run records nothing."
             : "Interlock \(state), and nothing was changed."
         return .refused(([first, "Change: \(headline)", "Reason: \(reason)"] + advice).joined(separator: "\n"))
     }
@@ -75,10 +75,12 @@ struct WriteVerdict: Sendable {
         switch outcome {
         case .allowed: isDryRun ? ["Interlock would allow this write: \(headline)"] + advice : advice
         case .approved:
-            ["Interlock: this write \(isDryRun ? "would pass" : "passes") once, as admitted in AgentTask \(task ?? "")"]
+            [
+                "Interlock: this write \(isDryRun ? "would be allowed" : "is allowed") once, as admitted in AgentTask \(task ?? "")"
+            ]
         case .approvalNeeded: ["Interlock (not enforced): this write would need approval: \(headline)"]
         case .denied: ["Interlock (not enforced): this write would be denied: \(reason)"]
-        case .undecided: ["Interlock (not enforced) could not judge this write: \(reason)"]
+        case .undecided: ["Interlock (not enforced) could not evaluate this write: \(reason)"]
         }
     }
 }

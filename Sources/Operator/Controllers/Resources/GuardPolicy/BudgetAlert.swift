@@ -22,7 +22,8 @@ struct BudgetAlert: Sendable, Hashable {
         reached = budget.alertAt.filter { Int128($0) <= share }.max()
         message = reached.map {
             """
-            \($0) % of budget.maxHourly are reached: \(committed.text) of \(limit.text) \(budget.currency) per hour are committed
+            \($0)% of budget.maxHourly reached: \(committed.text) of \(limit.text) \(budget.currency) per hour are \
+            committed
             """
         }
     }

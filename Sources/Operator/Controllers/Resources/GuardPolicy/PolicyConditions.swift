@@ -15,7 +15,7 @@ enum PolicyConditions {
         guard policy.problems.isEmpty else {
             let errors = policy.problems.map(\.description).joined(separator: "; ")
             let effect =
-                policy.enforcement == .enforce ? "the policy blocks what it matches until it is corrected: " : ""
+                policy.enforcement == .enforce ? "the policy blocks what it matches until it is fixed: " : ""
             return ReadyState(progress: .stalled, reason: ConditionReason.invalid, message: effect + errors)
         }
         if let budget = policy.spec?.budget, let currency, budget.currency != currency {
@@ -34,18 +34,18 @@ enum PolicyConditions {
                 ? "the policy matches 1 namespace" : "the policy matches \(matchedNamespaces) namespaces"
         guard policy.ignoredEntries.isEmpty else {
             let entries = listed(policy.ignoredEntries.map(\.description))
-            return valid(ConditionReason.entriesIgnored, "\(matches), and some entries have no effect: \(entries)")
+            return valid(ConditionReason.entriesIgnored, "\(matches), but some entries have no effect: \(entries)")
         }
         if matchedNamespaces == 0 {
-            return valid("MatchesNothing", "spec.match matches no namespace, so the policy has no effect now")
+            return valid("MatchesNothing", "spec.match matches no namespace, so the policy currently has no effect")
         }
         guard signerProblems.isEmpty else {
-            return valid("SignersIgnored", "\(matches), and some keys cannot sign: \(listed(signerProblems))")
+            return valid("SignersIgnored", "\(matches), but some keys cannot sign: \(listed(signerProblems))")
         }
         if let idlenessQueryError {
             return valid(
                 ConditionReason.idlenessUnknown,
-                "\(matches), and idleness.query finds no idle pool: \(idlenessQueryError)")
+                "\(matches), but idleness.query cannot detect idle pools: \(idlenessQueryError)")
         }
         return valid(ConditionReason.valid, matches)
     }

@@ -60,7 +60,8 @@ struct PolicyReconciler: Reconciler {
         status.conditions.mark(
             ConditionType.outOfBounds, reason: ConditionReason.totalExceeded,
             message: overruns.isEmpty
-                ? nil : overruns.joined(separator: "; ") + "; the admitted nodes stay, and no more are admitted",
+                ? nil
+                : overruns.joined(separator: "; ") + "; the admitted nodes keep running, but no more are admitted",
             generation: generation, at: now)
         // Otherwise every new policy, and every restart, would report unknown workloads for a moment.
         if context.cluster.workloads.hasReadAll {
@@ -90,7 +91,7 @@ struct PolicyReconciler: Reconciler {
         if !totals.undefinedKinds.isEmpty {
             let kinds = totals.undefinedKinds.map(\.rawValue).joined(separator: ", ")
             parts.append(
-                "objects of \(kinds) are not counted, and their changes pass no limit; define them in spec.workloadKinds"
+                "objects of \(kinds) are not counted, and limits deny changes to them; define them in spec.workloadKinds"
             )
         }
         return parts.isEmpty ? nil : parts.joined(separator: "; ")

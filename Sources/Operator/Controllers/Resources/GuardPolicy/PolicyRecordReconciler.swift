@@ -48,7 +48,7 @@ struct PolicyRecordReconciler: Reconciler {
                 mode: ApplyMode(isForced: true))
         } catch let answer as Status where answer.hasCode(.notFound) {
             context.logger.warning(
-                "the controller's namespace does not exist, so a restart forgets recently deleted policies",
+                "the controller's namespace does not exist, so the record of recently deleted policies is lost on restart",
                 metadata: ["namespace": "\(reference.key.namespace)"])
         }
     }

@@ -56,7 +56,7 @@ struct ScheduledTaskReconciler: Reconciler {
             ? "suspended" : "the next task is due at \(status.nextScheduleTime?.description ?? "no time")"
         switch ScheduleMachine.action(object.spec, schedule, last: last, runs: runs, now: now) {
         case .rest: break
-        case .wait(let name): message = "a task is due, and waits until \(name) has ended"
+        case .wait(let name): message = "a task is due and is waiting for \(name) to finish"
         case .replace(let names):
             for run in runs where names.contains(run.name) {
                 switch try await delete(run, of: object, at: now) {
@@ -83,7 +83,7 @@ struct ScheduledTaskReconciler: Reconciler {
                 guard let owners = try await owners(ofTask: name, of: object) else { return .requeue }
                 guard owners.contains(object.metadata.uid) else {
                     return try await report(
-                        "no task could be created: AgentTask \(name) exists and is not of this schedule; delete it",
+                        "no task could be created: AgentTask \(name) exists and does not belong to this schedule; delete it",
                         reason: ConditionReason.refused, on: object, earlier: status, now: now)
                 }
             case .held(let answer), .refused(let answer), .differs(let answer):
@@ -145,7 +145,7 @@ struct ScheduledTaskReconciler: Reconciler {
         if provenance.requester != nil { return nil }
         if case .none(let reason) = provenance.trust { return reason }
         return provenance.unknownRequesterReason
-            ?? "Interlock cannot prove who last changed this schedule; change it again"
+            ?? "Interlock cannot verify who last changed this schedule; change it again"
     }
 
     private func report(

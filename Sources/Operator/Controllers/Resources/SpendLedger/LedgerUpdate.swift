@@ -60,8 +60,8 @@ struct LedgerUpdate: Sendable {
         let assumed = SpendMeter.assumed(status)
         guard assumed > .zero else { return "" }
         return """
-            ; \(assumed.money.text) \(owner.currency) of this month's spend are assumed, for unobserved time or missing \
-            prices, and can block increases but remove no nodes
+            ; \(assumed.money.text) \(owner.currency) of this month's spend is assumed, because of unobserved time or \
+            missing prices; it can block increases, but never removes nodes
             """
     }
 

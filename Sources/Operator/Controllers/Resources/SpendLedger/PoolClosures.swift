@@ -41,7 +41,7 @@ struct PoolClosures: Sendable {
         for pool in unbound {
             guard let name = unboundClosure(of: pool) else { continue }
             do {
-                try await open(pool, from: name, because: "policy \(name) enforces no budget for it any more")
+                try await open(pool, from: name, because: "policy \(name) no longer enforces a budget for it")
             } catch {
                 failure = failure ?? error
             }
@@ -63,7 +63,7 @@ struct PoolClosures: Sendable {
         case .endLeases(let scaleDown): lowered = pool.status.scaledDown(by: scaleDown, at: now)
         case .open:
             try await confirmPolicies()
-            try await open(pool, from: policy, because: "the budget of policy \(policy) has money again")
+            try await open(pool, from: policy, because: "the budget of policy \(policy) is available again")
         case .keepLow: try await keepLow(pool, by: policy, at: now)
         }
         if let lowered { try check(await admission.write(scaledDown: lowered, of: pool, at: now), pool) }
@@ -93,7 +93,7 @@ struct PoolClosures: Sendable {
         }
         if let halting {
             return try await editClosure(of: pool, by: policy) {
-                $0.message = "\(reason), and the pool opens when policy \(halting.name) no longer halts changes"
+                $0.message = "\(reason), and the pool reopens when the halt of policy \(halting.name) is lifted"
             }
         }
         let status = pool.status.opened(from: policy, at: context.now())
@@ -107,7 +107,7 @@ struct PoolClosures: Sendable {
         try await editClosure(of: pool, by: policy) { closure in
             (closure.until, closure.at) = (nil, now)
             closure.message =
-                "policy \(policy) closed the pool, and reserves its whole size now; edit the pool to ask for its nodes again"
+                "policy \(policy) closed the pool, and now reserves budget for its full size; edit the pool to request its nodes again"
         }
     }
 

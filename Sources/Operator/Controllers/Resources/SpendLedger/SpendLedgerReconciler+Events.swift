@@ -23,7 +23,7 @@ extension SpendLedgerReconciler {
         }) {
             context.record(
                 policy, reason: EventReason.budgetAlert, action: "Count",
-                note: "\(alert.percent) % are reached: \(use.title(in: owner.currency)) are spent" + update.assumedNote,
+                note: "\(alert.percent)% reached: \(use.title(in: owner.currency)) are spent" + update.assumedNote,
                 isWarning: true)
         }
         if let message = LedgerUpdate.message(on: update.newlyExhausted, in: owner.currency) {

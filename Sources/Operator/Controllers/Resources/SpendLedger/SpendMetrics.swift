@@ -25,9 +25,9 @@ final class SpendMetrics: Sendable {
         // gauge: policy, currency, window
         "interlock_budget_spent": "The part of a budget that is spent in a window.",
         // gauge: policy, currency, window
-        "interlock_budget_forecast": "The expected cost of the month, if nothing changes.",
+        "interlock_budget_forecast": "The forecast spend for the month, if nothing changes.",
         // gauge: policy, currency
-        "interlock_budget_reserved": "The cost per hour of admitted changes that do not run yet.",
+        "interlock_budget_reserved": "The cost per hour of admitted changes that are not running yet.",
         // counter: policy, window, percent
         "interlock_budget_alerts_total": "Budget alerts, by percentage.",
     ]

@@ -7,7 +7,7 @@ final class JournalQueue: Sendable {
     /// again on their objects.
     static let maximum = 100_000
 
-    private static let stall = EvidenceError("its volume does not respond")
+    private static let stall = EvidenceError("its volume is not responding")
 
     private struct State {
         var entries: [JournalEntry] = []
@@ -78,7 +78,7 @@ final class JournalQueue: Sendable {
         }
         defer { timer.cancel() }
         for await answer in answers { return answer }
-        return EvidenceError("the wait for it was cancelled")
+        return EvidenceError("the wait for it was canceled")
     }
 
     /// No act is written any more.

@@ -8,7 +8,7 @@ enum ObjectName {
     }
 
     static func problem(with name: String) -> String {
-        "no object can have the name \"\(TerminalText.line(name, limit: 100))\"; write the name alone, without a namespace"
+        "\"\(TerminalText.line(name, limit: 100))\" is not a valid object name; use only the name, without a namespace"
     }
 
     /// A name of at most 63 characters that begins like `name`.

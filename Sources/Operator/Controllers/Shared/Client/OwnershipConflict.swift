@@ -62,14 +62,14 @@ struct OwnershipConflict: Sendable, Hashable {
         let parts = (fields.isEmpty ? owners.prefix(1) : fields[...]).map { owner in
             fields.isEmpty
                 ? "\"\(owner.manager)\" is changing \(target)"
-                : "\(owner.field) of \(target) belongs to \"\(owner.manager)\""
+                : "\(owner.field) of \(target) is managed by \"\(owner.manager)\""
         }
         return parts.joined(separator: ", ") + "; " + advice
     }
 
     /// It must not suggest to remove the field: without `replicas`, a pool goes to its floor at once.
     private var advice: String {
-        if isBetweenTasks { return "wait until that task has ended, or delete it" }
+        if isBetweenTasks { return "wait until that task has finished, or delete it" }
         let isOfNodes = owners.allSatisfy { $0.isInterlockAnnotation || $0.field == "spec.replicas" }
         return isOfNodes ? "change it there, or add nodes for a limited time with spec.lease" : "change it there"
     }

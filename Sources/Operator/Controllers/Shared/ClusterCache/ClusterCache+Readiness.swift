@@ -7,7 +7,7 @@ extension ClusterCache {
     func notReadyReason() -> String? {
         for cache in caches {
             guard cache.hasSynced, let silence = cache.sinceLastContact else {
-                return "waits until \(cache.name) have been read completely; nothing is admitted before"
+                return "waiting until \(cache.name) have been fully synced; nothing is admitted until then"
             }
             if silence > staleAfter {
                 return

@@ -253,7 +253,7 @@ final class ClusterCache: Sendable {
     /// Names an object that cannot be read, and its invalid field; nil if there is none.
     var unreadableMessage: String? {
         unreadable.withLock { $0.min { $0.key < $1.key } }.map {
-            "\($0.key) cannot be read (\($0.value)); nothing is admitted until it is corrected"
+            "\($0.key) cannot be read (\($0.value)); nothing is admitted until it is fixed"
         }
     }
 

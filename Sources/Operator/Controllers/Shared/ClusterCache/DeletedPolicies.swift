@@ -20,7 +20,7 @@ final class DeletedPolicies: Sendable {
 
         /// - Parameter objection: what the policies before the deletion say about the change.
         func message(_ objection: String? = nil) -> String {
-            "GuardPolicy \(names.joined(separator: ", ")) was deleted, and counts until \(until.withoutFraction) in case "
+            "GuardPolicy \(names.joined(separator: ", ")) was deleted, but still applies until \(until.withoutFraction) in case "
                 + "another policy replaces it" + (objection.map { isContentKnown ? ": \($0)" : "" } ?? "")
         }
     }

@@ -17,11 +17,12 @@ extension PrometheusAccess {
 
     private func identity(at address: PrometheusAddress) throws(PrometheusError) -> PrometheusSignIn.Identity? {
         guard (user == nil) == (passwordFile == nil) else {
-            throw PrometheusError(.configuration, "a user and a password for Prometheus need each other; give both")
+            throw PrometheusError(.configuration, "the Prometheus user and password must be set together")
         }
         guard [tokenFile != nil, user != nil, signsForAWS].count(where: \.self) <= 1 else {
             throw PrometheusError(
-                .configuration, "Prometheus gets only one of a token, a password and a signature; choose one")
+                .configuration,
+                "Prometheus authentication accepts only one of a token, a password and request signing; choose one")
         }
         if let tokenFile { return .bearer(Self.secret(in: tokenFile)) }
         if let user, let passwordFile { return .basic(user: user, password: Self.secret(in: passwordFile)) }
@@ -30,13 +31,13 @@ extension PrometheusAccess {
         let named = AWSEndpoint(address.base).flatMap { AWSRegion.named(by: $0, service: "aps-workspaces") }
         guard let region = region ?? named ?? AWSRegion.configured(in: environment), AWSRegion.isValid(region) else {
             throw PrometheusError(
-                .configuration, "the signature for Prometheus needs a region such as eu-west-1; set AWS_REGION")
+                .configuration, "signing Prometheus requests requires a region such as eu-west-1; set AWS_REGION")
         }
         do throws(AWSError) {
             let source = try CredentialSource.configured(by: environment, region: region)
             return .signature(source, region: region, now: { Timestamp.systemNow().microseconds / 1_000_000 })
         } catch {
-            throw PrometheusError(.configuration, "the signature for Prometheus needs keys, but \(error)")
+            throw PrometheusError(.configuration, "signing Prometheus requests requires credentials, but \(error)")
         }
     }
 

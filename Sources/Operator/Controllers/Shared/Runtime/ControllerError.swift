@@ -30,7 +30,7 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
         switch code {
         case .statusCannotBeWritten:
             "the status contains a null, which cannot be written; remove null fields from the object's spec"
-        case .outdatedRead(let object): "\(object) changed during its reconcile; the controller reconciles it again"
+        case .outdatedRead(let object): "\(object) changed during reconciliation; the controller will retry"
         case .outdatedPolicies: "a GuardPolicy has just changed; nothing is written until the controller has read it"
         case .undecodable(let message), .blocked(let message): message
         case .notAdmitting(let object):

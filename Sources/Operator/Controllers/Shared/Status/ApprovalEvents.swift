@@ -25,13 +25,14 @@ enum ApprovalEvents {
         let plan = "plan \(PlanName.short(approval.digest))"
         if let change = approval.outdated {
             return ResourceEvent(
-                EventReason.approvalOutdated, "\(approval.by) answered the older \(plan), which changed: \(change)",
+                EventReason.approvalOutdated,
+                "\(approval.by) responded to the outdated \(plan), which has changed: \(change)",
                 isWarning: true)
         }
         guard approval.counts else {
             return ResourceEvent(
                 EventReason.approvalIgnored,
-                "the answer of \(approval.by) to \(plan) does not count: \(approval.reason)", isWarning: true)
+                "the response of \(approval.by) to \(plan) does not count: \(approval.reason)", isWarning: true)
         }
         let proof = "(\(approval.method.rawValue))"
         let justification = approval.justification.isEmpty ? "" : ": \(approval.justification)"

@@ -42,10 +42,10 @@ extension BreakGlassRecord {
 
     func message(at now: Timestamp) -> String {
         let use = "\(by) used break-glass for policy \(policy) and plan \(PlanName.short(digest)) (\(justification))"
-        guard let reviewBy else { return "\(use); another person must review it: approve the plan" }
+        guard let reviewBy else { return "\(use); another approver must review it by approving the plan" }
         return isOverdue(at: now)
-            ? "\(use); its review by another person was due at \(reviewBy): approve the plan"
-            : "\(use); another person must review it by \(reviewBy): approve the plan"
+            ? "\(use); its review was due at \(reviewBy); another approver must approve the plan"
+            : "\(use); another approver must review it by \(reviewBy) by approving the plan"
     }
 
     /// People have as long until the next reminder as they had for the review.

@@ -95,7 +95,7 @@ struct EKSGroupTests {
         var group = GroupFixture(
             .eks, replicas: 2, ["spec": ["instanceTypes": ["g6.xlarge", "g6.12xlarge"]], "status": ["desiredSize": 1]])
         group.nodes = [group.node("a", labels: [KarpenterKey.instanceType: "g6.12xlarge"])]
-        #expect(group.error?.message.contains("the instance type g6.12xlarge, and the pool has g6.xlarge") == true)
+        #expect(group.error?.message.contains("the instance type g6.12xlarge, but the pool has g6.xlarge") == true)
         (group.pool.spec.instanceType, group.pool.spec.instanceTypes) = (nil, ["g6.xlarge", "g6.12xlarge"])
         #expect(group.error == nil)
         #expect(group.status.nodes.map(\.instanceType) == ["g6.12xlarge"])

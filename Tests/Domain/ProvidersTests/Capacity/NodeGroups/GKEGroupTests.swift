@@ -33,7 +33,7 @@ struct GKEGroupTests {
         group.join(6)
         #expect(try group.spec() == ["nodeCount": 2])
         #expect(group.status.isReady && group.status.missing == 0)
-        #expect(group.status.message == "6 of 6 nodes are ready (8 are admitted, but 3 zones have equal sizes)")
+        #expect(group.status.message == "6 of 6 nodes are ready (8 are admitted, but 3 zones must have equal sizes)")
         let scaled = Self.zoned(replicas: 8, floor: 4, ["autoscaling": ["maxNodeCount": 1]])
         #expect(try scaled.spec() == ["autoscaling": ["minNodeCount": 1, "maxNodeCount": 2]])
     }
@@ -120,7 +120,7 @@ struct GKEGroupTests {
             return group.error?.message
         }
         #expect(error("nvidia-tesla-t4", 1) == nil)
-        #expect(error("nvidia-tesla-t4", 4)?.contains("4 nvidia-t4 in each node, and the pool has 1 nvidia-t4") == true)
+        #expect(error("nvidia-tesla-t4", 4)?.contains("4 nvidia-t4 per node, but the pool has 1 nvidia-t4") == true)
         #expect(error("nvidia-tesla-v100", 1) != nil)
     }
 }

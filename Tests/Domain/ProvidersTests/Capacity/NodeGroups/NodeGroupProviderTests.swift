@@ -25,7 +25,7 @@ struct NodeGroupProviderTests {
     func takeover(kind: NodeGroupKind) {
         var group = Self.fixed(kind, replicas: 2)
         group.forgetTakeover()
-        #expect(group.error?.message.contains("has 3 nodes, and the pool allows 2") == true)
+        #expect(group.error?.message.contains("has 3 nodes, but the pool allows 2") == true)
         group.pool.spec.replicas = 3
         #expect(group.error == nil)
         group.join(4)
@@ -48,7 +48,7 @@ struct NodeGroupProviderTests {
         var group = Self.fixed(kind, replicas: 4)
         group.pool.spec.instanceType = "cheap"
         #expect(group.error?.reason == .unconfirmedType)
-        #expect(group.status.drift?.contains("can only shrink") == true)
+        #expect(group.status.drift?.contains("can only scale down") == true)
         group.pool.spec.replicas = 1
         let lower = try group.written()
         #expect(Self.size(in: lower, of: kind) == 1 && lower.ownership == .forced)

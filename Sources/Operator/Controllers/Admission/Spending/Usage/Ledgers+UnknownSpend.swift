@@ -10,6 +10,6 @@ extension Ledgers {
             assessment.verdict.rules.allSatisfy({ $0.decision != .deny || uncounted.contains($0) })
         else { return nil }
         for policy in Set(uncounted.map(\.policy)) { requests.requestUpdate(of: policy) }
-        return "\(first.message); the plan is checked when that is known"
+        return "\(first.message); the plan is evaluated once the spend is known"
     }
 }

@@ -13,7 +13,7 @@ extension Ledgers {
         guard start <= end else { return [] }
         let prices = context.cluster.prices(at: context.now())
         if let known = prices.currency, known != owner.currency {
-            throw UnknownUsage(description: "the budget is in \(owner.currency), and the PriceBook is in \(known)")
+            throw UnknownUsage(description: "the budget is in \(owner.currency), but the PriceBook is in \(known)")
         }
         var count = UsageCount(
             self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: prices)

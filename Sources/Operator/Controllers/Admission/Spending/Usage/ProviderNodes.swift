@@ -13,7 +13,7 @@ struct ProviderNodes: Sendable {
         guard let source = ledgers.machines, Self.hasMachines(pool) else { return nil }
         switch source.usage(of: pool.key) {
         case .unknown(let message):
-            throw UnknownUsage(description: "the machines of GPUNodePool \(pool.key) are unknown: \(message)")
+            throw UnknownUsage(description: "the nodes of GPUNodePool \(pool.key) are unknown: \(message)")
         case .known(let machines): return MachineLifetimes(nodes: machines, watched: source.watched(pool))
         }
     }

@@ -86,7 +86,7 @@ extension Ledgers {
                 readings.append((entry, .init(live: live?.change, startedAt: live?.startedAt, isHeld: isHeld)))
             } catch let status as Status {
                 context.logger.warning(
-                    "a workload cannot be read, and counts with its last size",
+                    "cannot read a workload; using its last known size",
                     metadata: ["workload": "\(entry.title)", "error": "\(status)"])
             }
         }

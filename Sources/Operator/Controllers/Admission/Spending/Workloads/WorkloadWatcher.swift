@@ -101,7 +101,7 @@ struct WorkloadWatcher: Sendable {
         context.logger.warning(
             "workloads cannot be listed", metadata: ["kind": "\(kind.kind.rawValue)", "error": "\(error)"])
         var listing = WorkloadCache.Listing()
-        listing.problems[""] = "the API server does not list them now"
+        listing.problems[""] = "the API server cannot list them at the moment"
         cache.replace(kind.kind, by: listing)
     }
 
@@ -139,7 +139,7 @@ struct WorkloadWatcher: Sendable {
             for namespace in namespaces() {
                 do { _ = try await add(namespace) } catch  where Self.isForbidden(error) {
                     listing.problems[namespace] =
-                        "the controller needs the verbs list and watch on \(resource.qualifiedPlural)"
+                        "the controller needs permission to list and watch \(resource.qualifiedPlural)"
                 }
             }
             return (listing, nil)

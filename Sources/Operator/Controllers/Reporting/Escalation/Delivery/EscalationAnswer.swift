@@ -32,8 +32,8 @@ enum EscalationAnswer: Sendable, Hashable {
     /// For events. Contains no address and no text from the receiver.
     var message: String {
         switch self {
-        case .status(let status, _): "it answered \(status)"
-        case .unanswered(let label): "no answer (\(label))"
+        case .status(let status, _): "HTTP status \(status)"
+        case .unanswered(let label): "no response (\(label))"
         case .unusable(let message): message
         }
     }

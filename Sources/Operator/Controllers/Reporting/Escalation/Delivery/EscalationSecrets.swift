@@ -27,12 +27,15 @@ struct EscalationSecrets: Sendable {
                 (24...64).contains(bytes.count)
             else {
                 throw Invalid(
-                    message: "line \(index + 1) is not a secret; write whsec_ and the base64 of 24 to 64 random bytes")
+                    message:
+                        "line \(index + 1) is not a valid secret; use whsec_ followed by the base64 encoding of 24 to 64 random bytes"
+                )
             }
             keys.append(Array(bytes))
         }
         guard !keys.isEmpty else {
-            throw Invalid(message: "the file contains no secret; write whsec_ and the base64 of 32 random bytes")
+            throw Invalid(
+                message: "the file contains no secret; use whsec_ followed by the base64 encoding of 32 random bytes")
         }
         guard keys.count <= Self.maximum else {
             throw Invalid(

@@ -73,7 +73,7 @@ final class EscalationSender: Sendable {
             }
             // The schema checks this, too, but an old policy may have been stored before.
             guard Self.isFileName(name) else {
-                throw EscalationURL.Invalid(message: "urlFrom.file must be a file name without a folder")
+                throw EscalationURL.Invalid(message: "urlFrom.file must be a file name without a directory")
             }
             let bytes = try LocalFile.read("\(folder)/\(name)", limit: Self.maximumFileBytes)
             let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
@@ -101,7 +101,8 @@ final class EscalationSender: Sendable {
         } else if format == .interlock {
             throw EscalationURL.Invalid(
                 message:
-                    "messages in the format Interlock are signed; start the controller with --escalation-secret-file")
+                    "notifications in the Interlock format must be signed; start the controller with --escalation-secret-file"
+            )
         }
         return HTTPRequest(method: "POST", url: url.text, headers: headers, body: body)
     }

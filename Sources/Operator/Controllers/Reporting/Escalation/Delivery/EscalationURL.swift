@@ -21,13 +21,13 @@ struct EscalationURL: Sendable, Hashable {
             throw Invalid(message: "the webhook's URL contains spaces or characters that must be percent-encoded")
         }
         guard let separator = text.firstRange(of: "://") else {
-            throw Invalid(message: "the webhook's URL is not absolute; write https://host/path")
+            throw Invalid(message: "the webhook's URL is not absolute; use the form https://host/path")
         }
         let scheme = text[..<separator.lowerBound].lowercased()
         let authority = text[separator.upperBound...].prefix { $0 != "/" && $0 != "?" && $0 != "#" && $0 != "\\" }
         guard !authority.contains("@") else {
             throw Invalid(
-                message: "the webhook's URL contains a user name or password; write the whole URL into a file")
+                message: "the webhook's URL contains a user name or password; put the whole URL in a file instead")
         }
         guard authority.utf8.allSatisfy(HTTPHost.isCharacter) else {
             throw Invalid(message: "the host in the webhook's URL contains invalid characters")
@@ -35,7 +35,7 @@ struct EscalationURL: Sendable, Hashable {
         let name = Self.host(of: authority)
         guard !name.isEmpty else { throw Invalid(message: "the webhook's URL has no host") }
         guard !Self.isMetadata(name) else {
-            throw Invalid(message: "the webhook's URL is that of a cloud's metadata service, which never gets messages")
+            throw Invalid(message: "the webhook's URL points to a cloud metadata service, which is not allowed")
         }
         switch scheme {
         case "https": break

@@ -85,7 +85,7 @@ struct EscalationCard: Sendable, Hashable {
         let rules = summary.rules.filter { $0.decision != .allow }
         add(list: "Rules", rules.map(\.sentence))
         add(list: "Budgets", summary.budgets.map(\.text))
-        add(list: "About the cost", summary.cost?.notes ?? [])
+        add(list: "Cost notes", summary.cost?.notes ?? [])
     }
 
     private mutating func add(_ name: String, _ value: String?) {

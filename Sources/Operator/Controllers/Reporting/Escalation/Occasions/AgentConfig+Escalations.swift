@@ -10,15 +10,15 @@ extension AgentConfig {
         // A step begins when all runtimes have its share, but a person can end the pause before that.
         let since = min(rollout.stepAt ?? now, now)
         let share = rollout.shares.last.flatMap { $0.canary == rollout.revision ? $0 : nil }
-        let start = share?.from.flatMap { $0 > now ? " from \($0) on" : nil } ?? ""
+        let start = share?.from.flatMap { $0 > now ? " starting at \($0)" : nil } ?? ""
         let metrics = rollout.metrics.compactMap { metric in
             metric.value.map { "; \(metric.name) is \($0)" + (metric.stableValue.map { " (stable: \($0))" } ?? "") }
         }
         var escalation = EscalationMessage(
             .rolloutPaused, of: ObjectReference(Self.kind, metadata), at: since,
             message: """
-                \(share?.weight ?? 0)% of new sessions get revision \(rollout.revision)\(start), until a person promotes it or \
-                rolls it back\(metrics.joined())
+                \(share?.weight ?? 0)% of new sessions get revision \(rollout.revision)\(start), until a user promotes \
+                it or rolls it back\(metrics.joined())
                 """)
         escalation.agent = metadata.name
         escalation.command = "kubectl interlock agent promote \(metadata.name) -n \(metadata.namespace)"

@@ -31,7 +31,7 @@ extension AgentTask {
         // Its result was announced before the restore.
         case _ where showsRestoredRun: break
         case .awaitingApproval:
-            let message = status.message ?? "waits for approval"
+            let message = status.message ?? "waiting for approval"
             add(.waitingForApproval, at: since, topic: digest, message: message, until: deadline, verb: "approve") {
                 since + $0.after
             }
@@ -62,7 +62,7 @@ extension AgentTask {
             let warningTime = deadline + (.zero - ApprovalExpiry.warning(before: length.duration))
             add(
                 .deadlineNear, at: warningTime, topic: status.session?.id ?? digest,
-                message: "fails at \(deadline) if it has not ended by then; \(status.message ?? "")", until: deadline,
+                message: "fails at \(deadline) unless it finishes by then; \(status.message ?? "")", until: deadline,
                 verb: status.phase == .awaitingApproval ? "approve" : "why"
             ) { _ in warningTime }
         }

@@ -30,7 +30,7 @@ extension CustomResource {
             if let end = record.reviewBy, record.reviewed == nil {
                 add(
                     .reviewOverdue, at: end,
-                    "\(record.by) admitted this by break-glass at \(at), and no other approver has reviewed it by \(end)"
+                    "\(record.by) admitted this by break-glass at \(at), and no other approver reviewed it by \(end)"
                 )
             }
         }

@@ -57,25 +57,25 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     /// The heading of the message.
     var title: String {
         switch self {
-        case .waitingForApproval: "Waits for approval"
+        case .waitingForApproval: "Pending approval"
         case .denied: "Denied"
         case .approvalExpiring: "An approval expires soon"
         case .deadlineNear: "The deadline is near"
         case .breakGlassUsed: "Admitted by break-glass"
-        case .reviewOverdue: "The review of a break-glass admission is overdue"
+        case .reviewOverdue: "A break-glass review is overdue"
         case .notInForce: "Admission policies are not in force"
         case .halted: "Agents are halted"
-        case .drift: "A provider was changed without an admission"
-        case .nodesHeld: "Nodes that should go stay"
+        case .drift: "Drift detected at a provider"
+        case .nodesHeld: "Node removal is blocked"
         case .nodesLeaving: "Busy nodes will be drained"
-        case .budgetAlert: "A budget has reached an alert"
+        case .budgetAlert: "A budget has reached an alert threshold"
         case .budgetExhausted: "A budget is exhausted"
         case .budgetClosing: "A budget is running out"
         case .poolsClosed: "A budget has closed pools"
         case .circuitBreakerOpen: "An agent's tasks keep failing"
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
-        case .rolloutPaused: "A rollout waits for a person"
+        case .rolloutPaused: "A rollout is waiting for promotion"
         case .stuck: "Stuck"
         }
     }

@@ -39,8 +39,8 @@ extension SpendLedger {
             occasion(
                 .budgetAlert, of: policy, at: alert.at, topic: "\(topic) \(alert.percent)",
                 message: """
-                    \(alert.percent) % of the \(alert.window.lowercased())'s budget of GuardPolicy \
-                    \(policy.metadata.name)\(alert.of.map { " for \($0)" } ?? "") are spent
+                    \(alert.percent)% of the \(alert.window.lowercased())'s budget of GuardPolicy \
+                    \(policy.metadata.name)\(alert.of.map { " for \($0)" } ?? "") is spent
                     """, to: route)
         }
         guard let exhausted = status.conditions[LedgerUpdate.exhausted] else { return alerts }

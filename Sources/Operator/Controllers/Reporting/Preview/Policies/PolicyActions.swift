@@ -57,15 +57,15 @@ struct PolicyActions {
         }
         switch closings.step(for: pool, by: policy, mayOpen: true, at: now) {
         case .close?:
-            return action("closes: it \(lowering(spec)), because the budget cannot pay for more", isDue: true)
-        case .endLeases?: return action("loses the leases whose budget cannot pay for more", isDue: true)
+            return action("closes: it \(lowering(spec)), because the budget is running out", isDue: true)
+        case .endLeases?: return action("loses the leases whose budget is running out", isDue: true)
         case .open?, .keepLow?, nil: break
         }
         let scope = SpendScope(
             budget.division, policy.teams, namespace: pool.metadata.namespace, agent: pool.status.admittedBy?.agent,
             task: nil)
         let expected = closings.all.filter { $0.of == scope.title }.compactMap(\.at).min()
-        let when = expected.map { "at about \($0), if the same nodes go on running" } ?? "if the budget runs out"
+        let when = expected.map { "at about \($0), if the same nodes keep running" } ?? "if the budget runs out"
         return action("closes \(when): it \(lowering(spec))")
     }
 
@@ -76,7 +76,7 @@ struct PolicyActions {
         let due = exhausted.first { pool.status.scaleDown(exhausted: $0.scope, in: pool.metadata.namespace) != nil }
         let change =
             due?.scope.title == nil || [.team, .namespace].contains(budget.division)
-            ? lowering(spec) : "loses the nodes of its spender"
+            ? lowering(spec) : "loses the nodes that are charged to the exhausted budget"
         let why = due.map { ", because \($0.title(in: budget.currency)) are spent" } ?? " when the budget is spent"
         return Action(kind: .scaleToFloor, pool: pool.key, isDue: due != nil, message: change + why)
     }
@@ -93,11 +93,12 @@ struct PolicyActions {
             else { return nil }
             let change: String =
                 ProviderChoice(for: spec).machineProvider?.makesNodesForPods == true
-                ? "keeps its size of \(spec.sizeText(spec.desiredReplicas)), and loses the nodes above its floor of \(spec.floor)"
+                ? "keeps its size of \(spec.sizeText(spec.desiredReplicas)), but loses the nodes above its minimum size of \(spec.floor)"
                 : lowering(spec)
-            let rule = "\(change) after \(criteria.retireAfter) without use of its GPUs"
+            let rule = "\(change) after \(criteria.retireAfter) without GPU activity"
             guard let since = pool.status.idle?.since else { return action(rule) }
-            return action("\(rule); they are idle since \(since)", isDue: since + criteria.retireAfter.duration <= now)
+            return action(
+                "\(rule); its GPUs have been idle since \(since)", isDue: since + criteria.retireAfter.duration <= now)
         } catch {
             return action("keeps its nodes when it is idle: \(error.message)")
         }
@@ -106,13 +107,13 @@ struct PolicyActions {
     private func putBack(_ pool: GPUNodePool, _ spec: GPUNodePoolSpec) -> Action? {
         guard policy.spec?.driftHandling == .correct, spec.hasMachines else { return nil }
         let drift = pool.status.conditions[ConditionType.drift].flatMap { $0.reason == DriftReason.changed ? $0 : nil }
-        let rule = "gets the admitted values back in the fields that Interlock owns at its provider"
+        let rule = "is reverted to the admitted values in the fields that Interlock owns at its provider"
         return Action(
             kind: .putBack, pool: pool.key, isDue: drift != nil,
             message: drift.map { "\(rule): \($0.message)" } ?? "\(rule), when others change them")
     }
 
     private func lowering(_ spec: GPUNodePoolSpec) -> String {
-        "goes from \(spec.sizeText(spec.desiredReplicas)) to its floor of \(spec.floor)"
+        "scales down from \(spec.sizeText(spec.desiredReplicas)) to its minimum size of \(spec.floor)"
     }
 }

@@ -18,7 +18,7 @@ struct RecordedTask: Sendable {
         let namespace = task.metadata.namespace
         guard let config = cluster.agents.store[ObjectKey(namespace: namespace, name: task.spec.agent)]?.value,
             let admitted = config.status.admitted
-        else { throw Incomplete(reason: "its agent \(task.spec.agent) is gone") }
+        else { throw Incomplete(reason: "its agent \(task.spec.agent) no longer exists") }
         // The task was admitted, so its user could act as the agent then.
         var agent = RequestingAgent(config, admitted: admitted)
         (agent.isEnabled, agent.users) = (true, nil)
@@ -46,7 +46,8 @@ struct RecordedTask: Sendable {
                 )
             default:
                 throw Incomplete(
-                    reason: "its status has only a part of \(planned.kind.name) \(planned.target); use interlock replay"
+                    reason:
+                        "its status contains only part of \(planned.kind.name) \(planned.target); use interlock replay"
                 )
             }
         }
@@ -88,7 +89,7 @@ struct RecordedTask: Sendable {
                 }
             }
             guard let state = object?["spec"], isSpec(state, of: planned.kind) else {
-                throw Incomplete(reason: "its plan has only a part of \(title); use interlock replay")
+                throw Incomplete(reason: "its plan contains only part of \(title); use interlock replay")
             }
             return state
         }

@@ -63,7 +63,7 @@ struct AgentEndpoints: Sendable {
         var check = Verification()
         check.name = endpoint.name
         check.prometheus = query
-        guard let checks = rollouts.checks else { return .unknown("this process measures nothing") }
+        guard let checks = rollouts.checks else { return .unknown("this process does not run checks") }
         if let problem = checks.problem(with: check) { return .unknown(problem) }
         return await checks.value(of: check, at: now)
     }
@@ -88,7 +88,7 @@ struct AgentEndpoints: Sendable {
             guard
                 let kind = try await context.client.resourceKind(
                     "HTTPRoute", apiVersion: "gateway.networking.k8s.io/v1")
-            else { return "the cluster has no HTTPRoutes (gateway.networking.k8s.io/v1)" }
+            else { return "the cluster does not serve HTTPRoutes (gateway.networking.k8s.io/v1)" }
             let key = ObjectKey(namespace: agent.metadata.namespace, name: name)
             let reference = ResourceReference(kind: kind, key: key)
             guard let route = try await context.client.get(reference) else { return "HTTPRoute \(name) does not exist" }

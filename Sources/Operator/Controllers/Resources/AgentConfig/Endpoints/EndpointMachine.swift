@@ -46,7 +46,8 @@ enum EndpointMachine {
             let last = hasShares ? earlier.map(\.weight) : percentages(of: endpoints.map { Double(max(1, $0.weight)) })
             for index in states.indices { states[index].weight = last[index] }
             let reasons = states.map { "\($0.name): \($0.message ?? "its weight is 0")" }.joined(separator: "; ")
-            return Result(endpoints: states, problem: "no endpoint works, so the last shares stay; \(reasons)")
+            return Result(
+                endpoints: states, problem: "no endpoint is healthy, so the last weights remain in effect; \(reasons)")
         }
         var shares = percentages(of: wanted)
         for (index, candidate) in candidates.enumerated() where !isHalted && candidate.mayTryAgain(at: now) {

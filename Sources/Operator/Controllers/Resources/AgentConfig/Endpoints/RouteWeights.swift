@@ -60,7 +60,7 @@ struct RouteWeights: Sendable {
         }
         let other = backends.first { weights[$0["name"]?.stringValue ?? ""] == nil && $0["weight"]?.integerValue != 0 }
         return other.map {
-            "also sends requests to \($0["name"]?.stringValue ?? ""), which is no endpoint; add one, or set its weight to 0"
+            "also sends requests to \($0["name"]?.stringValue ?? ""), which is not an endpoint; add an endpoint for it, or set its weight to 0"
         }
     }
 }

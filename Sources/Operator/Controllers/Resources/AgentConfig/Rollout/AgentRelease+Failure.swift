@@ -76,7 +76,7 @@ extension AgentRelease {
         guard rollout.phase != .rolledBack else { return }
         if rollout.phase == .completed {
             guard let previous = rollout.previous else {
-                return refuseRollback("no earlier revision has another model, prompt, tools or indexes")
+                return refuseRollback("no earlier revision has a different model, prompt, tools or indexes")
             }
             guard let target = revision(previous.name), SpecDigest.of(target.spec) == previous.digest else {
                 return refuseRollback("ConfigMap \(previous.name) with the earlier revision is missing or was changed")
@@ -87,7 +87,7 @@ extension AgentRelease {
             stable = target
             rollout.previous = nil
         }
-        fail(because: "a person rolled it back")
+        fail(because: "a user rolled it back")
     }
 
     private mutating func refuseRollback(_ reason: String) { rollout.message = "cannot be rolled back: \(reason)" }

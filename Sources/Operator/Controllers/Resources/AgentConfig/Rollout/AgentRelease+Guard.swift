@@ -16,8 +16,8 @@ extension AgentRelease {
     var guardOverflow: String? {
         guard strictestRollout != nil, unrecordedRollout != nil else { return nil }
         return """
-            spec.rollout was changed more than \(AgentRolloutStatus.maximumGuards) times in this release; go back to the \
-            stable model, prompt, tools and indexes, and then begin again
+            spec.rollout was changed more than \(AgentRolloutStatus.maximumGuards) times in this release; revert to \
+            the stable model, prompt, tools and indexes, and then start again
             """
     }
 

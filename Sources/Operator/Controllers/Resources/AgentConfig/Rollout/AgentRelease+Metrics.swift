@@ -26,7 +26,7 @@ extension AgentRelease {
         var missingBaseline: String?
         if metric.noWorseThan != nil {
             switch await facts.value(of: metric, for: rollout.shares.last?.stable ?? "") {
-            case .unknown(let reason): missingBaseline = "no value of the stable revision: \(reason)"
+            case .unknown(let reason): missingBaseline = "no value for the stable revision: \(reason)"
             case .known(let value): baseline = value
             }
         }
@@ -53,7 +53,7 @@ extension AgentRelease {
         }
         let timeout = analysis.noDataTimeout ?? RolloutAnalysis.defaultNoDataTimeout
         return rollout.metrics.first { $0.unknownSince.map { $0 + timeout.duration <= now } == true }
-            .map { "\($0.name) could not be judged for \(timeout): \($0.message ?? "")" }
+            .map { "\($0.name) could not be evaluated for \(timeout): \($0.message ?? "")" }
     }
 }
 

@@ -92,7 +92,8 @@ struct AgentRelease {
         if continues, rollout.content == signed, keepsStep { return continueWithNewest() }
         // Otherwise an edit just before the limit is reached would wipe out the bad values.
         if rollout.phase.isOpen, !continues, let metric = rollout.metrics.first(where: { $0.phase == .failing }) {
-            recordFailure(of: last, because: "it was replaced while \(metric.name) failed: \(metric.message ?? "")")
+            recordFailure(
+                of: last, because: "it was replaced while \(metric.name) was failing: \(metric.message ?? "")")
         }
         // Nothing would measure the sessions of an unfinished rollout any more, so no further ones begin with it.
         if let stable { rollout.serveOnly(stable.name, at: now) }
@@ -164,7 +165,7 @@ struct AgentRelease {
             }
             rollout = RolloutMachine.advanced(rollout, by: plan, hold: hold ?? holds.disabled, at: now)
             if plan != newest.spec.rollout, let message = rollout.message {
-                rollout.message = message + "; the steps and metrics from before the last edits count, too"
+                rollout.message = message + "; the steps and metrics from before the latest edits also apply"
             }
         } else if let hold {
             rollout.message = hold

@@ -23,7 +23,7 @@ extension AgentRolloutStatus {
     func readyState(delivered revision: String, by rollout: AgentRollout?, at now: Timestamp) -> ReadyState {
         let detail = message.map { "; \($0)" } ?? ""
         let share = shares.last
-        let start = share?.from.flatMap { $0 > now ? " from \($0) on" : nil } ?? ""
+        let start = share?.from.flatMap { $0 > now ? " starting at \($0)" : nil } ?? ""
         switch phase {
         case .completed:
             return ReadyState(
@@ -37,7 +37,7 @@ extension AgentRolloutStatus {
             return ReadyState(
                 progress: .stalled, reason: ConditionReason.rolledBack,
                 message: """
-                    revision \(revision) was rolled back, and all sessions have \(share?.stable ?? "none")\(detail); \
+                    revision \(revision) was rolled back, and all sessions use \(share?.stable ?? "none")\(detail); \
                     change the configuration, or retry it
                     """)
         case .progressing, .paused:
@@ -71,7 +71,7 @@ extension AgentConfigStatus {
             halt ?? breakers.first(where: \.isOpen).map { "the circuit breaker of policy \($0.policy) is open" }
         conditions.mark(
             ConditionType.flagsOff, reason: ConditionReason.halted,
-            message: names.isEmpty ? nil : reason.map { "\(names.joined(separator: ", ")) off: \($0)" },
+            message: names.isEmpty ? nil : reason.map { "\(names.joined(separator: ", ")) disabled: \($0)" },
             generation: generation, at: now)
     }
 }

@@ -24,7 +24,7 @@ extension AgentRollouts {
         } catch let refusal as Status {
             // The pointer must be written all the same: it may have to take a revision back.
             var status = EvaluationStatus(name: evaluation.name)
-            status.message = "the API server refused a request for its Job, which is tried again: \(refusal)"
+            status.message = "the API server refused a request for its Job, and the controller will retry: \(refusal)"
             return status
         }
     }
@@ -35,7 +35,7 @@ extension AgentRollouts {
         var status = EvaluationStatus(name: evaluation.name)
         let suite = evaluation.evaluation.suite
         guard let annotation = agent.metadata.annotations[InterlockKey.evaluationPrefix + suite] else {
-            status.message = "waits for a signed result for \(rollout.content)"
+            status.message = "waiting for a signed result for \(rollout.content)"
             return status
         }
         switch SignedEvaluation.verify(
@@ -63,13 +63,13 @@ extension AgentRollouts {
         let stored = agent.status.rollout
         guard stored?.revision == rollout.revision, stored?.startedAt?.description == rollout.startedAt?.description
         else {
-            status.message = "Job \(name) is created next"
+            status.message = "Job \(name) will be created next"
             return status
         }
         let reference = ResourceReference(kind: .job, key: ObjectKey(namespace: agent.metadata.namespace, name: name))
         guard let job = try await context.client.get(reference) else {
             if let hold {
-                status.message = "Job \(name) is not created yet: \(hold)"
+                status.message = "Job \(name) has not been created yet: \(hold)"
                 return status
             }
             let owner = OwnerReference(
@@ -81,7 +81,7 @@ extension AgentRollouts {
                 TargetAccess.job(
                     named: name, in: agent.metadata.namespace, prepared, ["ownerReferences": [owner.json]]),
                 as: OwnedObjects.manager, mode: ApplyMode(isForced: true))
-            status.message = "Job \(name) is created"
+            status.message = "Job \(name) was created"
             return status
         }
         let pods = try await context.client.list(

@@ -25,7 +25,7 @@ struct AgentRollouts: Sendable {
             for: request, agent: .known(RequestingAgent(agent, admitted: admitted)), at: now)
         let unreadable = context.cluster.policySetNow.policies.first { $0.spec == nil }
         holds.unknownPolicies =
-            context.cluster.notReadyReason() ?? unreadable.map { "waits until policy \($0.name) can be read" }
+            context.cluster.notReadyReason() ?? unreadable.map { "waiting until policy \($0.name) can be read" }
         if !RequestingAgent(agent, admitted: admitted).isEnabled,
             case .denied(let message) = AgentEligibility(
                 name: metadata.name, namespace: metadata.namespace, config: .success(agent))

@@ -32,7 +32,7 @@ struct ClusterReleaseFacts: ReleaseFacts {
     }
 
     func value(of metric: RolloutMetric, for revision: String) async -> MeasuredValue {
-        guard let checks = rollouts.checks else { return .unknown("this process measures nothing") }
+        guard let checks = rollouts.checks else { return .unknown("this process does not run checks") }
         var check = metric.verification
         if let problem = checks.problem(with: check) { return .unknown(problem) }
         check.prometheus?.query = metric.prometheus.query.replacing(RolloutMetric.placeholder, with: revision)

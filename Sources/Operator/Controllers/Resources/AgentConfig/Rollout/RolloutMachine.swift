@@ -20,11 +20,11 @@ enum RolloutMachine {
             if rollout.steps.indices.contains(next.step), let pause = rollout.steps[next.step].pause {
                 guard let end = pause.duration.map({ begun + $0.duration }) else {
                     next.phase = .paused
-                    next.message = "waits for a person to continue the rollout"
+                    next.message = "waiting for a user to continue the rollout"
                     return next
                 }
                 guard end <= now else {
-                    next.message = "pauses until \(end)"
+                    next.message = "paused until \(end)"
                     return next
                 }
                 next.step += 1
@@ -81,9 +81,9 @@ extension AgentRolloutStatus {
             let sure = from + QueryRange.lookback(of: metric.prometheus.query)
             switch status?.phase {
             case .passing? where status?.measuredAt.map { $0 >= sure } ?? false: continue
-            case .passing?, .pending?, nil: return "measures \(metric.name) until \(sure)"
+            case .passing?, .pending?, nil: return "measuring \(metric.name) until \(sure)"
             case .unknown?, .failing?, .failed?, .passed?:
-                return "waits for \(metric.name): \(status?.message ?? "it has no value")"
+                return "waiting for \(metric.name): \(status?.message ?? "it has no value")"
             }
         }
         return nil

@@ -102,7 +102,8 @@ extension TaskReconciler {
             status.lease = task.spec.lease.map { LeaseStatus(LeaseTerm(from: now, lasting: $0)) }
             status.record(result.breakGlass, generation: generation, at: now)
             status.enter(
-                .applying, message: "admitted\(result.emergency); applying begins", generation: generation, at: now)
+                .applying, message: "admitted\(result.emergency); applying the changes", generation: generation, at: now
+            )
             return Update(status: status)
         case .waiting(_, let needs):
             var result = result

@@ -10,7 +10,8 @@ extension TaskReconciler {
         guard case .request(let request, _) = planning, request.changes.contains(where: { kinds.mayRunPods($0.kind) })
         else { return planning }
         if let other = ledgers.task(raising: request) {
-            return .waiting("AgentTask \(other.name) is changing \(other.workload); this task waits for its end")
+            return .waiting(
+                "AgentTask \(other.name) is changing \(other.workload); this task is waiting for it to finish")
         }
         // A preview writes nothing.
         if marksTargets { try await ledgers.followWorkloads(in: request.namespace) }

@@ -95,9 +95,9 @@ enum StepMachine {
 
     private static func waitMessage(_ title: String, _ live: GuardedSnapshot) -> String {
         guard live.observedGeneration == live.metadata.generation, let ready = live.ready, !ready.message.isEmpty else {
-            return "waits for \(title) to be ready"
+            return "waiting for \(title) to be ready"
         }
-        return "waits for \(title): \(ready.message)"
+        return "waiting for \(title): \(ready.message)"
     }
 }
 

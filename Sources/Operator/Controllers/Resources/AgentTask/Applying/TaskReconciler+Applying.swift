@@ -51,12 +51,13 @@ extension TaskReconciler {
     }
 
     func succeed(_ task: AgentTask, _ update: inout Update, now: Timestamp) {
-        let checks = update.status.checks.isEmpty ? "" : ", and every check has passed"
+        let checks = update.status.checks.isEmpty ? "" : ", and all checks passed"
         let end =
             update.status.endsLeaseItself
             ? "" : task.spec.lease.flatMap { _ in update.status.lease?.until }.map { "; the lease ends at \($0)" } ?? ""
         update.status.enter(
-            .succeeded, message: "every change is applied\(checks)\(end)", generation: task.metadata.generation, at: now
+            .succeeded, message: "all changes were applied\(checks)\(end)", generation: task.metadata.generation,
+            at: now
         )
         if task.spec.lease == nil { update.outcome = .done }
     }
@@ -103,7 +104,7 @@ extension TaskReconciler {
             .change(step.change, step.admitted, live: live), for: step.task, at: step.now)
         try step.record(
             result,
-            written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waits for \(title)")
+            written: step.change.operation == .delete ? "\(title) is being deleted" : "written; waiting for \(title)")
         if result == .written, step.change.operation == .apply, step.change.target.kind.isOwn { step.awaitAnswer() }
     }
 
@@ -126,7 +127,7 @@ extension TaskReconciler {
         }
         guard let data = key.seal(EarlierValues.values(of: step.admitted.spec ?? [:], in: live.spec.objectValue ?? [:]))
         else {
-            step.fail("the earlier values of \(step.admitted.title) cannot be encrypted")
+            step.fail("the previous values of \(step.admitted.title) cannot be encrypted")
             return true
         }
         step.record(sealed: data)
@@ -165,7 +166,7 @@ extension TaskReconciler {
             return
         }
         if step.status.phase == .pending { step.countAttempt() }
-        step.wait("waits for \(step.admitted.title) to adopt the lease")
+        step.wait("waiting for \(step.admitted.title) to adopt the lease")
     }
 }
 

@@ -50,7 +50,7 @@ struct TaskStep: Sendable {
     mutating func record(_ action: StepAction) -> Bool {
         switch action {
         case .start: return true
-        case .written: wait("written; waits for \(admitted.title)")
+        case .written: wait("written; waiting for \(admitted.title)")
         case .wait(let message): wait(message)
         case .done:
             status.phase = .done

@@ -30,7 +30,8 @@ struct CheckLimits: Sendable, Hashable {
     /// Why a value does not pass; nil if it does.
     func problem(with value: Double) -> String? {
         if isExpression { return value == 1 ? nil : "the expression is false" }
-        let before = baseline.map { "; it was \(Self.text($0)) \(comparison), and may be \(tolerated) worse" } ?? ""
+        let before =
+            baseline.map { "; it was \(Self.text($0)) \(comparison), and may be at most \(tolerated) worse" } ?? ""
         if let highest, value > highest { return "\(Self.text(value)) is above \(Self.text(highest))\(before)" }
         if let lowest, value < lowest { return "\(Self.text(value)) is below \(Self.text(lowest))\(before)" }
         return nil

@@ -22,7 +22,7 @@ enum CheckMachine {
         next.from = from
         next.until = from + (check.timeout?.duration ?? check.length + defaultTime)
         guard from > now else { return next }
-        next.message = "measuring begins at \(from), when the query no longer contains values from before the change"
+        next.message = "measurement starts at \(from), when the query no longer contains values from before the change"
         return next
     }
 
@@ -93,7 +93,7 @@ enum CheckMachine {
             return next
         }
         next.phase = .passing
-        next.message = "within the limits since \(since), and has to stay until \(since + check.length)"
+        next.message = "within the limits since \(since), and must remain so until \(since + check.length)"
         return next
     }
 }

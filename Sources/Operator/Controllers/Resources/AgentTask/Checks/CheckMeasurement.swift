@@ -30,7 +30,7 @@ struct CheckMeasurement: Sendable {
             if let problem = problem(with: check) {
                 messages.append(problem)
             } else if let query = check.prometheus?.query, let problem = await problem(withQuery: query, at: now) {
-                messages.append("check \"\(check.name)\" could never have a value: \(problem)")
+                messages.append("check \"\(check.name)\" can never return a value: \(problem)")
             }
         }
         return messages
@@ -62,8 +62,8 @@ struct CheckMeasurement: Sendable {
         let asked = check.prometheus?.address ?? ""
         guard asked.isEmpty || Self.normal(asked) == address.map(Self.normal) else {
             return """
-                check "\(check.name)": the controller does not ask \(TerminalText.line(asked, limit: 100)), only its own \
-                Prometheus server; remove prometheus.address
+                check "\(check.name)": the controller does not query \(TerminalText.line(asked, limit: 100)), only its \
+                own Prometheus server; remove prometheus.address
                 """
         }
         return nil
@@ -79,7 +79,8 @@ struct CheckMeasurement: Sendable {
             let samples = try await prometheus.query(query, at: now.microseconds / 1_000_000)
             guard samples.count == 1 else {
                 return .unknown(
-                    "the query returns \(samples.count) values; write one that returns one, as with sum() or max()")
+                    "the query returns \(samples.count) values; make it return a single value, for example with sum() or max()"
+                )
             }
             return .known(samples[0].value)
         } catch {

@@ -14,23 +14,27 @@ enum CheckRules {
             let title = "check \"\(entry.name)\""
             var messages: [String] = []
             if !names.insert(entry.name).inserted {
-                messages.append("\(title) exists twice; give each check its own name")
+                messages.append("\(title) is defined twice; give each check a unique name")
             }
             if entry.isOfPolicy {
-                messages.append("\(title) contains a slash, which only checks of policies have")
+                messages.append("\(title) contains a slash, which is reserved for policy checks")
             }
             if let object = entry.check.object, let problem = ObjectExpression.problem(in: object.expression) {
                 messages.append("expression of \(title): \(problem)")
             }
             let (length, timeout) = (entry.check.length, entry.check.timeout?.duration)
-            if length > longestPeriod.duration { messages.append("for of \(title) is longer than \(longestPeriod)") }
+            if length > longestPeriod.duration {
+                messages.append("the for duration of \(title) is longer than \(longestPeriod)")
+            }
             if let query = entry.check.prometheus?.query, QueryRange.lookback(of: query) > longestPeriod.duration {
                 messages.append("the query of \(title) looks back for more than \(longestPeriod); use a shorter range")
             }
             if let timeout, timeout > longestTimeout.duration {
-                messages.append("timeout of \(title) is longer than \(longestTimeout)")
+                messages.append("the timeout of \(title) is longer than \(longestTimeout)")
             }
-            if let timeout, timeout < length { messages.append("timeout of \(title) is shorter than for") }
+            if let timeout, timeout < length {
+                messages.append("the timeout of \(title) is shorter than its for duration")
+            }
             return messages
         }
     }

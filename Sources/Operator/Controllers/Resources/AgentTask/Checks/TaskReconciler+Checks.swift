@@ -92,7 +92,8 @@ extension TaskReconciler {
         let lacking = open.filter { $0.status.phase == .unknown }.compactMap(\.status.since).min()
         let isFailing = open.contains { $0.status.phase == .failing }
         return .waiting(
-            "waits for checks; " + messages.joined(separator: "; "), lackingSince: isFailing ? nil : lacking, next: next
+            "waiting for checks; " + messages.joined(separator: "; "), lackingSince: isFailing ? nil : lacking,
+            next: next
         )
     }
 
@@ -122,7 +123,8 @@ extension TaskReconciler {
             let isStalled = update.status.missingDataRule(since: since, at: now) != nil
             update.status.enter(
                 isStalled ? .stalled : .verifying,
-                message: prefix + (isStalled ? "the changes stay until there is data or a person decides; " : "")
+                message: prefix
+                    + (isStalled ? "the changes remain in place until data arrives or a user intervenes; " : "")
                     + message,
                 generation: generation, at: now)
             update.outcome = .after(max(next - now, .seconds(1)))
@@ -135,7 +137,7 @@ extension TaskReconciler {
             return await value(of: object, for: task, isOfPolicy: admitted.isOfPolicy)
         }
         return await checks?.value(of: admitted.check, isOfTask: !admitted.isOfPolicy, at: now)
-            ?? .unknown("this process measures nothing")
+            ?? .unknown("this process does not run checks")
     }
 }
 

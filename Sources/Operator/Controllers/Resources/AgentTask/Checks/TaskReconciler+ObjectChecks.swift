@@ -24,7 +24,8 @@ extension TaskReconciler {
             }
             return .known(try expression.holds(for: object) ? 1 : 0)
         } catch let status as Status where status.hasCode(.forbidden) {
-            return .unknown("the controller may not read \(title); give its service account the right to get it")
+            return .unknown(
+                "the controller is not allowed to read \(title); grant its service account permission to get it")
         } catch {
             return .unknown("\(title): \(error)")
         }
@@ -38,7 +39,7 @@ extension TaskReconciler {
             guard let object = check.object,
                 let reason = try await whyUnreadable(object, in: task.metadata.namespace, for: provenance)
             else { continue }
-            messages.append("check \"\(check.name)\" could never be read: \(reason)")
+            messages.append("check \"\(check.name)\" can never be read: \(reason)")
         }
         return messages
     }
@@ -64,7 +65,7 @@ extension TaskReconciler {
             return nil
         } catch let status as Status where status.hasCode(.forbidden) {
             return
-                "the controller may not read \(object.kind) \(object.name); give its service account the right to get it"
+                "the controller is not allowed to read \(object.kind) \(object.name); grant its service account permission to get it"
         }
     }
 
@@ -83,7 +84,7 @@ extension TaskReconciler {
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
         guard let user = provenance.requester else {
             return
-                "Interlock cannot prove who created the task, so it does not know who would read \(kind.kind) \(key.name)"
+                "Interlock cannot verify who created the task, so it does not know who would read \(kind.kind) \(key.name)"
         }
         return switch await right(toGet: kind, key, of: user, provenance) {
         case .allowed: nil

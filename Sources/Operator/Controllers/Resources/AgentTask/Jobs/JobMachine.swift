@@ -12,7 +12,7 @@ enum JobMachine {
         -> StepAction
     {
         guard let job else {
-            return step.phase == .waiting ? .fail("\(title) was deleted before it had ended") : .start
+            return step.phase == .waiting ? .fail("\(title) was deleted before it finished") : .start
         }
         guard isOwned(job, by: uid) else {
             return .fail("another Job has the name of \(title); delete it, and edit the task to start it again")
@@ -27,12 +27,12 @@ enum JobMachine {
             return .fail("\(title) failed: \(failure.message ?? "")\(reason)\(exit)\(lines)")
         }
         if job[path: "spec", "suspend"]?.boolValue == true {
-            return .wait("waits for \(title): it is suspended, as Jobs in a queue are")
+            return .wait("waiting for \(title): it is suspended, as is normal for a queued Job")
         }
         // An image that cannot be pulled is no failure of the Job, which would wait for ever.
         let state =
             pods.isEmpty ? "it has no pod yet" : result.ranFrom == nil ? "its pod has not started" : "it is running"
-        return .wait("waits for \(title): \(result.reason ?? state)")
+        return .wait("waiting for \(title): \(result.reason ?? state)")
     }
 
     /// The result as far as it is known. Kubernetes deletes the pods of a Job that runs out of time, so what they showed
@@ -113,6 +113,6 @@ enum JobMachine {
         guard let note = last?["note"]?.stringValue else { return nil }
         // Each attempt has a pod of another name.
         let cause = note.firstRange(of: " is forbidden: ").map { note[$0.upperBound...] } ?? note[...]
-        return "its pod is refused: \(cause.prefix(512))"
+        return "its pod was rejected: \(cause.prefix(512))"
     }
 }

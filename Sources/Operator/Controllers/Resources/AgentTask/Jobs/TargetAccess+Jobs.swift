@@ -12,7 +12,7 @@ extension TargetAccess {
     /// - Parameter uid: of the task.
     func planJob(_ change: TaskChange, of uid: String) async throws -> PlannedTarget {
         guard change.target.kind == .job else {
-            return .denied("\(change.target.title) is no Job; operation Run is for Jobs")
+            return .denied("\(change.target.title) is not a Job; operation Run applies only to Jobs")
         }
         let name = Self.jobName(of: change, task: uid, session: "plan")
         do {

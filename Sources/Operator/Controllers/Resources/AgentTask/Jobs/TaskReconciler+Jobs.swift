@@ -44,15 +44,16 @@ extension TaskReconciler {
             }
         if let message = waiting, let start = step.status.startedAt, start + limit.duration <= step.now {
             action = .fail(
-                "\(title) had no result within \(limit), so the changes stay until a person decides; it \(message)")
+                "\(title) had no result within \(limit), so the changes remain in place until a user intervenes; last status: \(message)"
+            )
         }
         guard step.record(action) else { return }
         if let other = step.update.status.endingJobs.first {
-            step.hold("Job \(other) of an earlier run has not ended yet")
+            step.hold("Job \(other) from an earlier run has not finished yet")
             return
         }
         let result = try await gate.perform(.job(step.change, step.admitted, name: name), for: task, at: step.now)
-        try step.record(result, written: "waits for \(title): it is created")
+        try step.record(result, written: "waiting for \(title): it was created")
     }
 
     /// None if the controller's role is older than this version: the Job goes on, and its cause is not known.
@@ -85,7 +86,7 @@ extension TaskReconciler {
             let key = ObjectKey(namespace: namespace, name: pod)
             return JobMachine.lastLines(of: try await context.client.lastLines(ofPod: key, container: name))
         } catch let status as Status where status.hasCode(.forbidden) {
-            return "(the controller needs the verb get on pods/log to show the last lines)"
+            return "(the controller needs permission to get pods/log to show the last lines)"
         } catch {
             context.logger.info("the log of a Job cannot be read", metadata: ["pod": "\(pod)", "error": "\(error)"])
             return nil

@@ -46,7 +46,7 @@ enum LeaseMachine {
             ready?.reason == ConditionReason.replacing && live.status.admitted?.isKarpenterLimit == true
             && live.status.provider?.replicas ?? 0 >= lease.replicas
         if ready?.status == .yes || hasNodes || isDraining || hasLimit { return .done }
-        return .wait("waits for \(title): \(ready?.message ?? "its nodes are not ready yet")")
+        return .wait("waiting for \(title): \(ready?.message ?? "its nodes are not ready yet")")
     }
 
     private static func adoption(

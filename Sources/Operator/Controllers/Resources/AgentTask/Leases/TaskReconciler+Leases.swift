@@ -17,7 +17,7 @@ extension TaskReconciler {
             update.status.conditions.mark(
                 ConditionType.leaseEnding, reason: ConditionReason.leaseEnding,
                 message: term.isEnding(at: now)
-                    ? "the lease ends at \(term.until); edit spec.lease to ask for more time" : nil,
+                    ? "the lease ends at \(term.until); edit spec.lease to request more time" : nil,
                 generation: task.metadata.generation, at: now)
             update.outcome = .after(max(next - now, .zero))
             return update
@@ -34,7 +34,7 @@ extension TaskReconciler {
         update.status.conditions.remove(ConditionType.leaseEnding)
         if earlier.phase == .succeeded {
             update.status.enter(
-                .succeeded, message: "every change was applied, and the lease ended at \(min(term.until, now))",
+                .succeeded, message: "all changes were applied, and the lease ended at \(min(term.until, now))",
                 generation: task.metadata.generation, at: now)
         }
         return update

@@ -110,7 +110,7 @@ extension AgentTaskStatus {
     /// For the one event and notification that stand for many refusals.
     var refusalReport: String? {
         guard refusal?.reportedAt != nil else { return nil }
-        return "\(message ?? "refused"); further refusals of this requester are not reported for an hour"
+        return "\(message ?? "refused"); further refusals for this requester are not reported for an hour"
     }
 }
 

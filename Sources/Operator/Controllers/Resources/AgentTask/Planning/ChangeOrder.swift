@@ -13,7 +13,7 @@ enum ChangeOrder {
                 let names = rest.map { "\"\($0.name)\"" }.joined(separator: ", ")
                 return .failure(
                     InvalidChanges(messages: [
-                        "spec.changes: \(names) wait for each other through dependsOn; remove one of these entries"
+                        "spec.changes: \(names) depend on each other through dependsOn; remove one of these entries"
                     ]))
             }
             done.insert(rest[next].name)
@@ -29,11 +29,11 @@ enum ChangeOrder {
         for change in changes {
             if !names.insert(change.name).inserted {
                 messages.append(
-                    "spec.changes: two changes are called \"\(change.name)\"; give each change its own name")
+                    "spec.changes: two changes are named \"\(change.name)\"; give each change a unique name")
             }
             if let other = targets[change.target] {
                 messages.append(
-                    "spec.changes: \"\(other)\" and \"\(change.name)\" are both for \(change.target.title); make them one change"
+                    "spec.changes: \"\(other)\" and \"\(change.name)\" both target \(change.target.title); merge them into one change"
                 )
             } else {
                 targets[change.target] = change.name

@@ -35,7 +35,7 @@ extension TargetAccess {
             }
         }
         switch change.operation {
-        case .run: return .denied("\(title) is no Job; operation Run is for Jobs")
+        case .run: return .denied("\(title) is not a Job; operation Run applies only to Jobs")
         case .delete:
             guard live != nil else { return .denied(missing(change.target)) }
             return .planned(change, live: live, after: nil)
@@ -75,7 +75,7 @@ extension TargetAccess {
     }
 
     private static func pendingEdit(of title: String, _ live: GuardedSnapshot) -> String {
-        "\(title) has another change that is not admitted (\(live.ready?.reason ?? ConditionReason.waiting)); this task waits for it"
+        "\(title) has another change that is not admitted (\(live.ready?.reason ?? ConditionReason.waiting)); this task is waiting for it"
     }
 
     /// The change will be denied, but with a plan all other reasons are known at once, too.

@@ -164,7 +164,8 @@ extension TaskReconciler {
             if let other = admission.lock.assumed.task(changing: change.target, besides: task) {
                 return [
                     .waiting(
-                        "AgentTask \(other.name) is changing \(change.target.title); this task waits for its end")
+                        "AgentTask \(other.name) is changing \(change.target.title); this task is waiting for it to finish"
+                    )
                 ]
             }
             let planned = try await access.planObject(change, for: request(of: task, by: agent, provenance))

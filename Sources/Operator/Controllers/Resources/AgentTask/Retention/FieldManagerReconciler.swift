@@ -48,7 +48,7 @@ struct FieldManagerReconciler: Reconciler {
             return try await context.client.list(kind, in: namespace, labelled: nil)
         } catch let answer as Status where answer.hasCode(.forbidden) {
             context.logger.info(
-                "the controller may not list a kind, so only later tasks merge its field managers",
+                "the controller is not allowed to list a kind, so only later tasks merge its field managers",
                 metadata: ["kind": "\(kind.kind)", "namespace": "\(namespace)"])
             return []
         }

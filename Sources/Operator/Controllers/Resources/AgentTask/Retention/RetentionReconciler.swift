@@ -88,13 +88,13 @@ struct RetentionReconciler: Reconciler {
         switch try await WriteGate(context: context, admission: admission).perform(write, for: task, at: now) {
         case .written:
             if let phase = task.status.phase { context.metrics.count(deleted: phase) }
-            context.logger.info("deleted an ended task", metadata: ["task": "\(task.key)", "policy": "\(policy)"])
+            context.logger.info("deleted a finished task", metadata: ["task": "\(task.key)", "policy": "\(policy)"])
             return .done
         // A newer version of the task, or the end of the halt, reconciles it earlier.
         case .outdated, .held: return .after(.seconds(600))
         case .refused(let reason), .differs(let reason):
             context.logger.warning(
-                "cannot delete an ended task", metadata: ["task": "\(task.key)", "reason": "\(reason)"])
+                "cannot delete a finished task", metadata: ["task": "\(task.key)", "reason": "\(reason)"])
             return .after(.seconds(600))
         }
     }

@@ -23,7 +23,7 @@ extension AgentTaskStatus {
             let end = isLeased ? "its lease ends" : "nothing was changed"
             enter(.rolledBack, message: "\(reason); \(end)", generation: generation, at: now)
         } else {
-            enter(.rollingBack, message: "\(reason); the changes are rolled back", generation: generation, at: now)
+            enter(.rollingBack, message: "\(reason); rolling back the changes", generation: generation, at: now)
         }
     }
 
@@ -33,7 +33,7 @@ extension AgentTaskStatus {
         let kept = rollback.steps.filter { $0.phase == .failed }.map { $0.message ?? $0.name }
         let message =
             kept.isEmpty
-            ? "\(rollback.reason); every change is rolled back\(saved)"
+            ? "\(rollback.reason); all changes were rolled back\(saved)"
             : "\(rollback.reason); the rollback is incomplete: \(kept.joined(separator: "; "))"
         enter(kept.isEmpty ? .rolledBack : .failed, message: message, generation: observedGeneration, at: now)
     }
@@ -43,7 +43,8 @@ extension AgentTaskStatus {
         guard let cost = plan?.cost, cost.hourlyDelta > .zero else { return "" }
         let hourly = cost.hourlyDelta
         return """
-            ; to keep them would cost \(hourly.text) \(cost.currency) per hour, \((hourly * Money.hoursPerMonth).text) in a month
+            ; keeping them would cost \(hourly.text) \(cost.currency) per hour, \((hourly * Money.hoursPerMonth).text) \
+            per month
             """
     }
 

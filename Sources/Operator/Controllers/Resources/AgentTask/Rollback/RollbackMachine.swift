@@ -29,7 +29,8 @@ enum RollbackMachine {
         guard case .wait(let message) = action, let start = step.startedAt, start + timeout.duration <= now else {
             return action
         }
-        return .keep("\(admitted.title) has its earlier values, but was not ready within \(timeout): \(message)")
+        return .keep(
+            "\(admitted.title) was restored to its previous values, but was not ready within \(timeout): \(message)")
     }
 
     private static func action(_ admitted: AdmittedTarget, live: GuardedSnapshot?, isMarked: Bool) -> RollbackAction {

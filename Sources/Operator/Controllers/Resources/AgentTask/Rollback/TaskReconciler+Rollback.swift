@@ -18,14 +18,14 @@ extension TaskReconciler {
                 update.outcome = try await advance(&step, target: target, digest: rollback.digest, of: task, now: now)
             } else {
                 step.phase = .failed
-                step.message = "change \(step.name) is not known any more"
+                step.message = "change \(step.name) is no longer known"
             }
             if step.phase != rollback.steps[index].phase { update.status.session?.lastProgressAt = now }
             rollback.steps[index] = step
             update.status.rollback = rollback
             guard step.phase == .done || step.phase == .failed else {
                 update.status.enter(
-                    .rollingBack, message: "\(rollback.reason); \(step.message ?? "the changes are rolled back")",
+                    .rollingBack, message: "\(rollback.reason); \(step.message ?? "rolling back the changes")",
                     generation: earlier.observedGeneration, at: now)
                 return update
             }
@@ -64,7 +64,7 @@ extension TaskReconciler {
         switch action {
         case .done: (step.phase, step.message) = (.done, nil)
         case .keep(let reason): (step.phase, step.message) = (.failed, reason)
-        case .wait(let reason): (step.phase, step.message) = (.waiting, "waits for \(target.title): \(reason)")
+        case .wait(let reason): (step.phase, step.message) = (.waiting, "waiting for \(target.title): \(reason)")
         case .delete, .restore:
             guard let live else { return .requeue }
             let write: GatedWrite = action == .delete ? .remove(target, live: live) : .restore(target, live: live)
@@ -92,13 +92,15 @@ extension StepStatus {
         case .held(let reason): return hold(reason)
         case .refused(let reason), .differs(let reason):
             phase = .failed
-            message = "\(target.title) keeps the change, until a person restores it: \(reason)"
+            message = "\(target.title) keeps the change until a user reverts it: \(reason)"
             return .requeue
         case .written:
             attempts += 1
             phase = .waiting
             message =
-                "\(target.title) " + (action == .delete ? "is being deleted" : "has its earlier values; waits for it")
+                "\(target.title) "
+                + (action == .delete
+                    ? "is being deleted" : "was restored to its previous values; waiting for it to be ready")
             // No cache shows changes of other kinds.
             return target.kind.isOwn ? .after(.seconds(30)) : .after(.seconds(1))
         }

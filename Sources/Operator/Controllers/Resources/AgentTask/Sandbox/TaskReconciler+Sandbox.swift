@@ -23,12 +23,12 @@ extension TaskReconciler {
                 update.status.sandbox = sandbox
                 update.status.session?.lastProgressAt = now
                 return update.requeuedSoon
-            case .waiting(let reason): message = "waits for sandbox \(reference.key.name): \(reason)"
+            case .waiting(let reason): message = "waiting for sandbox \(reference.key.name): \(reason)"
             }
         } else {
             switch try await gate.perform(.sandbox(request, until: sandboxEnd(of: task, now: now)), for: task, at: now)
             {
-            case .written, .outdated: message = "waits for sandbox \(reference.key.name): it is claimed"
+            case .written, .outdated: message = "waiting for sandbox \(reference.key.name): it is claimed"
             case .refused(let reason), .differs(let reason):
                 message = "the API server refused sandbox \(reference.key.name): \(reason)"
             case .held(let reason):

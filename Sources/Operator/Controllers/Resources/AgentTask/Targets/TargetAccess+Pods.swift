@@ -15,7 +15,7 @@ extension TargetAccess {
             pods = try await context.client.list(.pod, in: task.namespace, labelled: query.isEmpty ? nil : query)
                 .filter { labels.matches(try ObjectMeta(json: $0["metadata"] ?? [:]).labels) }
         } catch let status as Status where status.hasCode(.forbidden) {
-            ready.message += "; the controller needs the verb list on pods to say why"
+            ready.message += "; the controller needs permission to list pods to report the cause"
             return live.with(ready)
         }
         guard let cause = ObjectReadiness.cause(in: pods.map(PodState.init)) else { return live }

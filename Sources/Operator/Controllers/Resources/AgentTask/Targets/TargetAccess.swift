@@ -33,7 +33,7 @@ struct TargetAccess: Sendable {
         guard kind.isNamespaced else {
             throw UnavailableTarget(
                 message:
-                    "\(target.kind.name) has no namespace, and tasks can change only objects in their own namespace")
+                    "\(target.kind.name) is cluster-scoped, and tasks can change only objects in their own namespace")
         }
         return ResourceReference(kind: kind, key: key)
     }
@@ -123,7 +123,7 @@ struct TargetAccess: Sendable {
             let required = change.target.kind == .gpuNodePool && !hasClass ? ["spec.gpuClass"] : []
             let fields = (required + status.missingFields).joined(separator: ", ")
             return .rejected(
-                "\(missing(change.target)); check the name, or give the whole spec to create one, also \(fields)")
+                "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
         case .notFound where live != nil: return .outdated
         // No role helps against an admission policy or a webhook.
         case .forbidden where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
@@ -155,7 +155,7 @@ struct TargetAccess: Sendable {
     /// An admin opens a kind with a ClusterRole that the controller's role includes.
     static func missingRight(to target: ChangeTarget, _ status: Status) -> String {
         """
-        the controller may not change \(target.title); grant it in a ClusterRole with the label \
+        the controller is not allowed to change \(target.title); grant the permission in a ClusterRole with the label \
         \(InterlockKey.aggregateToController): "true" (\(status.message))
         """
     }

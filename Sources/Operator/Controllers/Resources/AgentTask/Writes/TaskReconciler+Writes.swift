@@ -24,7 +24,7 @@ extension TaskReconciler {
             let end = ((status.admission?.at ?? now) + WriteMachine.timeout.duration).withoutFraction
             let writes = status.steps.count == 1 ? "its write" : "\(open.count) of its \(status.steps.count) writes"
             status.enter(
-                .applying, message: "admitted; waits until \(end) for the requester to make \(writes)",
+                .applying, message: "admitted; waiting until \(end) for the requester to make \(writes)",
                 generation: generation, at: now)
             return Update(
                 status: status, outcome: .after(open.contains { $0.phase == .waiting } ? .seconds(1) : .seconds(15)))
@@ -32,7 +32,7 @@ extension TaskReconciler {
         let missed = status.steps.filter { $0.phase != .done }.compactMap(\.message)
         status.enter(
             missed.isEmpty ? .succeeded : .failed,
-            message: missed.isEmpty ? "the requester has made every write" : missed.prefix(3).joined(separator: "; "),
+            message: missed.isEmpty ? "the requester has made all writes" : missed.prefix(3).joined(separator: "; "),
             generation: generation, at: now)
         return Update(status: status, outcome: .done)
     }

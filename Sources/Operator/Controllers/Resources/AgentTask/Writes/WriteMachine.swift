@@ -27,7 +27,7 @@ enum WriteMachine {
             return isLate
                 ? ended(
                     .failed,
-                    "the write passed Interlock, but \(title) does not show it: it was not stored, or it was changed back"
+                    "Interlock allowed the write, but \(title) does not reflect it: it was not stored, or it was reverted"
                 ) : step
         }
         switch progress {

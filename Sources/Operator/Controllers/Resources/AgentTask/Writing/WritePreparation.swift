@@ -89,7 +89,7 @@ struct WritePreparation: Sendable {
                     try access.snapshot(change.target, stored ?? .null, fields: change.content)
                 }
                 if case .success(let snapshot) = result, snapshot.specDigest == digest { return .written }
-                return .refused("the API server stored another spec of \(title) than the admitted one")
+                return .refused("the API server stored a spec for \(title) that differs from the admitted one")
             }
             write.failure = failure(of: change, live)
             return .ready(write)
@@ -134,7 +134,8 @@ struct WritePreparation: Sendable {
             purpose: task.status.changing)
         write.result = { stored in
             ContentDigest.sha256(JobTemplate.judged(stored?["spec"] ?? [:])) == admitted.after
-                ? .written : .refused("the API server stored another spec of \(admitted.title) than the admitted one")
+                ? .written
+                : .refused("the API server stored a spec for \(admitted.title) that differs from the admitted one")
         }
         write.failure = failure(of: change, nil)
         return .ready(write)

@@ -43,7 +43,9 @@ extension PoolDeletion {
         var status = earlier
         status.withdrawPlan()
         status.isDeletionApproved = isApproved ? true : nil
-        let release = reference.map { "; Interlock lets go of \($0), whose nodes keep running and count to no budget" }
+        let release = reference.map {
+            "; Interlock stops managing \($0), whose nodes keep running and do not count toward any budget"
+        }
         let message = "the deletion is admitted with plan \(plan)" + (release ?? "")
         let generation = pool.metadata.generation
         status.conditions.mark(
@@ -86,7 +88,7 @@ extension PoolDeletion {
     }
 
     private static let unknownRequester = """
-        the API server does not reveal who deleted the pool, and one of the approvers may be that person; a rule with \
+        the API server does not reveal who deleted the pool, and one of the approvers may be that user; a rule with \
         separationOfDuties therefore needs one more approval
         """
 

@@ -23,7 +23,7 @@ struct PoolDeletion: Sendable {
     var reference: String? { (pool.status.admitted ?? pool.spec).referenceTitle }
     /// Of the condition Ready, after the admission.
     var reason: String { reference == nil ? ConditionReason.draining : ConditionReason.lettingGo }
-    private var outcome: String { reference.map { "Interlock has let go of \($0)" } ?? "no node is left" }
+    private var outcome: String { reference.map { "Interlock has stopped managing \($0)" } ?? "no nodes remain" }
 
     func advance() async throws -> Outcome {
         guard pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer) else { return .done }
@@ -95,10 +95,10 @@ struct PoolDeletion: Sendable {
             }
         } catch let answer as Status {
             failure = answer
-            let step = reference.map { "let go of \($0)" } ?? "remove the provider's object"
+            let step = reference.map { "stop managing \($0)" } ?? "remove the provider's object"
             state = ReadyState(
                 progress: .reconciling, reason: reason,
-                message: "Interlock could not \(step) and tries again: \(answer)")
+                message: "Interlock could not \(step) and will retry: \(answer)")
         }
         status.set(state, generation: pool.metadata.generation, at: now)
         let written = try await writer.save(status, of: pool)
@@ -141,7 +141,7 @@ struct PoolDeletion: Sendable {
             status.admittedHourlyCost = nil
             return ReadyState(
                 progress: .reconciling, reason: ConditionReason.reviewPending,
-                message: "\(outcome); the pool stays as the record of its deletion: \(open.message(at: now))",
+                message: "\(outcome); the pool remains as the record of its deletion: \(open.message(at: now))",
                 // No event shows that the namespace is being deleted.
                 retry: min(next ?? ProviderCache.interval, ProviderCache.interval))
         }

@@ -3,8 +3,8 @@ extension InterlockMetrics {
         // counter: reason
         "interlock_shadow_changes_total":
             """
-        Drift at providers: Changed fields, fields that were PutBack, Nodes that were not admitted, Widened \
-        templates, and Unheld objects without a GPUNodePool.
+        Drift at providers: changed fields (Changed), reverted fields (PutBack), nodes that were not admitted (Nodes), \
+        widened templates (Widened), and objects without a GPUNodePool (Unheld).
         """
     ]
 

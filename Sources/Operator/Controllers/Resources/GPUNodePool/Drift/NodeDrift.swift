@@ -28,7 +28,7 @@ struct NodeDrift: Sendable, Hashable {
             let minutes = patience.components.seconds / 60
             let nodes = "\(admitted.sizeText(old)) \(old == 1 ? "exists" : "exist")"
             messages.append(
-                "\(nodes), and at most \(most) \(most == 1 ? "was" : "were") admitted in the last \(minutes) min")
+                "\(nodes), but at most \(most) \(most == 1 ? "was" : "were") admitted in the last \(minutes) min")
         } else if Self.size(of: staying) > admitted.desiredReplicas {
             next = .seconds(60)
         }

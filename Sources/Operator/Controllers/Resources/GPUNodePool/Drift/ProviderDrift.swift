@@ -10,10 +10,10 @@ enum ProviderDrift: Sendable, Hashable {
 
     var message: String {
         switch self {
-        case .deleted(let title): return "\(title) was deleted, and Interlock did not admit that"
+        case .deleted(let title): return "\(title) was deleted without admission by Interlock"
         case .removed(let title, let fields):
             return
-                "somebody removed \(fields.joined(separator: " and ")) from \(title), and Interlock did not admit that"
+                "someone removed \(fields.joined(separator: " and ")) from \(title) without admission by Interlock"
         case .changed(let title, let fields):
             let parts = fields.prefix(Self.maximumFields).map { field in
                 let owner = field.owners.first
@@ -21,7 +21,7 @@ enum ProviderDrift: Sendable, Hashable {
                 return "\"\(owner?.manager ?? "")\" changed \(field.name) of \(title)\(time)"
             }
             let more = fields.count > parts.count ? ", and \(fields.count - parts.count) more fields" : ""
-            return parts.joined(separator: ", ") + more + ", and Interlock did not admit that"
+            return parts.joined(separator: ", ") + more + " without admission by Interlock"
         }
     }
 }

@@ -34,7 +34,7 @@ struct GPUUsageQuery: Sendable {
             metrics.count(idlenessAnswerIsNumber: next.isKnown)
             use = use?.orMore(next) ?? next
         }
-        return use ?? .unknown("there is no query for the utilisation")
+        return use ?? .unknown("there is no utilization query")
     }
 
     private func answer(
@@ -56,12 +56,12 @@ struct GPUUsageQuery: Sendable {
             guard case .known = nodes else {
                 return .unknown(
                     source
-                        + "the pool's provider makes no nodes; set idleness.query in a GuardPolicy to a query without $nodes"
+                        + "the pool's provider creates no nodes; set idleness.query in a GuardPolicy to a query without $nodes"
                 )
             }
             guard !known.isEmpty else {
                 // If the provider makes nodes for pods, a ready pool without nodes is idle.
-                return pool.makesNodesForPods ? .used(0, by: nil) : .unknown("the pool has no node yet")
+                return pool.makesNodesForPods ? .used(0, by: nil) : .unknown("the pool has no nodes yet")
             }
         }
         do throws(PrometheusError) {

@@ -46,14 +46,14 @@ struct IdlenessCriteria: Sendable, Hashable {
         var queries: [Query] = []
         for policy in policies where Self.applies(policy, to: pool, namespaceLabels) {
             guard let spec = policy.spec else {
-                throw Unknown(message: "GuardPolicy \(policy.name) cannot be read; correct it")
+                throw Unknown(message: "GuardPolicy \(policy.name) cannot be read; fix it")
             }
             guard let idleness = spec.idleness else { continue }
             guard policy.problems.isEmpty, namespaceLabels != nil else {
                 throw Unknown(
                     message: namespaceLabels == nil
                         ? "the labels of namespace \(pool.metadata.namespace) are unknown, and GuardPolicy \(policy.name) may match them"
-                        : "GuardPolicy \(policy.name) with idleness is invalid; correct it")
+                        : "GuardPolicy \(policy.name) with idleness is invalid; fix it")
             }
             if let time = idleness.retireAfter { times.append(time) }
             if let below = idleness.below { thresholds.append(below) }

@@ -57,7 +57,7 @@ struct IdlenessMachine: Sendable, Hashable {
             removable.isEmpty
             ? found(
                 .atFloor, check: check,
-                message: "the pool runs no node above its floor of \(check.floor) \(check.unit)")
+                message: "the pool runs no nodes above its minimum size of \(check.floor) \(check.unit)")
             : measured(after: earlier, check)
         // Each check must confirm the choice: once the pool is busy or its use is unknown, no further drain begins.
         let chosen: [PoolMachine] = finding.mustScaleDown ? removable : []
@@ -89,18 +89,18 @@ struct IdlenessMachine: Sendable, Hashable {
     private func measured(after earlier: IdleObservation?, _ check: Check) -> Finding {
         guard check.replicas > check.floor else {
             return found(
-                .atFloor, check: check, message: "the pool has only the \(check.floor) \(check.unit) of its floor")
+                .atFloor, check: check, message: "the pool is at its minimum size of \(check.floor) \(check.unit)")
         }
         let use: Double
         switch check.use {
         case .unknown(let message):
             return found(
-                .unknown, check: check, message: "not idle, because the GPU utilisation is unknown: \(message)")
+                .unknown, check: check, message: "not idle, because the GPU utilization is unknown: \(message)")
         case .used(let amount, let node):
             guard amount < below else {
                 let subject = node.map { "node \($0)" } ?? "the pool"
                 return found(
-                    .busy, check: check, message: "busy: the GPU utilisation of \(subject) is \(Self.percent(amount)) %"
+                    .busy, check: check, message: "busy: the GPU utilization of \(subject) is \(Self.percent(amount))%"
                 )
             }
             use = amount
@@ -129,7 +129,7 @@ struct IdlenessMachine: Sendable, Hashable {
         var finding = found(
             .idle, check: check,
             message:
-                "idle since \(since) (utilisation below \(Self.percent(below)) %); \(action) its floor of \(check.floor) \(check.unit) at \(end)"
+                "idle since \(since) (utilization below \(Self.percent(below))%); \(action) its minimum size of \(check.floor) \(check.unit) at \(end)"
         )
         finding.observation.since = since
         finding.mustScaleDown = check.at - since >= criteria.retireAfter.duration

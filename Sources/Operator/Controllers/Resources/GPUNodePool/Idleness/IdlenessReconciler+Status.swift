@@ -34,12 +34,13 @@ extension IdlenessMachine.Finding {
         var saving: String = ""
         if costs.count == newlyRetiring.count, let currency = prices.currency {
             let sum: Money = costs.reduce(Money.zero) { $0 + $1 }
-            saving = ", -\(sum.text) \(currency) per hour once they are gone"
+            saving = ", -\(sum.text) \(currency) per hour once they are removed"
         }
         let nodes: String = NumberText.count(newlyRetiring.count, "node")
         return """
-            \(ScaleDownReason.idle.rawValue): removes \(nodes)\(saving): its GPUs have been idle since \(since); it keeps \
-            its size of \(admitted.sizeText(admitted.desiredReplicas)), so pods can start new nodes
+            \(ScaleDownReason.idle.rawValue): removing \(nodes)\(saving): the pool's GPUs have been idle since \
+            \(since); it keeps its size of \(admitted.sizeText(admitted.desiredReplicas)), so pending pods can trigger \
+            new nodes
             """
     }
 }

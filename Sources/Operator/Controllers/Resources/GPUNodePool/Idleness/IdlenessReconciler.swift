@@ -63,7 +63,7 @@ struct IdlenessReconciler: Reconciler {
         let (nodes, autoscaled) = capacity(of: pool, admitted, at: now)
         let use =
             admitted.desiredReplicas > admitted.floor
-            ? await usage.use(of: pool, criteria, nodes, at: now) : .unknown("the pool is at its floor")
+            ? await usage.use(of: pool, criteria, nodes, at: now) : .unknown("the pool is at its minimum size")
         let check = IdlenessMachine.Check(
             use: use, youngest: nodes.youngest, replicas: admitted.desiredReplicas, floor: admitted.floor,
             admittedAt: pool.status.lastAdmission, lastNotIdle: entry?.lastNotIdle, at: now, unit: admitted.sizeUnit,
@@ -109,7 +109,7 @@ struct IdlenessReconciler: Reconciler {
         let written = try await admission.applyScaleDown(
             pool, .idle, to: admitted.floor,
             message:
-                "its GPUs have been idle since \(since); it keeps the \(admitted.floor) \(admitted.sizeUnit) of its floor until a new change is admitted",
+                "its GPUs have been idle since \(since); it stays at its minimum size of \(admitted.floor) \(admitted.sizeUnit) until a new change is admitted",
             at: now)
         if written == .outdated { memory.allowCheck(pool.key) }
         return written == .outdated ? .requeue : .after(Self.interval)

@@ -2,7 +2,7 @@ extension InterlockMetrics {
     static let idlenessHelp = [
         // counter: result
         "interlock_idleness_answers_total":
-            "Queries of a pool's GPU use: a number, or unknown. Pools with unknown use are not idle."
+            "GPU utilization queries by result: a number, or unknown. A pool with unknown utilization is not idle."
     ]
 
     func count(idlenessAnswerIsNumber isNumber: Bool) {

@@ -15,7 +15,7 @@ enum PoolUse: Sendable, Hashable {
     /// - Parameter nodes: the nodes that must all have a value; nil if the query returns one value for the whole pool.
     init(_ samples: [PrometheusSample], nodes: [PoolMachine]?) {
         if let sample = samples.first(where: { !(0...1).contains($0.value) }) {
-            self = .unknown("the query returned \(sample.value); correct it so that it returns a number from 0 to 1")
+            self = .unknown("the query returned \(sample.value); make it return a number from 0 to 1")
             return
         }
         self = nodes.map { Self.ofNodes(samples, $0) } ?? Self.ofPool(samples)
@@ -24,7 +24,7 @@ enum PoolUse: Sendable, Hashable {
     private static func ofPool(_ samples: [PrometheusSample]) -> PoolUse {
         guard samples.count == 1, let only = samples.first else {
             return .unknown(
-                "the query returned \(samples.count) values; correct it so that it returns one, for example with max(…)"
+                "the query returned \(samples.count) values; make it return a single value, for example with max(…)"
             )
         }
         return .used(only.value, by: nil)
@@ -41,12 +41,12 @@ enum PoolUse: Sendable, Hashable {
         if let first = missing.first {
             let others = missing.count == 1 ? "" : " and \(missing.count - 1) more"
             return .unknown(
-                "Prometheus has no GPU utilisation of node \(first)\(others); check that it scrapes the node's exporter"
+                "Prometheus has no GPU utilization for node \(first)\(others); check that it scrapes the node's exporter"
             )
         }
         // A scale-down removes any node, so one busy node makes the pool busy.
         let busiest = nodes.compactMap { node in uses[node.name].map { (node.name, $0) } }.max { $0.1 < $1.1 }
-        guard let busiest else { return .unknown("the pool has no node") }
+        guard let busiest else { return .unknown("the pool has no nodes") }
         return .used(busiest.1, by: busiest.0)
     }
 

@@ -5,7 +5,7 @@ import KubeCore
 /// The events and messages about the leases of a pool.
 enum LeaseEvents {
     static func adopted(_ lease: ActiveLease, _ status: GPUNodePoolStatus) -> ResourceEvent {
-        let end = lease.until.map { "until \($0)" } ?? "without an end"
+        let end = lease.until.map { "until \($0)" } ?? "with no end time"
         return ResourceEvent(
             EventReason.leased,
             "AgentTask \(lease.task) has a lease for \(size(of: lease, status)) \(end); \(admitted(status))")
@@ -27,7 +27,7 @@ enum LeaseEvents {
         else { return nil }
         return ResourceEvent(
             EventReason.leaseEnding,
-            "the pool's own lease ends at \(term.until), and the pool then returns to its floor of \(base.floor); edit its spec to keep the nodes",
+            "the pool's own lease ends at \(term.until), and the pool then returns to its minimum size of \(base.floor); edit its spec to keep the nodes",
             isWarning: true)
     }
 
@@ -48,7 +48,7 @@ enum LeaseEvents {
         var rest = status
         _ = rest.endLeases(of: [lease.taskUID], at: term.until)
         return
-            "the lease of AgentTask \(lease.task) for \(size(of: lease, status)) ends at \(term.until), and then \(admitted(rest)); edit its spec.lease to ask for more time"
+            "the lease of AgentTask \(lease.task) for \(size(of: lease, status)) ends at \(term.until), and then \(admitted(rest)); edit its spec.lease to request more time"
     }
 
     private static func size(of lease: ActiveLease, _ status: GPUNodePoolStatus) -> String {
@@ -62,6 +62,6 @@ enum LeaseEvents {
 
     private static func leaving(_ status: GPUNodePoolStatus) -> String {
         let surplus = (status.existingSize ?? 0) - (status.admitted?.desiredReplicas ?? 0)
-        return surplus > 0 ? ", and \(surplus) more must go" : ""
+        return surplus > 0 ? ", and \(surplus) more will be removed" : ""
     }
 }

@@ -18,7 +18,8 @@ extension PoolProvisioner {
         let reason = status.provider?.message.map { ": \($0)" } ?? ""
         try await providers.admission.applyScaleDown(
             pool, .noCapacity, to: max(wanted - missing, 0),
-            message: "the provider did not make \(missing) of \(wanted) nodes within \(minutes) min\(reason)", at: now)
+            message: "the provider did not provision \(missing) of \(wanted) nodes within \(minutes) min\(reason)",
+            at: now)
     }
 }
 

@@ -16,9 +16,12 @@ extension GPUNodePoolStatus {
 
     var surgeMessage: String {
         let size = (admitted ?? GPUNodePoolSpec()).sizeText(surge)
-        let subject = "\(size) \(surge == 1 ? "runs and costs" : "run and cost")"
+        let subject = "\(size) \(surge == 1 ? "is" : "are")"
         let setting = admitted.flatMap { ProviderChoice(for: $0).machineProvider?.missingDrainLimit }
-        let advice = setting.map { "; without \($0), a pod that cannot be evicted keeps its node" } ?? ""
-        return "\(subject) money beside the admitted \(replicas ?? 0), until the drain ends" + advice
+        let advice =
+            setting.map { "; without \($0), a pod that cannot be evicted blocks the removal of its node" } ?? ""
+        return
+            "\(subject) running and incurring cost in addition to the admitted \(replicas ?? 0), until the drain ends"
+            + advice
     }
 }

@@ -175,7 +175,8 @@ extension ReadyState {
         } else if status.leaving.isEmpty, spec.isKarpenterLimit, spec.desiredReplicas > 0,
             status.existingSize ?? 0 >= spec.desiredReplicas
         {
-            message += "; the pool is at its size: for more nodes, raise spec.replicas with an edit or an AgentTask"
+            message +=
+                "; the pool is at its admitted size: for more nodes, increase spec.replicas with an edit or an AgentTask"
         }
     }
 }

@@ -70,8 +70,9 @@ extension PoolProvisioner {
         return ProvisioningError(
             .conflict,
             """
-            the nodes of NodePool \(target.key.name) were created for an earlier pool with another spec, and taking it \
-            over would replace them; give the pool their instance type, capacity type, zones, labels and taints first
+            the nodes of NodePool \(target.key.name) were created for an earlier pool with a different spec, and \
+            taking it over would replace them; give the pool their instance type, capacity type, zones, labels and \
+            taints first
             """)
     }
 

@@ -61,7 +61,7 @@ struct PoolProvisioner: Sendable {
 
     static let startingState = ReadyState(
         progress: .reconciling, reason: ConditionReason.provisioning,
-        message: "Interlock requests the admitted nodes from the provider",
+        message: "Interlock is requesting the admitted nodes from the provider",
         retry: .requeueDelay)
 
     private func apply(

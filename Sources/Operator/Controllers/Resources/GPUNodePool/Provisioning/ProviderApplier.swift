@@ -134,7 +134,8 @@ struct ProviderApplier: Sendable {
         let (backoff, uid) = (provisioner.providers.driftBackoff, provisioner.pool.metadata.uid)
         if let next = backoff.next(of: uid, after: provisioner.lastCorrection(status), at: provisioner.now) {
             return .delayed(
-                "\(drift.message), again after a correction; Interlock corrects it at \(next)", next - provisioner.now)
+                "\(drift.message); the drift recurred after a correction, and Interlock will correct it again at \(next)",
+                next - provisioner.now)
         }
         guard ensureRecorded(drift, &status) else { return .outdated(.requeueDelay) }
         let result = try await apply(isForced: isForced)
@@ -167,17 +168,17 @@ struct ProviderApplier: Sendable {
             guard let conflict = OwnershipConflict(answer) else { return .outdated(.requeueDelay) }
             let paths = conflict.owners.map { $0.field.split(separator: ".").map(String.init) }
             if paths.allSatisfy(wanted.isShared) { return .applied(found) }
-            let fields = conflict.owners.map { "\($0.field) of \(title) belongs to \"\($0.manager)\"" }
+            let fields = conflict.owners.map { "\($0.field) of \(title) is managed by \"\($0.manager)\"" }
             let advice =
                 conflict.owners.contains { $0.manager == "capi-topology" }
                 ? "remove replicas from its entry in spec.topology.workers of the Cluster"
                 : conflict.owners.allSatisfy(\.isManual)
-                    ? "undo that edit, or set shadowChanges: PutBack in a GuardPolicy"
+                    ? "revert that edit, or set shadowChanges: PutBack in a GuardPolicy"
                     : "remove the field from the manifest of that manager, or delete the pool. Interlock does not take it over"
             return .conflict(fields.joined(separator: ", ") + "; " + advice)
         } catch let answer as Status where answer.hasCode(.badRequest, .forbidden, .invalid) {
             return .rejected(
-                "the API server rejects the admitted content of \(title); Interlock tries again: \(answer)")
+                "the API server rejected the admitted content of \(title); Interlock will retry: \(answer)")
         }
     }
 }

@@ -75,7 +75,7 @@ final class ProviderCache: Sendable {
     func unknownReason(of kind: ResourceKind) -> String? {
         state.withLock { state in
             if state.definitions[kind] != nil { return nil }
-            return state.failures[kind] ?? "the definition of \(kind.qualifiedPlural) has not been read yet"
+            return state.failures[kind] ?? "the CRD of \(kind.qualifiedPlural) has not been read yet"
         }
     }
 
@@ -89,7 +89,8 @@ final class ProviderCache: Sendable {
             let lost = [target.kind, provider.machineKind].compactMap(\.self).first(where: { !capabilities.serves($0) })
         else { return nil }
         return """
-            the cluster no longer has \(lost.qualifiedPlural), so the machines of \(target.kind.kind) \(target.key) are unknown
+            the cluster no longer has \(lost.qualifiedPlural), so the nodes of \(target.kind.kind) \(target.key) are \
+            unknown
             """
     }
 
@@ -160,7 +161,7 @@ final class ProviderCache: Sendable {
         }
         if silence <= staleAfter { return nil }
         return
-            "the cache of \(informer.name) has had no contact to the API server for \(staleAfter.components.seconds) s"
+            "the cache of \(informer.name) has had no contact with the API server for \(staleAfter.components.seconds) s"
     }
 
     private static func objects(of informer: Informer<JSONValue>, _ target: ResourceReference) -> [CachedObject<
@@ -225,7 +226,7 @@ final class ProviderCache: Sendable {
                 "cannot read a CustomResourceDefinition",
                 metadata: ["kind": "\(kind.qualifiedPlural)", "error": "\(error)"])
             state.withLock { state in
-                state.failures[kind] = "the definition of \(kind.qualifiedPlural) cannot be read: \(error)"
+                state.failures[kind] = "the CRD of \(kind.qualifiedPlural) cannot be read: \(error)"
             }
         }
     }

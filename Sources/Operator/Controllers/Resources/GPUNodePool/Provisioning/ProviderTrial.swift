@@ -28,7 +28,7 @@ struct ProviderTrial: Sendable {
                 return []
             }
         } catch let answer as Status where answer.hasCode(.badRequest, .invalid) {
-            return ["the API server would refuse the pool's \(target.kind.kind), so correct the pool: \(answer)"]
+            return ["the API server would refuse the pool's \(target.kind.kind), so fix the pool: \(answer)"]
         } catch let answer as Status where answer.hasCode(.forbidden, .notFound) {
             return []
         }

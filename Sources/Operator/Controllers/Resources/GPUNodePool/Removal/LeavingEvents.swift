@@ -10,7 +10,7 @@ enum LeavingEvents {
         let chosen = after.leaving.filter { $0.cause != nil && $0.drainAt != nil && !announced.contains($0.uid) }
         if let last = chosen.compactMap(\.drainAt).max(), let cause = chosen.first?.cause {
             let others = chosen.allSatisfy(\.isChosen) ? "" : ", or others that the provider chooses"
-            let note = "drained at \(last.withoutFraction): \(names(of: chosen))\(others); \(cause)"
+            let note = "scheduled to be drained at \(last.withoutFraction): \(names(of: chosen))\(others); \(cause)"
             events.append(ResourceEvent(EventReason.nodeLeaving, note))
         }
         if let held = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {
@@ -19,8 +19,8 @@ enum LeavingEvents {
         if before.leaving.contains(where: { $0.reason != .draining }), after.leaving.isEmpty, let nodes = after.nodes,
             nodes < before.nodes ?? 0
         {
-            let left = nodes.counted(one: "node exists", many: "nodes exist")
-            events.append(ResourceEvent(EventReason.nodesRemoved, "the nodes that had to go are gone; \(left)"))
+            let left = nodes.counted(one: "node remains", many: "nodes remain")
+            events.append(ResourceEvent(EventReason.nodesRemoved, "node removal is complete; \(left)"))
         }
         return events
     }
@@ -43,10 +43,11 @@ extension GPUNodePoolStatus {
         let held = leaving.filter { $0.heldBy != nil }
         guard !held.isEmpty else { return nil }
         let named = held.prefix(3).map { node in
-            let cost = node.hourlyCost.map { " \($0.text) \(currency.map { "\($0) " } ?? "")per hour" } ?? ""
-            return "node \(node.name) stays and costs\(cost): \(node.heldBy ?? "")"
+            let cost = node.hourlyCost.map { " and costs \($0.text) \(currency.map { "\($0) " } ?? "")per hour" } ?? ""
+            return "node \(node.name) cannot be removed\(cost): \(node.heldBy ?? "")"
         }
-        return named.joined(separator: "; ") + (held.count > 3 ? "; \(held.count - 3) more nodes stay" : "")
+        return named.joined(separator: "; ")
+            + (held.count > 3 ? "; \(held.count - 3) more nodes cannot be removed" : "")
     }
 
     /// When the pods of the next node have had their notice; nil if none waits for that.

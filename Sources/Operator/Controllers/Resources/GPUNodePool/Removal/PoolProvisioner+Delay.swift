@@ -31,7 +31,7 @@ extension PoolProvisioner {
         {
             for (node, found) in pods {
                 let note =
-                    "GPUNodePool \(pool.key) loses nodes at \(time.withoutFraction), and its provider can choose \(node)"
+                    "GPUNodePool \(pool.key) scales down at \(time.withoutFraction), and its provider may remove \(node)"
                 notify(found.pods, note: note, cause: first.cause)
             }
         }

@@ -35,7 +35,8 @@ extension PoolProvisioner {
             guard let machine = machines[node.uid], !machine.isDraining else { continue }
             if let end = node.noticeUntil, !noticed.contains(node.uid) {
                 let time = (node.drainAt ?? end).withoutFraction
-                let note = "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time)"
+                let note =
+                    "node \(node.name) is being removed from GPUNodePool \(pool.key) and will be drained at \(time)"
                 notify(pods[node.name]?.pods ?? [], note: note, cause: node.cause)
             }
             guard let drainAt = node.drainAt, fleet.removesSurplus else { continue }
@@ -67,7 +68,7 @@ extension PoolProvisioner {
             // A policy that cannot be read may have a halt.
             guard closes || policy.spec?.halt != false, cluster.covers(pool, policy) else { continue }
             if policy.spec?.halt != false {
-                let state = policy.spec == nil ? "cannot be read" : "has a halt"
+                let state = policy.spec == nil ? "cannot be read" : "has an active halt"
                 terms.halt = terms.halt ?? "policy \(policy.name) \(state), which pauses drains"
             }
             guard closes, let identity = LedgerOwner(policy)?.identity(at: now),
@@ -98,7 +99,8 @@ extension PoolProvisioner {
                 machine.reference, uid: machine.uid, resourceVersion: nil)
             return nil
         } catch let answer as Status where answer.hasCode(.badRequest, .forbidden, .invalid) {
-            return "Interlock may not delete \(machine.reference.kind.kind) \(machine.reference.key.name): \(answer)"
+            return
+                "Interlock is not allowed to delete \(machine.reference.kind.kind) \(machine.reference.key.name): \(answer)"
         } catch let answer as Status where answer.hasCode(.conflict) {
             // Another machine has its name now.
             return nil

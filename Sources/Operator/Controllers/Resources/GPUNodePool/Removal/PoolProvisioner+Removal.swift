@@ -33,7 +33,7 @@ extension PoolProvisioner {
             return nil
         case .running(var state):
             state.message =
-                "the pool must leave \(recorded.reference.kind.kind) \(recorded.reference.key.name) first: \(state.message)"
+                "the pool must release \(recorded.reference.kind.kind) \(recorded.reference.key.name) first: \(state.message)"
             return state
         }
     }
@@ -77,7 +77,7 @@ extension PoolProvisioner {
             delayed: delay.leaving, &status)
         if delay.size > 0 {
             let note = status.heldMessage ?? status.noticeMessage(at: now) ?? ""
-            return draining("the nodes have pods; \(note)", next ?? ProviderCache.interval)
+            return draining("the nodes still run pods; \(note)", next ?? ProviderCache.interval)
         }
         switch removal {
         case .done: return .done
@@ -105,7 +105,8 @@ extension PoolProvisioner {
         case .applied, .outdated:
             let title = "\(object.reference.kind.kind) \(object.reference.key.name)"
             let isReference = status.provider?.isReference == true
-            return draining(isReference ? "Interlock lets go of \(title)" : "\(title) removes its nodes", .seconds(5))
+            return draining(
+                isReference ? "Interlock is releasing \(title)" : "\(title) is removing its nodes", .seconds(5))
         case .blocked(let error): return draining(error.message, ProviderCache.interval)
         case .rejected(let message):
             return .running(

@@ -21,7 +21,7 @@ extension PoolProvisioner {
             } catch let answer as Status where answer.hasCode(.badRequest, .forbidden, .invalid) {
                 // The notice and the drain do not depend on the taint.
                 isDone = false
-                let note = "Interlock may not change the taint \(LeavingTaint.key) of node \(name): \(answer)"
+                let note = "Interlock is not allowed to change the taint \(LeavingTaint.key) of node \(name): \(answer)"
                 providers.context.record(
                     pool, reason: EventReason.nodeLeaving, action: "Taint", note: note, isWarning: true)
             }

@@ -49,8 +49,9 @@ struct UnmanagedCapacityReconciler: Reconciler {
                 apiVersion: capacity.capabilities.served(kind).apiVersion, kind: kind.kind, namespace: key.namespace,
                 name: key.name, uid: uid),
             advice: """
-                create a GPUNodePool that names it in spec.provider.\((name == .karpenter ? .nodePool : name).rawValue), \
-                which restarts no node; interlock init writes one
+                create a GPUNodePool that names it in \
+                spec.provider.\((name == .karpenter ? .nodePool : name).rawValue), which does not restart any nodes; \
+                interlock init generates one
                 """)
         return .waitForChange
     }
@@ -96,13 +97,13 @@ struct UnmanagedCapacityReconciler: Reconciler {
     private func report(_ supply: GPUSupply, costing cost: String?, of object: ObjectReference, advice: String) {
         let running = supply.machines.counted(one: "runs", many: "run")
         let note = """
-            \(kind.kind) \(object.name) makes machines with GPUs (\(running)), and no GPUNodePool manages it, so no budget \
+            \(kind.kind) \(object.name) provisions GPU nodes (\(running)), but no GPUNodePool manages it, so no budget \
             includes \(cost.map { "their \($0)" } ?? "them"); \(advice)
             """
         context.events.record(
             ObservedEvent(.warning, reason: EventReason.drift, action: "Provide", note: note, regarding: object))
         context.logger.warning(
-            "GPU machines without a GPUNodePool",
+            "GPU nodes without a GPUNodePool",
             metadata: [
                 "kind": "\(kind.kind)", "object": "\(ObjectKey(namespace: object.namespace, name: object.name))",
             ])
