@@ -52,7 +52,7 @@ struct AutoscalingTests {
             ["autoscaling_policy": [["max_replicas": 90]]], unknown: ["target": true])
         #expect(
             Self.after("google_compute_instance_group_manager.trainer", in: plan)?.maximumNodes?.reason
-                == "google_compute_autoscaler.hidden may be for this group: target is not known")
+                == "google_compute_autoscaler.hidden may target this group: target is not known")
     }
 
     @Test("a resize request adds nodes of its group's template")

@@ -70,7 +70,7 @@ struct HostilePlanTests {
         ]
         json["resource_changes"] = [pool]
         let capacity = try TerraformPlan.read(json).changes.first?.capacity.first?.after
-        #expect(capacity?.nodes.reason == "the number of nodes is more than can be counted")
+        #expect(capacity?.nodes.reason == "the number of nodes is too large to count")
     }
 
     @Test("negative sizes are unknown", arguments: [-1, Int64.min])

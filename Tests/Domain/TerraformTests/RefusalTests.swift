@@ -44,7 +44,8 @@ struct RefusalTests {
         #expect(
             error?.description
                 == """
-                the plan's format_version is "\(version)", and only 1.x is read; make the plan with Terraform 1.1 or later
+                the plan's format_version is "\(version)", and only 1.x is supported; create the plan with Terraform \
+                1.1 or later
                 """)
     }
 
@@ -181,12 +182,12 @@ struct RefusalTests {
         }
         #expect(Self.readingError(of: plan("update"), limits: PlanLimits(maximumChanges: 3)) == nil)
         for (action, limits, words) in [
-            ("update", PlanLimits(maximumChanges: 2), "2 resources that change"),
-            ("no-op", PlanLimits(maximumChanges: 2), "2 GPU machines and groups of them"),
+            ("update", PlanLimits(maximumChanges: 2), "2 resource changes"),
+            ("no-op", PlanLimits(maximumChanges: 2), "2 GPU instances and instance groups"),
             ("no-op", PlanLimits(maximumValues: 20), "20 values"),
         ] {
             let error = Self.readingError(of: plan(action), limits: limits)
-            #expect(error?.description == "the plan has more than the limit of \(words); split the configuration")
+            #expect(error?.description == "the plan exceeds the limit of \(words); split the configuration")
         }
     }
 }

@@ -118,23 +118,23 @@ struct UnlistedMachinesTests {
         arguments: [
             (
                 "hcloud_server", ["server_type": "cpx31"],
-                "whether cpx31 has GPUs is not known, because Interlock does not know the machine types of hcloud"
+                "whether cpx31 has GPUs is not known, because Interlock does not know the instance types of hcloud"
             ),
             (
                 "openstack_compute_instance_v2", ["flavor_id": "7"],
-                "whether 7 has GPUs is not known, because Interlock does not know the machine types of openstack"
+                "whether 7 has GPUs is not known, because Interlock does not know the instance types of openstack"
             ),
             (
                 "civo_instance", ["size": "g4s.small"],
-                "whether g4s.small has GPUs is not known, because Interlock does not know the machine types of civo"
+                "whether g4s.small has GPUs is not known, because Interlock does not know the instance types of civo"
             ),
             (
                 "spotinst_ocean_aws", ["max_size": 40],
-                "whether it has GPUs is not known, because Interlock does not know the machines of spotinst"
+                "whether it has GPUs is not known, because Interlock does not know the instance types of spotinst"
             ),
             (
                 "proxmox_vm_qemu", ["cores": 4],
-                "whether it has GPUs is not known, because Interlock does not know the machines of proxmox"
+                "whether it has GPUs is not known, because Interlock does not know the instance types of proxmox"
             ),
         ] as [(String, JSONValue, String)])
     func unread(type: String, values: JSONValue, remark: String) throws {
@@ -157,7 +157,7 @@ struct UnlistedMachinesTests {
         #expect(try Self.change("aws_emr_cluster", values, unknown: mask, expressions: left).capacity.isEmpty)
         let other = try Self.change(
             "linode_instance", [:], unknown: ["type": true], expressions: ["type": ["references": ["var.a"]]])
-        #expect(other.unread?.contains("Interlock does not know the machine") == true)
+        #expect(other.unread?.contains("Interlock does not know the instance types") == true)
     }
 
     @Test(
@@ -205,7 +205,7 @@ struct UnlistedMachinesTests {
                 .unread
         }
         #expect(try remark("Auto", was: "Auto") == nil)
-        #expect(try remark("Auto", was: "Manual")?.hasPrefix("node auto-provisioning adds machines") == true)
+        #expect(try remark("Auto", was: "Manual")?.hasPrefix("node auto-provisioning adds nodes") == true)
     }
 
     @Test(

@@ -35,10 +35,10 @@ struct CheckBadInputTests {
     }
 
     static let cases: [Case] = [
-        Case("nothing at all", "", "pools.yaml: error: there is no object in it [manifest/empty]"),
-        Case("only comments", "# later\n---\n", "pools.yaml: error: there is no object in it"),
+        Case("nothing at all", "", "pools.yaml: error: the file contains no object [manifest/empty]"),
+        Case("only comments", "# later\n---\n", "pools.yaml: error: the file contains no object"),
         Case("bytes that are no text", "\u{0}\u{1}ELF", "pools.yaml:1:1: error: control characters are not allowed"),
-        Case("a list of numbers", "- 1\n", "pools.yaml:1:1: error: an object is needed, found"),
+        Case("a list of numbers", "- 1\n", "pools.yaml:1:1: error: expected an object, found"),
         Case("no kind", "apiVersion: v1\n", "pools.yaml:1:1: error: kind: is required"),
         Case("a key twice", "kind: X\nkind: Y\n", "pools.yaml:2:1: error: the key \"kind\" occurs twice"),
         Case(
@@ -150,7 +150,7 @@ struct CheckBadInputTests {
         #expect(message { try InputFiles.texts(of: [missing]) }?.contains("none.yaml: cannot be read") == true)
         let empty = folder.appending(path: "empty").path
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
-        #expect(message { try InputFiles.texts(of: [empty]) }?.contains("this folder contains no file") == true)
+        #expect(message { try InputFiles.texts(of: [empty]) }?.contains("this directory contains no file") == true)
     }
 
     @Test("a folder is read with all its subfolders, each file once, without policy tests and hidden files")

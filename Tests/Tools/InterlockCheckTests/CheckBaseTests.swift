@@ -27,8 +27,8 @@ struct CheckBaseTests {
         #expect(report.changes.map(\.name) == ["grown", "new", "gone"])
         #expect(report.changes.map { $0.plan?.cost?.hourlyDelta.text } == ["4.00", "1.00", "-3.00"])
         #expect(report.changes.last?.plan?.impact == .destructive)
-        #expect(CheckCost(report.changes).text == "+2.00 USD an hour, +1,460.00 a month")
-        #expect(report.summary.hasSuffix("; 1 object is as in the base"))
+        #expect(CheckCost(report.changes).text == "+2.00 USD per hour, +1,460.00 per month")
+        #expect(report.summary.hasSuffix("; 1 object is unchanged from the base"))
         let json = CheckDocument.json(report)
         #expect(json["cost"]?["hourlyDelta"] == "2" && json["changes"]?[0]?["summary"]?["digest"] == nil)
     }

@@ -26,20 +26,20 @@ struct CheckCommentTests {
                 <!-- interlock-check -->
                 ### ✋ Interlock: needs approval
 
-                **Cost against the base:** +4.00 USD an hour, +2,920.00 a month
+                **Cost relative to the base:** +4.00 USD per hour, +2,920.00 per month
                 """), "\(text)")
         for part in ["from 2 to 6 nodes", "platform-approvers", "```diff\n", "\n-   replicas: 2\n+   replicas: 6\n"] {
             #expect(text.contains(part), "\(part) is not in \(text)")
         }
-        #expect(!text.contains("not complete") && !text.contains("no approval can count"))
+        #expect(!text.contains("is truncated") && !text.contains("no approval can count"))
     }
 
     @Test("what is not known is not shown as zero")
     func unknown() {
         let unpriced = CheckComment.text(report([Fixture.pool(gpuClass: "nvidia-h200", replicas: 1)]))
-        #expect(unpriced.contains("as new:** not known, because 1 change has no price"), "\(unpriced)")
+        #expect(unpriced.contains("is new:** unknown, because 1 change has no price"), "\(unpriced)")
         let spent = CheckComment.text(report([Fixture.pool(replicas: 1)], policies: [Fixture.monthly]))
-        #expect(spent.contains("only the cluster knows what is spent"), "\(spent)")
+        #expect(spent.contains("spend to date is known only in the cluster"), "\(spent)")
     }
 
     @Test(
@@ -72,7 +72,7 @@ struct CheckCommentTests {
             """
         let text = CheckComment.text(report([Fixture.pool(), task], base: [Fixture.pool()]))
         let lines = text.split(separator: "\n").filter { $0.hasPrefix("- ") }
-        #expect(lines.dropFirst().first?.contains("`dev/stranger` is in none of the files") == true, "\(text)")
+        #expect(lines.dropFirst().first?.contains("`dev/stranger` is not in any of the files") == true, "\(text)")
     }
 
     @Test("no text ends its cell or its block")
@@ -92,8 +92,8 @@ struct CheckCommentTests {
         let report = report(pools, policies: [Fixture.noA100])
         let text = CheckComment.text(report, limit: bytes)
         #expect(text.utf8.count < bytes)
-        #expect(text.contains("+44.00 USD an hour") && text.contains("| ⛔ denied | Create pool last"), "\(text)")
-        #expect(text.contains("**This comment is not complete.**") && text.contains("differences"))
-        #expect(!CheckComment.text(report, limit: nil).contains("not complete"))
+        #expect(text.contains("+44.00 USD per hour") && text.contains("| ⛔ denied | Create pool last"), "\(text)")
+        #expect(text.contains("**This comment is truncated.**") && text.contains("differences"))
+        #expect(!CheckComment.text(report, limit: nil).contains("is truncated"))
     }
 }

@@ -95,7 +95,7 @@ struct CheckNodePoolTests {
         let report = Self.governed(nodePool, rules: "\(Self.grant), bounds: {maxGPUs: 6}")
         #expect(report.findings.filter { $0.level != .note }.map(\.message) == [])
         #expect(
-            report.findings.contains { $0.message == "GPUNodePool ml/vision sets its limits, and counts in its place" })
+            report.findings.contains { $0.message == "GPUNodePool ml/vision sets its limits and is counted instead" })
     }
 
     @Test("a NodePool counts itself if its pool has no grant")

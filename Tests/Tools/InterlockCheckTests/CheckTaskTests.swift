@@ -61,7 +61,7 @@ struct CheckTaskTests {
         let report = CheckFixture.report(Self.agent + task)
         #expect(report.exitCode == .denied)
         #expect(
-            report.findings.contains { $0.rule == "check/target" && $0.message.contains("is in none of the files") })
+            report.findings.contains { $0.rule == "check/target" && $0.message.contains("is not in any of the files") })
         let lenient = CheckFixture.settings { $0.allowsUnknown = true }
         let allowed = CheckFixture.report(Self.agent + task, settings: lenient)
         #expect(allowed.exitCode == nil, "\(allowed.findings)")

@@ -57,7 +57,7 @@ struct CheckTests {
         Case(
             "without a cluster, a monthly budget counts as unused, with a note", CheckFixture.pool(replicas: 1),
             2,
-            "the money spent is unknown", policies: [CheckFixture.monthly, CheckFixture.prices]),
+            "spend to date is unknown", policies: [CheckFixture.monthly, CheckFixture.prices]),
         Case(
             "a change that exceeds an unused monthly budget is denied", CheckFixture.pool(replicas: 2), 3,
             "budget.maxMonthly", policies: [CheckFixture.monthly, CheckFixture.prices]),
@@ -83,7 +83,7 @@ struct CheckTests {
         Case(
             "objects that Interlock does not guard are skipped, with a note",
             "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\napiVersion: apps/v1\nkind: Deployment\n", 0,
-            "pools.yaml: note: 2 objects skipped, because Interlock does not guard them: ConfigMap, Deployment"),
+            "pools.yaml: note: 2 objects skipped because Interlock does not govern them: ConfigMap, Deployment"),
         Case(
             "the same object twice is an error", CheckFixture.pool() + "---\n" + CheckFixture.pool(), 1,
             "pools.yaml:13:18: error: GPUNodePool dev/pool is defined twice, first at pools.yaml:3:18"),

@@ -71,7 +71,7 @@ struct InputFolderTests {
             Set(notes.map(\.message)) == [
                 "a100.yaml.txt, README.md are not read: only files that end in .yaml, .yml or .json are read",
                 ".a100.yaml is not read: hidden files are ignored",
-                "more is not read: links to folders are not followed",
+                "more is not read: links to directories are not followed",
             ])
     }
 

@@ -8,8 +8,8 @@ struct ManifestFileTests {
     @Test(
         "errors have the file, line and column",
         arguments: [
-            ("a: 1\na: 2\n", "f.yaml:2:1: "), ("", "f.yaml: there is no object in it"),
-            ("- 1\n", "f.yaml:1:1: an object is needed"),
+            ("a: 1\na: 2\n", "f.yaml:2:1: "), ("", "f.yaml: the file contains no object"),
+            ("- 1\n", "f.yaml:1:1: expected an object"),
             ("kind: X\n", "apiVersion: is required"), ("apiVersion: v1\nkind: X\n", "metadata.name: is required"),
             ("apiVersion: v1\n\tkind: X\n", "f.yaml:2:1: "),
         ])

@@ -25,10 +25,10 @@ struct PlanTextTests {
         arguments: [
             (
                 "\nWarning: old\n  token=hunter2\n\n\(plan)",
-                "there is text before the plan, which starts in line 5; keep only"
+                "there is text before the plan, which starts on line 5; keep only"
             ),
-            ("```json\n\(plan)\n```\n", "there is text before the plan, which starts in line 2"),
-            ("\(plan)\nReleasing state lock.\n", "there is text after the plan, in line 2"),
+            ("```json\n\(plan)\n```\n", "there is text before the plan, which starts on line 2"),
+            ("\(plan)\nReleasing state lock.\n", "there is text after the plan, on line 2"),
             ("{\n\"format_version\": }\n", "the plan is not JSON at line 2, column 19"),
         ])
     func around(text: String, words: String) throws {

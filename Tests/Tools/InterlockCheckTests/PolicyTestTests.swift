@@ -77,8 +77,10 @@ struct PolicyTestTests {
         #expect(try failures("{decision: Deny, rule: no-a100/gpuClasses, message: is denied by}") == [])
         #expect(try failures("{decision: Allow}").first == "expected Allow, got Deny")
         #expect(
-            try failures("{decision: Deny, rule: no-a100/regions}").first == "expected a verdict by no-a100/regions")
-        #expect(try failures("{decision: Deny, message: sunshine}").first == "expected a message with \"sunshine\"")
+            try failures("{decision: Deny, rule: no-a100/regions}").first == "expected a verdict from no-a100/regions")
+        #expect(
+            try failures("{decision: Deny, message: sunshine}").first == "expected a message that contains \"sunshine\""
+        )
         #expect(try failures("{decision: Deny}", gpuClass: "nvidia-l4").first == "expected Deny, got Allow")
     }
 

@@ -76,9 +76,11 @@ struct CloudPriceListTests {
         "a file of another shape is named, and the other files count",
         arguments: [
             ("", "is empty"), ("<html>", "is not JSON"), (#"{"Error": {"Code": 1}}"#, "has the keys Error"),
-            (#"{"skus": []}"#, "is a price list of Google Cloud; import it with --google"),
-            (CloudLists.offerFile, "import it with --aws"), (#"{"Items": [1, {}]}"#, "2 of 2 items in another shape"),
-            (#"{"Items": {}}"#, "has another shape"), (#"{"Items": [{"a": "#, "ends in the middle"),
+            (#"{"skus": []}"#, "is a price list for Google Cloud; import it with --google"),
+            (CloudLists.offerFile, "import it with --aws"),
+            (#"{"Items": [1, {}]}"#, "2 of 2 items in an unexpected format"),
+            (#"{"Items": {}}"#, "is not in the format of the cloud's price list"),
+            (#"{"Items": [{"a": "#, "is truncated"),
             (#"{"Items": [{"a" 1}]}"#, "is not valid JSON"), (#"{"Items": [,]}"#, "is not valid JSON"),
             (CloudLists.azurePage([CloudLists.azure(1, ["currencyCode": "USD"])]), "import one currency"),
         ])
@@ -92,7 +94,7 @@ struct CloudPriceListTests {
     func otherService() {
         for text in [Lists.offerFile, Lists.offerTable, Lists.getProducts] {
             let errors = Lists.read([text.replacing("AmazonEC2", with: "AmazonRDS")], of: .aws).errors
-            #expect(errors == ["file1: has the prices of AmazonRDS; give those of AmazonEC2"])
+            #expect(errors == ["file1: has prices for AmazonRDS; provide the price list for AmazonEC2"])
         }
         #expect(Lists.read(["instanceType,hourly\na,1\n"], of: .aws).errors.first?.contains("neither JSON nor") == true)
     }
@@ -112,7 +114,7 @@ struct CloudPriceListTests {
         let page = Lists.azurePage(odd + [Lists.azure(0.658)], next: "https://example.com/2")
         let (_, prices, errors) = Lists.read([page], of: .azure, regions: ["westeurope", "eastus"])
         #expect(prices.count == 1 && errors.count == 3)
-        for clause in ["no price in eastus", "left out 3 entries", "last page is missing"] {
+        for clause in ["no price in eastus", "omitted 3 entries", "last page is missing"] {
             #expect(errors.contains { $0.contains(clause) }, "\(errors)")
         }
     }

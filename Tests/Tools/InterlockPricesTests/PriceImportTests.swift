@@ -61,14 +61,14 @@ struct PriceImportTests {
                 "instanceType,vCPU,hourly,Ort\na,4,1,",
                 [
                     """
-                    prices.csv:1: "vCPU", "Ort" are no columns; use only instanceType, gpuClass, gpus, \
+                    prices.csv:1: "vCPU", "Ort" are not known columns; use only instanceType, gpuClass, gpus, \
                     gpuName, region, capacityType, hourly, from, until
                     """
                 ]
             ),
             ("instanceType\na", ["prices.csv:1: the column hourly is missing"]),
             ("hourly\n1", ["prices.csv:1: the column instanceType or gpuClass is missing"]),
-            ("instanceType,hourly,hourly\na,1,1", ["prices.csv:1: the column hourly is there twice"]),
+            ("instanceType,hourly,hourly\na,1,1", ["prices.csv:1: the column hourly appears twice"]),
             ("instanceType,hourly", ["prices.csv:1: there are no prices below the column names"]),
             ("instanceType,hourly\na,1\nb,1,2", ["prices.csv:3: \"2\" is in a column without a name"]),
             ("instanceType,hourly\na,1\n,2", ["prices.csv:3: there is neither an instanceType nor a gpuClass"]),
@@ -76,19 +76,28 @@ struct PriceImportTests {
             (
                 "instanceType,hourly\n\"a\n\",1\nc,\"12 ,5\"",
                 [
-                    "prices.csv:4: hourly: \"12 ,5\" is not an amount in USD; write digits with a point and at most six places, as in 98.32"
+                    """
+                    prices.csv:4: hourly: \"12 ,5\" is not an amount in USD; write digits with a decimal point \
+                    and at most six decimal places, as in 98.32
+                    """
                 ]
             ),
             (
                 "instanceType,hourly\na,1.0000001",
                 [
-                    "prices.csv:2: hourly: \"1.0000001\" is not an amount in USD; write digits with a point and at most six places, as in 98.32"
+                    """
+                    prices.csv:2: hourly: \"1.0000001\" is not an amount in USD; write digits with a decimal \
+                    point and at most six decimal places, as in 98.32
+                    """
                 ]
             ),
             (
                 "instanceType,hourly\na,-1",
                 [
-                    "prices.csv:2: hourly: \"-1\" is not an amount in USD; write digits with a point and at most six places, as in 98.32"
+                    """
+                    prices.csv:2: hourly: \"-1\" is not an amount in USD; write digits with a decimal point and \
+                    at most six decimal places, as in 98.32
+                    """
                 ]
             ),
             (
@@ -119,10 +128,15 @@ struct PriceImportTests {
                 "instanceType,hourly,until\na,1,2026-01-02\na,2,",
                 ["prices.csv:3: this price is for the same nodes and time as line 2"]
             ),
-            ("instanceType,hourly\n\"a,1", ["prices.csv:2: a quoted cell has no end; close it with a quote"]),
+            ("instanceType,hourly\n\"a,1", ["prices.csv:2: a quoted cell is not terminated; add the closing quote"]),
             (
                 "instanceType,hourly\na\"b,1",
-                ["prices.csv:2: there is a quote inside a cell; put the whole cell into quotes and double the quote"]
+                [
+                    """
+                    prices.csv:2: there is a quote inside a cell; enclose the whole cell in quotes and double \
+                    the quote
+                    """
+                ]
             ),
             (
                 "instanceType,hourly\n\"a\"b,1",
@@ -142,7 +156,7 @@ struct PriceImportTests {
         let escape = reading("instanceType,hourly\na,\u{1B}[2J").errors.map(\.description).joined()
         #expect(!escape.unicodeScalars.contains("\u{1B}"))
         let name = reading("instanceType,hourly\na\u{1B}[2J,1").errors.map(\.description).joined()
-        #expect(name.contains("no node can have the name") && !name.unicodeScalars.contains("\u{1B}"))
+        #expect(name.contains("is not a valid name") && !name.unicodeScalars.contains("\u{1B}"))
     }
 
     @Test("two prices for the same nodes may follow each other")

@@ -93,7 +93,7 @@ struct PriceListFormTests {
             ),
             (
                 "instanceType,hourly,from\na,1,02/01/2026\nb,1,03/04/2026",
-                "p.csv:2: is \"02/01/2026\" 2026-01-02 or 2026-02-01? Write the day in this form"
+                "p.csv:2: is \"02/01/2026\" 2026-01-02 or 2026-02-01? Write the date in this format"
             ),
             (
                 "instanceType,hourly,from\na,1,13/01/2026\nb,1,01/13/2026",
@@ -117,15 +117,15 @@ struct PriceListFormTests {
     @Test(
         "impossible names, and values that a spreadsheet has rounded or added, are errors with their line",
         arguments: [
-            ("region,instanceType,hourly\nWest Europe,a,1", "region: no node can have the name \"West Europe\""),
-            ("instanceType,hourly,region\na,98,32", "region: no node can have the name \"32\""),
-            ("gpuClass,hourly\nNVIDIA H100,1", "gpuClass: no node can have the name \"NVIDIA H100\""),
-            ("instanceType,hourly\nSTANDARD_ND96ISR_H100_V5,1", "no node can have the name"),
+            ("region,instanceType,hourly\nWest Europe,a,1", "region: \"West Europe\" is not a valid name"),
+            ("instanceType,hourly,region\na,98,32", "region: \"32\" is not a valid name"),
+            ("gpuClass,hourly\nNVIDIA H100,1", "gpuClass: \"NVIDIA H100\" is not a valid name"),
+            ("instanceType,hourly\nSTANDARD_ND96ISR_H100_V5,1", "is not a valid name"),
             ("instanceType,hourly\na,1.26E+03", "\"1.26E+03\" is not an amount"),
             ("instanceType,hourly\na,98 €", "\"98 €\" is not an amount in USD"),
-            ("instanceType,hourly,from\na,1,46327", "from: \"46327\" is the internal number of a spreadsheet"),
+            ("instanceType,hourly,from\na,1,46327", "from: \"46327\" is a spreadsheet's serial date number"),
             ("instanceType,hourly,from\na,1,31.02.2026", "from: \"31.02.2026\" is not a time"),
-            ("instanceType,hourly\na,1\nTotal,1", "p.csv:3: instanceType: \"Total\" begins a sum"),
+            ("instanceType,hourly\na,1\nTotal,1", "p.csv:3: instanceType: \"Total\" starts a total row"),
         ])
     func refused(text: String, words: String) {
         let errors = Self.reading(text).errors

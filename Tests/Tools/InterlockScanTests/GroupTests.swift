@@ -32,7 +32,8 @@ struct ScanGroupTests {
         #expect(scan.limitSentence == "NodePool open has no limit, so the cost can grow without bound.")
         let half = Fixture.nodePool("half", types: ["g6.xlarge", "inf2.xlarge"], limits: ["nvidia.com/gpu": 8])
         #expect(
-            try Fixture.scan([half]).groups.first?.limit == .unlimited("nothing in its spec.limits counts inf2.xlarge"))
+            try Fixture.scan([half]).groups.first?.limit
+                == .unlimited("nothing in its spec.limits applies to inf2.xlarge"))
     }
 
     @Test("a machine without a price makes the limit's cost a lower bound")
@@ -54,7 +55,7 @@ struct ScanGroupTests {
         let broken: JSONValue = ["kind": "NodePool", "metadata": ["name": "odd"], "spec": 7]
         let scan = try Fixture.scan(Fixture.training + [broken])
         #expect(scan.hourly == .exactly("160") && scan.hourlyAtLimits == .atLeast("320"))
-        #expect(Fixture.lines(of: scan).contains { $0.hasPrefix("odd: the limit is not known: it has no") })
+        #expect(Fixture.lines(of: scan).contains { $0.hasPrefix("odd: the limit is unknown: it has no") })
     }
 
     @Test("a node group has the limit of its operator's object, and an unknown one without it")
@@ -77,7 +78,7 @@ struct ScanGroupTests {
             """)
         let alone = try Fixture.scan([node])
         #expect(alone.groups.map(\.maker) == [.nodeGroup(.eks)] && alone.hourly == .exactly("0.25"))
-        #expect(alone.limitSentence == "What the limits allow is not known.")
+        #expect(alone.limitSentence == "The cost at the limits is unknown.")
         let group = try #require(try Fixture.scan([node] + objects).groups.first)
         #expect(group.nodes == 1 && group.most?.gpus == 20 && group.most?.hourly == .exactly("30"))
         #expect(group.pool == ObjectKey(namespace: "ml", name: "infer"))

@@ -77,7 +77,7 @@ struct ScanNodeTests {
         #expect(scan.hourly == .atLeast("160"))
         #expect(scan.problems.map(\.kind) == [.unknownMachine, .unknownPrice, .uncountedDevices])
         #expect(scan.problems.prefix(2).allSatisfy { $0.message.contains("p9.48xlarge") })
-        #expect(scan.costSentence.hasPrefix("At least 16 GPUs on 3 nodes cost at least 160.00 EUR an hour"))
+        #expect(scan.costSentence.hasPrefix("At least 16 GPUs on 3 nodes cost at least 160.00 EUR per hour"))
     }
 
     @Test("a machine whose node has not joined costs money, and one that has joined counts once")

@@ -12,9 +12,9 @@ struct ScanOutputTests {
         let lines = Fixture.lines(of: try Fixture.scan(Fixture.training))
         #expect(
             Array(lines.prefix(3)) == [
-                "16 GPUs on 2 nodes cost 160.00 EUR an hour (116,800 a month).",
-                "The limits allow 320.00 EUR an hour (233,600 a month).",
-                "No pod asks for 6 GPUs: 60.00 EUR an hour (43,800 a month).",
+                "16 GPUs on 2 nodes cost 160.00 EUR per hour (116,800 per month).",
+                "The limits allow 320.00 EUR per hour (233,600 per month).",
+                "6 GPUs are unallocated: 60.00 EUR per hour (43,800 per month).",
             ])
         #expect(lines.contains("Prices: from --book, PriceBook ours (no source or date named)."))
         #expect(lines.last?.contains("interlock init") == true)

@@ -57,7 +57,9 @@ struct ScanServerTests {
             try server.refuseOnce(list: plural, code: 403, reason: "Forbidden")
             let scan = try await session.scan(books: [try Fixture.book()], at: Fixture.now)
             let missing = scan.problems.filter { $0.kind == .missingRight }
-            #expect(missing.count == 1 && missing.first?.message.hasPrefix("you may not list \(plural)") == true)
+            #expect(
+                missing.count == 1
+                    && missing.first?.message.hasPrefix("you do not have permission to list \(plural)") == true)
             #expect(scan.groups.map(\.name) == ["training"])
             #expect(scan.hourly == (plural == "nodes" ? .unknown : .exactly("160")))
             #expect((scan.namespaces == nil) == ["nodes", "pods"].contains(plural))

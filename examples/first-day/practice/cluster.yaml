@@ -1,5 +1,5 @@
 # The practice cluster of docs/start/existing-cluster.md: two NodePools, the claims and pods of their three nodes, and an agent that
-# may edit NodePools. The objects have the status that Karpenter would write. No machine exists.
+# may edit NodePools. The objects have the status that Karpenter would write. No instance exists.
 apiVersion: karpenter.sh/v1
 kind: NodePool
 metadata: {name: inference}
@@ -14,7 +14,7 @@ spec:
       - {key: karpenter.sh/capacity-type, operator: In, values: [on-demand]}
 status: {conditions: [{type: Ready, status: "True"}]}
 ---
-# Nobody gave this one a limit.
+# This NodePool has no limit.
 apiVersion: karpenter.sh/v1
 kind: NodePool
 metadata: {name: training}

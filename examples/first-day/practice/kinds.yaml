@@ -1,5 +1,5 @@
 # Karpenter's two kinds without their schemas, for the practice cluster of docs/start/existing-cluster.md.
-# Do not apply this file to a cluster that has Karpenter: it would replace the real definitions.
+# Do not apply this file to a cluster that has Karpenter: it would replace the real CRDs.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: nodepools.karpenter.sh}

@@ -34,11 +34,11 @@ final class AutoscalerIndex {
         indexes[key] = index
         let scalers = index.scalers[group.record.address] ?? []
         if scalers.count > ResourceLookup.maximumFindings {
-            return .notKnown("more than \(ResourceLookup.maximumFindings) autoscalers are for this group")
+            return .notKnown("more than \(ResourceLookup.maximumFindings) autoscalers target this group")
         }
         let limits = scalers.compactMap(group.reading(of:)).map(limit)
         if let unplaced = index.unplaced {
-            return .notKnown("\(unplaced.address) may be for this group: \(relation.attribute) is not known")
+            return .notKnown("\(unplaced.address) may target this group: \(relation.attribute) is not known")
         }
         return limits.first { $0.reason != nil } ?? limits.compactMap(\.value).max().map { .known($0) }
     }

@@ -56,7 +56,7 @@ struct CapacityClaim: Sendable {
         var machines = machines
         if machines.count > Self.maximumMachines {
             machines.removeSubrange(Self.maximumMachines...)
-            machines.append(.notKnown("there are more than \(Self.maximumMachines) machine types to choose from"))
+            machines.append(.notKnown("there are more than \(Self.maximumMachines) instance types to choose from"))
         }
         var seen: Set<Machine> = []
         var capacities: [Capacity] = []

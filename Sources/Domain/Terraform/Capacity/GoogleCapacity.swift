@@ -92,7 +92,7 @@ enum GoogleCapacity {
             if !isLeft && target != .known(nil) {
                 ResourceReading.required(target, "target_size")
             } else {
-                autoscaled ?? .notKnown("target_size is not set, and no autoscaler of the plan is for the group")
+                autoscaled ?? .notKnown("target_size is not set, and no autoscaler in the plan targets the group")
             }
         return [
             CapacityClaim(

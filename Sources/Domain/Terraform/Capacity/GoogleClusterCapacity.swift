@@ -177,7 +177,7 @@ enum GoogleClusterCapacity {
             if nodes == 0 { return .known(0) }
             return zones.flatMap { zones in
                 let (product, overflow) = nodes.multipliedReportingOverflow(by: zones)
-                return overflow ? .notKnown("the number of nodes is more than can be counted") : .known(product)
+                return overflow ? .notKnown("the number of nodes is too large to count") : .known(product)
             }
         }
     }

@@ -60,7 +60,7 @@ struct LaunchTemplates {
             switch number.ofDefault {
             case .shown: break
             case .previous: chosen = template.before ?? shown
-            case .another: unknownReason = "\(template.address) shows another version than its default"
+            case .another: unknownReason = "\(template.address) shows a version other than its default"
             }
         case .known(let text?):
             switch number.of(text) {

@@ -178,7 +178,7 @@ struct NamedMachines {
             !storesData, configuration.resource(reading.record) != nil, !configuration.isUnset(path, of: reading.record)
         else { return }
         if cloud == nil {
-            unread = unread ?? "a machine type that is not known yet"
+            unread = unread ?? "an instance type that is not known yet"
         } else if kind == .machineType {
             machines.append(.notKnown(reason))
         }

@@ -26,7 +26,7 @@ struct PlanMeaning {
                 count += max(1, (pool.after ?? pool.before)?.room().kinds.count ?? 0)
             }
             guard count <= limits.maximumChanges else {
-                throw .tooMany("GPU machines and groups of them", limit: limits.maximumChanges)
+                throw .tooMany("GPU instances and instance groups", limit: limits.maximumChanges)
             }
             capacities.append(found)
         }

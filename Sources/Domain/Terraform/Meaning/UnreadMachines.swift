@@ -31,11 +31,11 @@ enum UnreadMachines {
     private static func services(of reading: ResourceReading, _ contents: ResourceContents) -> String? {
         let record = reading.record
         if GPUWorkloads.asksForGPUs(contents, type: record.type) {
-            return "needs GPUs, and its cluster may add machines for it that no rule can check here"
+            return "requests GPUs, and its cluster may add nodes for it that no rule can check here"
         }
         let before = ResourceReading(record, .before, lookup: reading.lookup).flatMap(cluster)
         if let service = cluster(reading), record.operation != .update || before == nil {
-            return "\(service) adds machines automatically for its workloads, and no rule can check these here"
+            return "\(service) adds nodes automatically for its workloads, and no rule can check these here"
         }
         return nil
     }
@@ -48,11 +48,11 @@ enum UnreadMachines {
         let provider = record.type.prefix { $0 != "_" }
         let named = NamedMachines(reading, cloud: nil)
         if let type = named.unread {
-            return "whether \(type.prefix(64)) has GPUs is not known, because Interlock does not know the machine "
+            return "whether \(type.prefix(64)) has GPUs is not known, because Interlock does not know the instance "
                 + "types of \(provider)"
         }
         guard ResourceTypes.isMachine(record.type), !named.hasOthers else { return nil }
-        return "whether it has GPUs is not known, because Interlock does not know the machines of \(provider)"
+        return "whether it has GPUs is not known, because Interlock does not know the instance types of \(provider)"
     }
 
     /// The service of a managed cluster that creates nodes for its pods; nil if it is off.

@@ -52,7 +52,7 @@ public struct NodePoolSearch {
         }
         guard let documents = EmbeddedText.documents(in: text, depth: depth) else {
             if text.contains("requirements"), text.contains("karpenter") || text.contains("NodePool") {
-                unread = unread ?? "has a NodePool in a text that is a template or no valid YAML"
+                unread = unread ?? "has a NodePool in a string that is a template or is not valid YAML"
             }
             return .string(text)
         }
@@ -76,7 +76,8 @@ public struct NodePoolSearch {
             let hidden = [spec, spec["template"], spec[path: "template", "spec"]].compactMap(\.self)
                 .first(where: HiddenValue.isMarker)
             let clause = hidden.map { "has a NodePool whose spec \(HiddenValue.clause(for: $0))" }
-            unread = unread ?? clause ?? "has no requirements, as a patch; check what kustomize or Helm builds from it"
+            unread =
+                unread ?? clause ?? "has no requirements, like a patch; check what kustomize or Helm builds from it"
             return
         }
         var spec = spec

@@ -19,14 +19,14 @@ struct PlanHeader {
                 .notAPlan,
                 isState
                     ? "this is a state file, not a plan; \(Self.advice)"
-                    : "format_version is missing, so this is not a plan of Terraform; \(Self.advice)")
+                    : "format_version is missing, so this is not a Terraform plan; \(Self.advice)")
         }
         guard Self.isRead(format) else {
             throw TerraformError(
                 .unsupportedFormat,
                 """
-                the plan's format_version is \(Self.quoted(format)), and only 1.x is read; make the plan with Terraform \
-                1.1 or later
+                the plan's format_version is \(Self.quoted(format)), and only 1.x is supported; create the plan with \
+                Terraform 1.1 or later
                 """)
         }
         if document["values"] != nil, document["planned_values"] == nil {

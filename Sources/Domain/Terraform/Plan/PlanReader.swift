@@ -22,7 +22,7 @@ struct PlanReader {
             try ResourceRecord(record, in: "resource_changes")
         }
         guard records.count(where: { $0.operation != .noOp && $0.operation != .read }) <= limits.maximumChanges else {
-            throw .tooMany("resources that change", limit: limits.maximumChanges)
+            throw .tooMany("resource changes", limit: limits.maximumChanges)
         }
         let inventory = Inventory(records: records, document: json)
         return TerraformPlan(

@@ -58,7 +58,7 @@ enum PlanText {
                 throw TerraformError(.notJSON, "the plan is neither UTF-8 nor UTF-16; write it in UTF-8")
             case .packed(by: "zip"):
                 throw TerraformError(
-                    .notJSON, "this is a binary plan; run `terraform show -json` on it and check what that prints")
+                    .notJSON, "this is a binary plan; run `terraform show -json` on it and check the output")
             case .packed(let format):
                 throw TerraformError(.notJSON, "the plan is compressed with \(format); decompress it first")
             }
@@ -70,8 +70,8 @@ enum PlanText {
             return TerraformError(
                 .notAPlan,
                 """
-                this is what `terraform plan -json` prints, which lacks the values; run `terraform plan -out=plan.out` \
-                and then `terraform show -json plan.out`
+                this is the output of `terraform plan -json`, which lacks the values; run `terraform plan \
+                -out=plan.out` and then `terraform show -json plan.out`
                 """)
         }
         let advice = "keep only what `terraform show -json plan.out` prints to standard output, without `2>&1`"
@@ -87,10 +87,10 @@ enum PlanText {
         }
         // The text could contain a secret, so the message does not quote it.
         if line > error.line, start < text.count, text[start] == UInt8(ascii: "{"), text.first != UInt8(ascii: "{") {
-            return TerraformError(.notJSON, "there is text before the plan, which starts in line \(line); \(advice)")
+            return TerraformError(.notJSON, "there is text before the plan, which starts on line \(line); \(advice)")
         }
         if (try? JSONValue(parsing: text[..<end], limits: JSONLimits(maximumDepth: maximumDepth))) != nil {
-            return TerraformError(.notJSON, "there is text after the plan, in line \(error.line); \(advice)")
+            return TerraformError(.notJSON, "there is text after the plan, on line \(error.line); \(advice)")
         }
         // The parser quotes only keys, never values.
         return TerraformError(

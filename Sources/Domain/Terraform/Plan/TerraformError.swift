@@ -23,6 +23,6 @@ public struct TerraformError: Error, Sendable, Hashable, CustomStringConvertible
     }
 
     static func tooMany(_ things: String, limit: Int) -> TerraformError {
-        TerraformError(.tooLarge, "the plan has more than the limit of \(limit) \(things); split the configuration")
+        TerraformError(.tooLarge, "the plan exceeds the limit of \(limit) \(things); split the configuration")
     }
 }

@@ -41,7 +41,7 @@ struct AWSVolumes {
     private var undecided: Provable<Bool> {
         if isDefault { return .known(true) }
         return .notKnown(
-            "the image and the account's default decide whether the root volume is encrypted; set encrypted = true")
+            "the image and the account's default determine whether the root volume is encrypted; set encrypted = true")
     }
 
     private func ofTemplate(_ template: Attribute) -> Provable<Bool> {

@@ -27,7 +27,7 @@ struct AcceleratorMentions {
         case .word(let word, let path):
             return "names accelerators in \(title(of: path)) (\(word.prefix(96))), and no rule can check these here"
         case .hidden(let marker, let path):
-            return "\(title(of: path)) \(HiddenValue.clause(for: marker)), and may ask for accelerators that no rule "
+            return "\(title(of: path)) \(HiddenValue.clause(for: marker)), and may request accelerators that no rule "
                 + "can check"
         case nil: break
         }
@@ -36,7 +36,7 @@ struct AcceleratorMentions {
         case .word(_, let path):
             return "a sensitive value in \(path.first ?? "it") names accelerators, and no rule can check these here"
         case .hidden(_, let path):
-            return "a sensitive value in \(path.first ?? "it") cannot be read, and may ask for accelerators"
+            return "a sensitive value in \(path.first ?? "it") cannot be read, and may request accelerators"
         case nil: return nil
         }
     }

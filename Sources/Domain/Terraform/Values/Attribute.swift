@@ -102,10 +102,10 @@ struct Attribute: Sendable, Hashable {
         switch attribute.value {
         case .null: return .known(nil)
         case .string(let text) where text.isEmpty: return .known(nil)
-        case .string(let text): return Int(text).map { .known($0) } ?? .notKnown("\(name) is not a whole number")
+        case .string(let text): return Int(text).map { .known($0) } ?? .notKnown("\(name) is not an integer")
         default:
             guard let number = attribute.value.integerValue.flatMap(Int.init(exactly:)) else {
-                return .notKnown("\(name) is not a whole number")
+                return .notKnown("\(name) is not an integer")
             }
             return .known(number)
         }

@@ -29,15 +29,16 @@ package struct ManifestEdits {
         }
         guard let place = found.first else {
             throw ClientError(
-                .invalid, "no YAML document in these files is \(title); name its file, or edit its source by hand")
+                .invalid,
+                "no YAML document in these files defines \(title); specify its file, or edit its source manually")
         }
         let names = printable(found.map { files[$0.file].name }.joined(separator: ", "))
         guard found.count == 1 else {
-            throw ClientError(.invalid, "\(title) is in several places (\(names)); name one file")
+            throw ClientError(.invalid, "\(title) is defined in several places (\(names)); specify one file")
         }
         guard files[place.file].editor.set(try change(place.object), inDocument: place.document) else {
             throw ClientError(
-                .invalid, "cannot edit \(title) in \(names) without changing other values; edit the file by hand")
+                .invalid, "cannot edit \(title) in \(names) without changing other values; edit the file manually")
         }
         return files[place.file].name
     }

@@ -64,7 +64,7 @@ package struct TaskPatch {
             switch content {
             case .merge(let fields): return manifest.applying(fields)
             case .operations(let operations): return try Self.apply(operations, to: manifest, of: target)
-            case .deletion: throw ClientError(.invalid, "the task deletes \(title); remove its manifest by hand")
+            case .deletion: throw ClientError(.invalid, "the task deletes \(title); remove its manifest manually")
             }
         }
     }
@@ -78,7 +78,10 @@ package struct TaskPatch {
             throw ClientError(
                 .invalid,
                 printable(
-                    "the patch does not fit \(target.kind.name) \(target.name) (\(error)); edit its manifest by hand"))
+                    """
+                    the patch does not apply to \(target.kind.name) \(target.name) (\(error)); edit its manifest \
+                    manually
+                    """))
         }
     }
 }

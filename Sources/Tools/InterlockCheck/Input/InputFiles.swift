@@ -88,20 +88,20 @@ package struct InputFiles {
         try addFolder(path, depth: 0)
         if texts.count == before, !allowsEmptyFolders, !hasRead(in: path) {
             throw ClientError(
-                .invalid, "\(printable(path)): this folder contains no file that ends in \(purpose.rawValue)")
+                .invalid, "\(printable(path)): this directory contains no file that ends in \(purpose.rawValue)")
         }
     }
 
     private mutating func addFolder(_ path: String, depth: Int) throws {
         guard depth < Self.maximumDepth else {
             throw ClientError(
-                .invalid, "\(printable(path)): folders are nested deeper than \(Self.maximumDepth) levels")
+                .invalid, "\(printable(path)): directories are nested deeper than \(Self.maximumDepth) levels")
         }
         let names: [String]
         do {
             names = try FileManager.default.contentsOfDirectory(atPath: path).sorted()
         } catch {
-            throw ClientError(.invalid, "\(printable(path)): this folder cannot be read; check its permissions")
+            throw ClientError(.invalid, "\(printable(path)): this directory cannot be read; check its permissions")
         }
         for name in names {
             let inner = path.hasSuffix("/") ? path + name : "\(path)/\(name)"
@@ -112,7 +112,7 @@ package struct InputFiles {
             } else if isFolder {
                 // A link to a parent folder would have no end.
                 if Self.isLink(inner) {
-                    skip(inner, "links to folders are not followed")
+                    skip(inner, "links to directories are not followed")
                 } else {
                     try addFolder(inner, depth: depth + 1)
                 }
@@ -128,7 +128,8 @@ package struct InputFiles {
         guard read.insert(Self.identity(of: path)).inserted else { return }
         guard texts.count < Self.maximumFiles else {
             throw ClientError(
-                .invalid, "\(printable(path)): there are more than \(Self.maximumFiles) files; name fewer folders")
+                .invalid,
+                "\(printable(path)): there are more than \(Self.maximumFiles) files; specify fewer directories")
         }
         var text = try Self.text(of: path)
         text.isNamed = false

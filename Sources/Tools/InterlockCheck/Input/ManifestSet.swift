@@ -88,7 +88,7 @@ package struct ManifestSet {
         }
         if documents.isEmpty {
             report(
-                text.isNamed ? .invalid : .note, "manifest/empty", "there is no object in it",
+                text.isNamed ? .invalid : .note, "manifest/empty", "the file contains no object",
                 at: SourcePlace(source: text.name))
         }
         var foreign: [(title: String, kind: String)] = []
@@ -139,7 +139,10 @@ package struct ManifestSet {
             return Finding(
                 level: .note, rule: "manifest/passed-over",
                 message:
-                    "\(NumberText.count(kinds.count, "object")) skipped, because Interlock does not guard them: \(names)",
+                    """
+                    \(NumberText.count(kinds.count, "object")) skipped because Interlock does not govern them: \
+                    \(names)
+                    """,
                 place: SourcePlace(source: source))
         }
     }
@@ -148,7 +151,7 @@ package struct ManifestSet {
     mutating func add(_ object: ManifestObject, for purpose: Purpose) -> String? {
         guard case .object = object.value else {
             report(
-                .invalid, "manifest/object", "an object is needed, found \(object.value.typeName)",
+                .invalid, "manifest/object", "expected an object, found \(object.value.typeName)",
                 at: object.place(of: ""))
             return nil
         }

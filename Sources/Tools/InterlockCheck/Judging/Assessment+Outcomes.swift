@@ -50,7 +50,7 @@ extension Assessment {
             let key = [verdict.policy, verdict.rule, verdict.kind.rawValue, verdict.decision.rawValue]
             counts[key, default: 0] += 1
             if counts[key] == most + 1 {
-                verdict.message = "\(verdict.rule) of policy \(verdict.policy) finds more that are not listed"
+                verdict.message = "\(verdict.rule) of policy \(verdict.policy) has more findings that are not listed"
             }
             if counts[key, default: 0] <= most + 1 { listed.append(verdict) }
         }
@@ -66,10 +66,10 @@ extension Assessment {
             for var verdict in all where !verdicts.contains(where: { $0.covers(verdict) }) {
                 let rule =
                     "\(verdict.rule) of \(verdict.policy == RuleName.baseline ? "the baseline" : "policy \(verdict.policy)")"
-                let effect = verdict.decision == .requireApproval ? "needs an approval by" : "does not pass"
+                let effect = verdict.decision == .requireApproval ? "requires approval under" : "violates"
                 verdict.message = """
-                    a NodePool in a sensitive value of \(resources) \(effect) \(rule); to see why, check that NodePool \
-                    with -f, or keep it apart from the secret
+                    a NodePool in a sensitive value of \(resources) \(effect) \(rule); to see why, check that \
+                    NodePool with -f, or separate it from the secret
                     """
                 // The place has the sensitive value.
                 verdict.place = VerdictPlace()

@@ -39,7 +39,7 @@ struct BaseSide {
         }
         let unread = set.findings.filter { $0.level == .invalid && $0.rule != "manifest/empty" }.map {
             warning(
-                "the base cannot be read here, so its object counts as new: \($0.message)",
+                "the base cannot be read at this point, so its object counts as new: \($0.message)",
                 at: SourcePlace(source: $0.place.description))
         }
         guard head.isComplete else { return unread }
@@ -51,7 +51,8 @@ struct BaseSide {
         }
         return unread
             + (policies.map { "GuardPolicy \($0.name)" } + books.map { "PriceBook \($0.metadata.name)" }).map {
-                warning("\($0) of the base is changed or removed, and its old form does not count in this check")
+                warning(
+                    "\($0) is changed or removed relative to the base, and this check does not use its base version")
             }
     }
 }

@@ -26,7 +26,7 @@ extension CheckJudge {
         if live == nil, isSpendOpen {
             note(
                 "check/budgets",
-                "the money spent is unknown, so daily and monthly budgets count as unused; use --kubeconfig"
+                "spend to date is unknown, so daily and monthly budgets count as unused; use --kubeconfig"
             )
         }
         for namespace in unknownNamespaces.sorted() {

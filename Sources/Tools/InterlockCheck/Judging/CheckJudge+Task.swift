@@ -42,7 +42,10 @@ extension CheckJudge {
         }
         let remedy =
             live == nil
-            ? "AgentConfig \(key) is in none of the files, so its permissions are unknown; add it or use --kubeconfig"
+            ? """
+            AgentConfig \(key) is not in any of the files, so its permissions are unknown; add it or use \
+            --kubeconfig
+            """
             : "AgentConfig \(key) does not exist; create it, or change spec.agent"
         unknown("check/agent", remedy, at: subject.object.place(of: "spec.agent"), &checked)
         return RequestingAgent(name: name, riskClass: .autonomous, isEnabled: true)
@@ -144,12 +147,12 @@ extension CheckJudge {
         _ title: String, _ change: TaskChange, _ fields: String = "", at place: SourcePlace,
         _ checked: inout CheckedChange
     ) {
-        let needs = fields.isEmpty ? "" : "; a change that creates it needs its whole spec (missing: \(fields))"
+        let needs = fields.isEmpty ? "" : "; a change that creates it needs its complete spec (missing: \(fields))"
         if live == nil {
             unknown(
                 "check/target",
                 """
-                \(title) is in none of the files, so the effect of change \(change.name) is unknown; add it or use \
+                \(title) is not in any of the files, so the effect of change \(change.name) is unknown; add it or use \
                 --kubeconfig\(needs)
                 """, at: place, &checked)
         } else {

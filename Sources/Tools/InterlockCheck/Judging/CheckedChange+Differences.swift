@@ -28,7 +28,7 @@ extension CheckedChange {
 extension JSONValue {
     /// With words in place of the value that stands in for an unknown one.
     fileprivate func marking(_ path: ArraySlice<Substring>) -> JSONValue {
-        guard let key = path.first.map(String.init) else { return "not known" }
+        guard let key = path.first.map(String.init) else { return "unknown" }
         guard var object = objectValue else { return self }
         object[key] = object[key]?.marking(path.dropFirst())
         return .object(object)

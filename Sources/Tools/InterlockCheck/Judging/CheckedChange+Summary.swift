@@ -31,7 +31,7 @@ extension PlanExplanation {
         let periods = [BudgetOutlook.Window.day, .month].map(\.rawValue)
         for index in budgets.indices where periods.contains(budgets[index].window) {
             (budgets[index].before, budgets[index].after) = (nil, nil)
-            budgets[index].problem = budgets[index].problem ?? "only the cluster knows what is spent"
+            budgets[index].problem = budgets[index].problem ?? "spend to date is known only in the cluster"
         }
     }
 }

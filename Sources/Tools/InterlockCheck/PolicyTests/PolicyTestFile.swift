@@ -43,7 +43,8 @@ package struct PolicyTestFile: Sendable {
         }
         guard let document = documents.first else { throw ClientError(.invalid, "\(source.name): the file is empty") }
         if documents.count > 1 {
-            throw ClientError(.invalid, "\(source.name): holds \(documents.count) documents; put all cases into one")
+            throw ClientError(
+                .invalid, "\(source.name): contains \(documents.count) documents; put all cases in one document")
         }
         self.source = source
         self.document = document
@@ -70,7 +71,7 @@ package struct PolicyTestFile: Sendable {
             return ClientError(.invalid, "\(YAMLError(source: document.source, position: position, message: text))")
         }
         guard let reading = schemas.read(wrapped) else {
-            throw ClientError(.invalid, "\(document.source): is not a file of policy cases")
+            throw ClientError(.invalid, "\(document.source): is not a policy test file")
         }
         if let fault = reading.faults.first { throw fail(fault.field, fault.message, isUnknown: fault.isUnknownField) }
         do throws(DecodingFailure) {

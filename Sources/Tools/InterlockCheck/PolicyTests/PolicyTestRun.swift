@@ -79,7 +79,7 @@ package struct PolicyTestRun {
         } else if let old = existing.subjects.last, test.given.oldObject != nil {
             checked = judge.judge(deletionOf: old)
         } else {
-            return ["given needs object or oldObject"]
+            return ["given requires object or oldObject"]
         }
         return mismatches(of: checked, with: test.expect)
     }
@@ -130,12 +130,12 @@ package struct PolicyTestRun {
         }
         let reported = checked.findings.filter { $0.level != .note }
         if let rule = expected.rule, !reported.contains(where: { $0.isOf(rule) }) {
-            failures.append("expected a verdict by \(rule)")
+            failures.append("expected a verdict from \(rule)")
         }
         if let message = expected.message {
             let matching = reported.filter { finding in expected.rule.map(finding.isOf) ?? true }
             if !matching.contains(where: { $0.message.contains(message) }) {
-                failures.append("expected a message with \"\(message)\"")
+                failures.append("expected a message that contains \"\(message)\"")
             }
         }
         // One person can count for several rules, but only once for each.

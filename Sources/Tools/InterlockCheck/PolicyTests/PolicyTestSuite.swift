@@ -11,9 +11,10 @@ struct PolicyTestSuite: SchemaObject {
 
     static let fields: [Field<Self>] = [
         .required("policy", \.policy, "Files with the policies under test, relative to this file."),
-        .collection("with", \.with, "Files with prices and namespaces that they need, relative to this file."),
-        .optional("enforce", \.enforces, "Whether policies in Audit and Warn count as enforced."),
-        .required("cases", \.cases, "The cases.", .minimumItems(1)),
+        .collection(
+            "with", \.with, "Files with the prices and namespaces that the policies need, relative to this file."),
+        .optional("enforce", \.enforces, "Whether policies in Audit and Warn mode are treated as enforced."),
+        .required("cases", \.cases, "The test cases.", .minimumItems(1)),
     ]
 }
 
@@ -24,8 +25,8 @@ struct PolicyTestCase: SchemaObject {
     var expect = PolicyTestExpectation()
 
     static let fields: [Field<Self>] = [
-        .required("name", \.name, "What the case shows.", .minimumLength(1)),
-        .required("given", \.given, "The change and its surroundings."),
+        .required("name", \.name, "What the case tests.", .minimumLength(1)),
+        .required("given", \.given, "The change and its context."),
         .required("expect", \.expect, "The expected verdict."),
     ]
 }
@@ -42,10 +43,10 @@ struct PolicyTestGiven: SchemaObject {
     var now: Timestamp?
 
     static let fields: [Field<Self>] = [
-        .optional("object", \.object, "The object as it would be; without it oldObject is deleted."),
-        .optional("oldObject", \.oldObject, "The object as it is admitted now; without it object is new."),
+        .optional("object", \.object, "The object after the change. If omitted, oldObject is deleted."),
+        .optional("oldObject", \.oldObject, "The currently admitted object. If omitted, object is new."),
         .collection("others", \.others, "Other pools and agents, as admitted, and existing workloads."),
-        .optional("namespace", \.namespace, "The namespace of the object, where its labels matter."),
+        .optional("namespace", \.namespace, "The namespace of the object, if its labels matter."),
         .optional("requester", \.requester, "The requester; unknown by default."),
         .optional("groups", \.groups, "The groups of the requester."),
         .optional("agent", \.agent, "The requesting agent."),
@@ -87,8 +88,8 @@ struct PolicyTestExpectation: SchemaObject {
         .required("decision", \.decision, "The strictest decision: Allow, Warn, RequireApproval or Deny."),
         .optional(
             "rule", \.rule, "A rule that must be in the verdict, as policy/rule. A freeze also has its own name."),
-        .optional("message", \.message, "A text that its message must contain."),
-        .optional("quorum", \.quorum, "The number of people who must approve.", .minimum(0)),
+        .optional("message", \.message, "Text that the rule's message must contain."),
+        .optional("quorum", \.quorum, "The number of required approvers.", .minimum(0)),
         .optional("cost", \.cost, "The cost of the change."),
     ]
 }
@@ -100,8 +101,8 @@ struct PolicyTestCost: SchemaObject {
     var isUnknown: Bool?
 
     static let fields: [Field<Self>] = [
-        .optional("hourlyDelta", \.hourlyDelta, "What the change adds per hour, to the nearest hundredth."),
-        .optional("worstCase", \.worstCase, "The most that it can cost until a person can stop it."),
+        .optional("hourlyDelta", \.hourlyDelta, "The cost that the change adds per hour, to the nearest hundredth."),
+        .optional("worstCase", \.worstCase, "The maximum cost until a human can stop the change."),
         .optional("unknown", \.isUnknown, "Whether the cost is unknown."),
     ]
 }

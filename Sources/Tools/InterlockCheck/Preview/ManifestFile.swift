@@ -33,14 +33,14 @@ struct ManifestFile: Sendable {
         } catch {
             throw ClientError(.invalid, "\(error)")
         }
-        if documents.isEmpty, text.isNamed { throw ClientError(.invalid, "\(text.name): there is no object in it") }
+        if documents.isEmpty, text.isNamed { throw ClientError(.invalid, "\(text.name): the file contains no object") }
         for object in documents.flatMap({ ManifestObject.objects(of: $0, source: text) }) { try add(object) }
     }
 
     /// Throws if the API server could not accept the object.
     private mutating func add(_ object: ManifestObject) throws {
         guard case .object = object.value else {
-            throw object.error(at: "", "an object is needed, found \(object.value.typeName)")
+            throw object.error(at: "", "expected an object, found \(object.value.typeName)")
         }
         switch ObjectIdentity(object.value) {
         case .mistyped(let field, let message): throw object.error(at: field, message)

@@ -23,7 +23,7 @@ extension PlanFiles {
         ) { [policies] previewer in
             if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
             return try await previewer.previews(of: policies, since: since) { done, all in
-                progress("Planning waiting task \(done + 1) of \(all)…")
+                progress("Planning pending task \(done + 1) of \(all)…")
             }
         }
     }

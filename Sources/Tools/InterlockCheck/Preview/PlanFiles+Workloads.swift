@@ -27,7 +27,7 @@ extension PlanFiles {
         var judge = CheckJudge(set, live: live, settings: settings)
         let changes = judge.judgeAll()
         if let caveat = live.caveat, !changes.isEmpty { onNote("interlock: warning: \(caveat)") }
-        if judge.unchanged > 0 { onNote("note: workloads that are the same in the cluster: \(judge.unchanged)") }
+        if judge.unchanged > 0 { onNote("note: workloads that are unchanged from the cluster: \(judge.unchanged)") }
         let skipped = set.candidates.filter {
             !judge.checkedWorkloads.contains(WorkloadManifest.title(of: $0.object.value, in: $0.namespace))
         }

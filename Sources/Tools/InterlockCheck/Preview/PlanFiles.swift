@@ -28,14 +28,17 @@ package struct PlanFiles: Sendable {
             var kinds = Set(manifest.skippedKinds)
             if kinds.remove(GuardPolicy.kind.kind) != nil, !objects.isEmpty {
                 notes.append(
-                    "\(text.name): note: skipped its policies; plan them alone, or use check to judge the other objects by them"
+                    """
+                    \(text.name): note: skipped its policies; plan them separately, or use check to evaluate the \
+                    other objects against them
+                    """
                 )
             }
             // `workloadPreviews` names those that it skips.
             if policies.isEmpty { kinds.subtract(manifest.otherObjects.map(\.kind)) }
             guard !kinds.isEmpty else { continue }
             let names = kinds.sorted().joined(separator: ", ")
-            notes.append("\(text.name): note: skipped, because Interlock does not guard these kinds: \(names)")
+            notes.append("\(text.name): note: skipped because Interlock does not govern these kinds: \(names)")
         }
     }
 

@@ -48,7 +48,7 @@ package struct Replay {
             do throws(DecodingFailure) {
                 try follow(act.entry, isCounted: since.map { $0 <= act.entry.at } ?? true)
             } catch {
-                throw ClientError(.invalid, "\(act.file): line \(act.number) cannot be judged again: \(error)")
+                throw ClientError(.invalid, "\(act.file): line \(act.number) cannot be re-evaluated: \(error)")
             }
         }
         damage = acts.damage

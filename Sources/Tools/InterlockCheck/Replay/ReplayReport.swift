@@ -11,7 +11,7 @@ package enum ReplayReport {
     package static func lines(_ replay: Replay) -> [String] {
         let changes = NumberText.count(replay.judged, "change was", plural: "changes were")
         guard !replay.differences.isEmpty else {
-            return ["\(changes) judged again. Each has the same verdict."]
+            return ["\(changes) re-evaluated. No verdict changed."]
         }
         var table = Table("TIME", "OBJECT", "BY", "WAS", "WOULD BE", "BECAUSE")
         for difference in replay.differences {
@@ -21,17 +21,21 @@ package enum ReplayReport {
                 difference.after.rawValue, difference.reasons.joined(separator: "; "))
         }
         var lines =
-            table.lines() + ["", "\(changes) judged again; \(replay.differences.count) would be decided otherwise."]
+            table.lines() + ["", "\(changes) re-evaluated; \(replay.differences.count) would get a different verdict."]
         if replay.approvals != 0 {
             lines.append(
-                "People would have been asked for \(abs(replay.approvals)) \(replay.approvals > 0 ? "more" : "fewer") approvals."
+                """
+                Approvers would have received \(abs(replay.approvals)) \
+                \(replay.approvals > 0 ? "more" : "fewer") approval requests.
+                """
             )
         }
         if replay.avoided > .zero {
             lines.append("The denied changes add \(replay.avoided.text) \(replay.currency) per hour.")
         }
         if replay.held > .zero {
-            lines.append("Changes for \(replay.held.text) \(replay.currency) per hour would have waited for people.")
+            lines.append(
+                "Changes that add \(replay.held.text) \(replay.currency) per hour would have required approval.")
         }
         return lines
     }
@@ -42,17 +46,19 @@ package enum ReplayReport {
         if let first = replay.mismatches.first {
             warnings.append(
                 """
-                Warning: for \(replay.mismatches.count) of \(replay.judged) changes, the policies of their time give another \
-                verdict than the one on record, so their results prove nothing. The first is \
-                \(printable(first.entry.object.description)) at \(first.entry.at): \(printable(first.recorded)) on record, \
-                \(first.replayed.rawValue) here. The journal lacks the money that was spent, and values that it has as digests.
+                Warning: for \(replay.mismatches.count) of \(replay.judged) changes, the policies in effect at the \
+                time give a different verdict from the recorded one, so their results are unreliable. The first is \
+                \(printable(first.entry.object.description)) at \(first.entry.at): \(printable(first.recorded)) \
+                recorded, \(first.replayed.rawValue) replayed. The journal does not contain past spend, and stores \
+                some values only as digests.
                 """)
         }
         if replay.withHiddenLabels > 0 {
             warnings.append(
                 """
-                Warning: for \(replay.withHiddenLabels) of \(replay.judged) changes, an earlier version recorded labels such \
-                as env as digests, so no policy that selects by them matches. Leave these changes out with --since.
+                Warning: for \(replay.withHiddenLabels) of \(replay.judged) changes, an earlier version recorded \
+                labels such as env as digests, so no policy that selects by them matches. Exclude these changes with \
+                --since.
                 """)
         }
         return warnings

@@ -35,12 +35,12 @@ struct CheckCost: Sendable {
     /// `+393.28 USD an hour, +287,094.40 a month`, and what is not in it.
     var text: String {
         guard let currency else {
-            return unpriced == 0 ? "no change" : "not known, because \(Self.have(unpriced)) no price"
+            return unpriced == 0 ? "no change" : "unknown, because \(Self.have(unpriced)) no price"
         }
-        var parts = ["\(hourly.signedText) \(currency) an hour, \(monthly.signedText) a month"]
-        if passing > .zero { parts.append("leases and Jobs add at most \(passing.text) once") }
-        if unlimited > 0 { parts.append("\(Self.have(unlimited)) no known end and no part in the month") }
-        if unpriced > 0 { parts.append("\(Self.have(unpriced)) no price and no part in this sum") }
+        var parts = ["\(hourly.signedText) \(currency) per hour, \(monthly.signedText) per month"]
+        if passing > .zero { parts.append("leases and Jobs add a one-time cost of at most \(passing.text)") }
+        if unlimited > 0 { parts.append("\(Self.have(unlimited)) no known end (excluded from the monthly cost)") }
+        if unpriced > 0 { parts.append("\(Self.have(unpriced)) no price (excluded from this total)") }
         return parts.joined(separator: "; ")
     }
 

@@ -74,19 +74,20 @@ package struct CheckReport: Sendable {
         let noun = plans == changes.count && plans > 0 ? "plan" : "change"
         let head = "\(NumberText.count(changes.count, noun)) checked against \(policies)"
         let same =
-            unchanged == 0 ? "" : "; \(NumberText.count(unchanged, "object is", plural: "objects are")) as in the base"
+            unchanged == 0
+            ? "" : "; \(NumberText.count(unchanged, "object is", plural: "objects are")) unchanged from the base"
         return "\(head): \(parts.isEmpty ? "no findings" : parts.joined(separator: ", "))\(same)"
     }
 
     /// Says what the sum of all costs is compared with.
     var costTitle: String {
         if !changes.isEmpty, changes.allSatisfy({ $0.kind == CheckedChange.terraformPlan }) {
-            return "Cost against Terraform's state"
+            return "Cost relative to the Terraform state"
         }
         return switch comparison {
-        case .base: "Cost against the base"
-        case .cluster: "Cost against the cluster"
-        case .nothing: "Cost, with every object of the files as new"
+        case .base: "Cost relative to the base"
+        case .cluster: "Cost relative to the cluster"
+        case .nothing: "Cost if every object in the files is new"
         }
     }
 }

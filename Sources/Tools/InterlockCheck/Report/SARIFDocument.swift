@@ -48,7 +48,7 @@ package enum SARIFDocument {
         let words =
             switch parts.first {
             case "manifest" where isOfCheck: "The input is valid"
-            case "check" where isOfCheck && id == "check/nodepool": "What a NodePool comes to at worst"
+            case "check" where isOfCheck && id == "check/nodepool": "The worst-case size and cost of a NodePool"
             case "check" where isOfCheck: "All values that the rules need are known"
             case RuleName.baseline: "The built-in rule \(parts.last ?? id)"
             case RuleName.task: "The task's own limit \(parts.last ?? id)"

@@ -89,7 +89,8 @@ private struct CSVReader {
                 guard bytes[position] != UInt8(ascii: "\"") else {
                     throw CSVDocument.SyntaxError(
                         line: line,
-                        message: "there is a quote inside a cell; put the whole cell into quotes and double the quote")
+                        message: "there is a quote inside a cell; enclose the whole cell in quotes and double the quote"
+                    )
                 }
                 position += 1
             }
@@ -99,7 +100,8 @@ private struct CSVReader {
         position += 1
         while true {
             guard position < bytes.count else {
-                throw CSVDocument.SyntaxError(line: start, message: "a quoted cell has no end; close it with a quote")
+                throw CSVDocument.SyntaxError(
+                    line: start, message: "a quoted cell is not terminated; add the closing quote")
             }
             let byte = bytes[position]
             position += 1

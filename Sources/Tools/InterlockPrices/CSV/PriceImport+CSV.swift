@@ -14,7 +14,7 @@ extension PriceImport {
         var reader = PriceListReader(text.name, PriceImport(name: name, currency: currency, source: text.name))
         if text.bytes.starts(with: "\"FormatVersion\",".utf8) {
             return (
-                reader.book, [InputError(source: text.name, message: "is a price list of AWS; import it with --aws")]
+                reader.book, [InputError(source: text.name, message: "is an AWS price list; import it with --aws")]
             )
         }
         reader.read(text.bytes)

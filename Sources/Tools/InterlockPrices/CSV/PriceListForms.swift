@@ -97,6 +97,6 @@ struct PriceListForms {
         let times = [true, false].compactMap { day.time(startsWithDay: $0)?.description.prefix(10) }
         return Question(
             line: cell.line,
-            message: "is \"\(cell.text.prefix(40))\" \(times.joined(separator: " or "))? Write the day in this form")
+            message: "is \"\(cell.text.prefix(40))\" \(times.joined(separator: " or "))? Write the date in this format")
     }
 }

@@ -14,15 +14,15 @@ extension PriceListReader {
     mutating func name(_ column: PriceImport.Column, _ row: CSVDocument.Row) -> String? {
         guard let text = text(column, row), column != .region || !ListedName.isAny(text) else { return nil }
         if ["total", "totals", "grandtotal", "subtotal", "sum"].contains(text.folded) {
-            report(row.line, "\(column.rawValue): \"\(text.prefix(40))\" begins a sum of other lines; remove it")
+            report(row.line, "\(column.rawValue): \"\(text.prefix(40))\" starts a total row; remove it")
             return nil
         }
         guard let name = ListedName.reading(text, in: column) else {
             report(
                 row.line,
                 """
-                \(column.rawValue): no node can have the name "\(text.prefix(40))"; write it as the provider's node \
-                labels do, as in \(column.example)
+                \(column.rawValue): "\(text.prefix(40))" is not a valid name; write it as the provider's node labels \
+                do, as in \(column.example)
                 """)
             return nil
         }
@@ -47,8 +47,8 @@ extension PriceListReader {
             report(
                 row.line,
                 """
-                hourly: "\(text.prefix(40))" is not an amount in \(book.currency); write digits with a point and at most \
-                six places, as in 98.32
+                hourly: "\(text.prefix(40))" is not an amount in \(book.currency); write digits with a decimal point \
+                and at most six decimal places, as in 98.32
                 """)
             return nil
         }
@@ -89,7 +89,7 @@ extension PriceListReader {
         if time == nil {
             // The day of a number depends on the spreadsheet's settings.
             let isSerial = text.count == 5 && Int(text) != nil
-            let what = isSerial ? "is the internal number of a spreadsheet" : "is not a time"
+            let what = isSerial ? "is a spreadsheet's serial date number" : "is not a time"
             report(
                 row.line,
                 "\(column.rawValue): \"\(text.prefix(40))\" \(what); write 2026-11-01 or 2026-11-01T00:00:00Z")

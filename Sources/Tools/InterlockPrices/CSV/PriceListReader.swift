@@ -44,8 +44,8 @@ struct PriceListReader {
             report(
                 nil,
                 """
-                a PriceBook can contain \(PriceImport.maximumPrices) prices and \(PriceImport.maximumFacts) instance types; \
-                split the list
+                a PriceBook can contain at most \(PriceImport.maximumPrices) prices and \(PriceImport.maximumFacts) \
+                instance types; split the list
                 """)
             return
         }
@@ -94,7 +94,7 @@ struct PriceListReader {
                 continue
             }
             if columns.updateValue(index, forKey: column) != nil {
-                report(header.line, "the column \(column.rawValue) is there twice")
+                report(header.line, "the column \(column.rawValue) appears twice")
             }
         }
         if !unknown.isEmpty {
@@ -103,8 +103,8 @@ struct PriceListReader {
             report(
                 header.line,
                 """
-                \(unknown.prefix(10).joined(separator: ", ")) \(unknown.count == 1 ? "is no column" : "are no columns"); \
-                use only \(known)
+                \(unknown.prefix(10).joined(separator: ", ")) \
+                \(unknown.count == 1 ? "is not a known column" : "are not known columns"); use only \(known)
                 """)
         }
         if errors.isEmpty, columns[.hourly] == nil { report(header.line, "the column hourly is missing") }

@@ -99,7 +99,7 @@ struct AWSListFormat: CloudListFormat {
 
     private static func require(service: String?) throws {
         guard let service, service != "AmazonEC2" else { return }
-        throw ListFault("has the prices of \(service.prefix(64)); give those of AmazonEC2")
+        throw ListFault("has prices for \(service.prefix(64)); provide the price list for AmazonEC2")
     }
 
     // MARK: CSV
@@ -109,7 +109,7 @@ struct AWSListFormat: CloudListFormat {
         guard let columns = try columns(of: csv, into: &found) else { return false }
         let needed = ["TermType", "Unit", "PricePerUnit", "Currency", "Instance Type", "Tenancy", "Operating System"]
         if let missing = (needed + ["Region Code"]).first(where: { columns[key(of: $0)] == nil }) {
-            throw ListFault("has no column \(missing); give \(advice)")
+            throw ListFault("has no column \(missing); provide \(advice)")
         }
         // The columns have the names of the attributes, with other capitals and signs.
         var indices: [String: Int?] = [:]

@@ -66,7 +66,7 @@ struct FoundPrices {
 
     mutating func require(currency: String) throws {
         guard currency.utf8.count == 3, currency.utf8.allSatisfy({ (0x41...0x5A).contains($0) }) else {
-            throw ListFault("has prices in \"\(currency.prefix(16))\", which is no currency")
+            throw ListFault("has prices in \"\(currency.prefix(16))\", which is not a currency")
         }
         if let known = self.currency, known != currency {
             throw ListFault("has prices in \(currency), and earlier ones are in \(known); import one currency")

@@ -73,10 +73,10 @@ package struct CloudPriceList {
             faults.append(
                 .init(
                     source: title,
-                    message: "left out \(entries) for accelerators without a valid region or hourly price"))
+                    message: "omitted \(entries) for accelerators without a valid region or hourly price"))
         }
         if pages.hasAny, !pages.hasLast {
-            let message = "its last page is missing; follow \(type(of: format).nextPageKey), and give all pages"
+            let message = "its last page is missing; follow \(type(of: format).nextPageKey), and provide all pages"
             faults.append(.init(source: title, message: message))
         }
         return (book, list.errors + faults)
@@ -114,7 +114,7 @@ package struct CloudPriceList {
             } else if key == kind.nextPageKey {
                 isLast = try json.value().stringValue?.isEmpty ?? true
             } else if let other = otherCloud(with: key) {
-                throw ListFault("is a price list of \(other.title); import it with --\(other.rawValue)")
+                throw ListFault("is a price list for \(other.title); import it with --\(other.rawValue)")
             } else if try format.read(member: key, from: json, into: &found) {
                 isKnown = true
             }
@@ -131,7 +131,9 @@ package struct CloudPriceList {
             all += 1
             if try format.read(item: item, into: &found) { known += 1 }
         }
-        if known < all { throw wrongShape("has \(all - known) of \(NumberText.count(all, "item")) in another shape") }
+        if known < all {
+            throw wrongShape("has \(all - known) of \(NumberText.count(all, "item")) in an unexpected format")
+        }
     }
 
     private func otherCloud(with key: String) -> Cloud? {
@@ -142,6 +144,6 @@ package struct CloudPriceList {
     }
 
     private func wrongShape(_ clause: String) -> ListFault {
-        ListFault("\(clause), so it is no price list of \(cloud.title); give \(type(of: format).advice)")
+        ListFault("\(clause), so it is not a price list for \(cloud.title); provide \(type(of: format).advice)")
     }
 }

@@ -52,7 +52,7 @@ package struct PriceImport {
 
     /// For `kubectl apply`, with notes for the reader as comments.
     package var text: String {
-        let advice = "Read the prices and keep them in version control: they decide what Interlock admits."
+        let advice = "Review the prices and keep them in version control, because they determine what Interlock admits."
         let comments = [summary(at: nil), advice] + notes
         return comments.map { "# \(printable($0))\n" }.joined() + document.yaml()
     }

@@ -44,7 +44,12 @@ extension ListPrices {
     private func book(of found: [(nodes: Wanted, price: ListPrice)], name: String) -> PriceImport {
         let origin = PriceSource(combining: found.map(\.price.source))
         var book = PriceImport(name: name, currency: currency, source: origin.name, origin: origin)
-        book.notes = ["They are for Linux on demand, without discounts. Spot and reserved nodes are charged as much."]
+        book.notes = [
+            """
+            The prices are for on-demand Linux instances, without discounts. Spot and reserved nodes are counted \
+            at the same price.
+            """
+        ]
         var undescribed: [String] = []
         for (type, offers) in Dictionary(grouping: found, by: \.nodes.instanceType).sorted(by: { $0.key < $1.key }) {
             let regions = Dictionary(offers.map { ($0.nodes.region, $0.price.hourly) }, uniquingKeysWith: max)

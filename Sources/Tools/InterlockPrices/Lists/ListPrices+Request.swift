@@ -68,13 +68,14 @@ extension ListPrices {
             messages.append("there is no price for \(node.instanceType) with \(node.gpus.gpuClass) in \(place)")
         }
         guard let book = books.first else {
-            let hint = cloud == .google && !known.isEmpty ? "; name N1 machines with --attach" : ""
-            let none = "there is no price of a Linux machine with accelerators on demand" + hint
+            let hint = cloud == .google && !known.isEmpty ? "; specify N1 instance types with --attach" : ""
+            let none = "there is no on-demand price for a Linux instance type with accelerators" + hint
             return (empty, errors(messages.isEmpty ? [none] : messages))
         }
         guard book.prices.count <= PriceImport.maximumPrices, book.facts.count <= PriceImport.maximumFacts else {
             return (
-                empty, errors(["\(book.prices.count) prices are too many for a PriceBook; choose some with --region"])
+                empty,
+                errors(["\(book.prices.count) prices are too many for a PriceBook; select regions with --region"])
             )
         }
         return (book, errors(messages))

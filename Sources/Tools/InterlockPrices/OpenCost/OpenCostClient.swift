@@ -16,11 +16,13 @@ package struct OpenCostClient {
             !address.contains("@"), !address.contains("?"), !address.contains("#")
         else {
             throw ClientError(
-                .invalid, "\(printable(address)): this is not an address of OpenCost; write it as http://localhost:9003"
+                .invalid,
+                "\(printable(address)): this is not a valid OpenCost address; write it as http://localhost:9003"
             )
         }
         guard (1...64).contains(window.utf8.count), window.utf8.allSatisfy(Self.isPlain) else {
-            throw ClientError(.invalid, "\(printable(window)): this is not a period; write it as 7d, 24h or yesterday")
+            throw ClientError(
+                .invalid, "\(printable(window)): this is not a valid period; write it as 7d, 24h or yesterday")
         }
         var base = address
         while base.hasSuffix("/") { base.removeLast() }

@@ -40,7 +40,7 @@ struct CSVStream {
             return nil
         }
         if piece.bytes.isEmpty { return nil }
-        if isQuoted { throw ListFault("ends in the middle; download it again") }
+        if isQuoted { throw ListFault("is truncated; download it again") }
         return Row(bytes: piece.bytes, ends: piece.isComplete ? ends : ends + [piece.bytes.count])
     }
 }

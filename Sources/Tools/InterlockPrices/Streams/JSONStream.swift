@@ -53,10 +53,10 @@ struct JSONStream {
     }
 
     private func unexpected(_ wanted: String) -> ListFault {
-        ListFault("has another shape than the cloud's list: \(wanted) must be at byte \(input.offset)")
+        ListFault("is not in the format of the cloud's price list: expected \(wanted) at byte \(input.offset)")
     }
 
-    private static let cut = ListFault("ends in the middle; download it again")
+    private static let cut = ListFault("is truncated; download it again")
 
     private func extent(isKept: Bool) throws -> [UInt8] {
         _ = try peek()

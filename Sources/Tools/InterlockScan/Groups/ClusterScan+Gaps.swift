@@ -13,8 +13,8 @@ extension ClusterScan {
         }
         if !nodes.doubtfulTypes.isEmpty {
             let message = """
-                nodes of \(ScanText.list(nodes.doubtfulTypes.sorted())) are left out, because the family is not known; if \
-                they have accelerators, add them to spec.instanceTypes of a PriceBook
+                nodes of \(ScanText.list(nodes.doubtfulTypes.sorted())) are omitted because the instance family is \
+                unknown; if they have accelerators, add them to spec.instanceTypes of a PriceBook
                 """
             problems.append(ScanProblem(kind: .unknownMachine, message: message))
         }
@@ -32,7 +32,7 @@ extension ClusterScan {
         let unknown = (group.machines + group.allowed).filter { $0.gpusPerNode == nil }
         guard !unknown.isEmpty else { return nil }
         let message = """
-            \(group.title): the number of accelerators is not known for \(Self.titles(of: unknown)); add the types to \
+            \(group.title): the number of accelerators is unknown for \(Self.titles(of: unknown)); add the types to \
             spec.instanceTypes of a PriceBook
             """
         return ScanProblem(kind: .unknownMachine, message: message)
@@ -53,11 +53,12 @@ extension ClusterScan {
         let missing = isListed ? "no list price" : "no \(types) price in the PriceBooks"
         let advice =
             if first.region == nil, group.cloud != nil {
-                "name the region with --region"
+                "specify the region with --region"
             } else if !isListed {
                 "add one"
             } else {
-                runs || group.isForeign ? "give your own prices with --book" : "the cloud may not sell them there"
+                runs || group.isForeign
+                    ? "provide your own prices with --book" : "the cloud provider may not offer them there"
             }
         let place = first.region.map { " in \($0)" } ?? ""
         return ScanProblem(

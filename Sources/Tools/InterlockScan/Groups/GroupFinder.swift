@@ -64,7 +64,7 @@ struct GroupFinder {
             isDoubtful = isDoubtful && !Self.haveNoAccelerators(facts.instanceTypes)
             if hasAccelerators, !hasNodesHere, survey.nodes != nil, let size = facts.reported ?? facts.size, size > 0 {
                 let count = NumberText.count(size, "node")
-                report(.notRead, "\(group.title) asks for \(count), and none is in this cluster, so none is counted")
+                report(.notRead, "\(group.title) specifies \(count), but none is in this cluster, so none is counted")
             }
         } else if key.maker == .nodePool {
             hasAccelerators = group.describe(nodePool: object, in: place, market: market)
@@ -83,7 +83,10 @@ struct GroupFinder {
         if !hasAccelerators, isDoubtful {
             report(
                 .unknownMachine,
-                "\(group.title) is left out: it has no accelerator node here, and its machine types are not known")
+                """
+                \(group.title) is omitted: it has no accelerator node in this cluster, and its instance types \
+                are unknown
+                """)
         }
     }
 

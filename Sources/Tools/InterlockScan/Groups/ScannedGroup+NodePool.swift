@@ -42,7 +42,7 @@ extension ScannedGroup {
         } else if case let free = room.kinds.filter({ room.most(of: $0) == nil }), !free.isEmpty {
             let types = ScanText.list(free.map { $0.spelledInstanceType ?? $0.title }, most: 3)
             limit = .unlimited(
-                spec.limits.isEmpty ? "it has no spec.limits" : "nothing in its spec.limits counts \(types)")
+                spec.limits.isEmpty ? "it has no spec.limits" : "nothing in its spec.limits applies to \(types)")
         } else if isForeign, kinds.count < candidates.count {
             limit = .unknown(Self.unknownForeignTypes)
         } else {

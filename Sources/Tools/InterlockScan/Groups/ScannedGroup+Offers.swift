@@ -62,7 +62,7 @@ extension ScannedMachines {
     }
 
     /// For messages.
-    var title: String { instanceType ?? gpuClass ?? "machines of an unknown type" }
+    var title: String { instanceType ?? gpuClass ?? "nodes of an unknown instance type" }
 
     func with(nodes: Int) -> ScannedMachines {
         var machines = self

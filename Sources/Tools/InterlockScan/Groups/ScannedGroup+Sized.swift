@@ -55,7 +55,7 @@ extension ScannedGroup {
     /// - Parameter named: the machines that the object names. Without any, its nodes tell.
     private mutating func allow(_ named: [ScannedMachines], upTo nodes: Int?) {
         allowed = named.isEmpty ? machines.map { $0.with(nodes: 0) } : named
-        guard let nodes else { return limit = .unknown("its object does not say how many nodes it can have") }
+        guard let nodes else { return limit = .unknown("its object does not specify a maximum number of nodes") }
         let dearest = allowed.max { $0.price ?? .zero < $1.price ?? .zero }.flatMap { $0.price == nil ? nil : $0 }
         let mix = nodes == 0 ? [] : [dearest?.with(nodes: nodes)].compactMap(\.self)
         let sizes = allowed.compactMap(\.gpusPerNode)

@@ -54,7 +54,7 @@ package struct Starter: Sendable {
             !scan.groups.contains { $0.name == name || $0.label == name }
         }) {
             throw ClientError(
-                .invalid, "there is no group \(printable(unknown)); \(Invocation.command("scan")) lists them")
+                .invalid, "group \(printable(unknown)) was not found; \(Invocation.command("scan")) lists the groups")
         }
         var (pools, omissions): ([Pool], [Omission]) = ([], [])
         var taken = Set(cluster.pools.map(\.key))
@@ -70,11 +70,14 @@ package struct Starter: Sendable {
                 let key = Self.key(for: group.name, in: pool.namespace ?? settings.namespace, besides: taken)
                 guard key.namespace != cluster.controllerNamespace else {
                     throw GroupPool.Obstacle(
-                        "agents cannot write tasks in \(key.namespace), the controller's namespace; use another")
+                        """
+                        agents cannot write tasks in \(key.namespace), the controller's namespace; use another \
+                        namespace
+                        """)
                 }
                 if let other = cluster.pools.first(where: pool.hasTarget) {
                     throw GroupPool.Obstacle(
-                        "GPUNodePool \(other.key) names it already; correct that pool, or delete it")
+                        "GPUNodePool \(other.key) already refers to it; correct that pool, or delete it")
                 }
                 // Two groups can attach other GPUs to one instance type, and a PriceBook has room for one of them.
                 let table = catalog.table(for: pools.map(\.pool) + [pool])
@@ -131,7 +134,11 @@ package struct Starter: Sendable {
         }
         guard let object = policy ?? book else { return }
         throw ClientError(
-            .invalid, "the cluster has a \(object), which the new files would replace; choose another --name and folder"
+            .invalid,
+            """
+            the cluster already has a \(object), which the new files would replace; choose another --name \
+            and directory
+            """
         )
     }
 

@@ -29,10 +29,10 @@ package struct StarterReport {
         }
         let omitted = starter.omissions.map { "\($0.group.title): \($0.reason)" }
         let rest =
-            section("Not governed", .red, omitted) + section("Read before you apply", .yellow, warnings)
+            section("Not governed", .red, omitted) + section("Review before you apply", .yellow, warnings)
             + section("Notes", .dim, notes)
         guard !starter.isEmpty else {
-            let why = starter.hasOmissions ? "no group can get a new pool" : "no group needs a new pool"
+            let why = starter.hasOmissions ? "no pool can be created for any group" : "no group needs a new pool"
             return ["Wrote nothing: \(starter.scan.groups.isEmpty ? "no accelerators were found" : why)."] + rest
         }
         let commands = steps.enumerated().flatMap { number, step in
@@ -40,7 +40,7 @@ package struct StarterReport {
                 + step.commands.map { "       " + terminal.styled(printable($0), .cyan) }
         }
         let files = NumberText.count(starter.files.count, "file")
-        var lines: [String] = ["Wrote \(files) into \(printable(folder.path)). The cluster is unchanged.", ""]
+        var lines: [String] = ["Wrote \(files) to \(printable(folder.path)). The cluster is unchanged.", ""]
         lines += table.lines() + [""] + limitLines
         lines += ScanText.wrapped(printable(policy), width: Self.width, indent: "") + rest
         return lines + ["", terminal.styled("Next", .bold)] + commands
@@ -103,9 +103,10 @@ package struct StarterReport {
         let (limits, currency) = (starter.limits, starter.catalog.currency)
         let approvers = starter.approvers.users + starter.approvers.groups.map { "group \($0)" }
         return """
-            GuardPolicy \(starter.settings.name), in Audit: at most \(limits.maxGPUs) GPUs and \(limits.maxMonthly) \(currency) a month; \
-            above \(limits.approvalAbove) \(currency) more per hour, approval by \(ScanText.list(approvers)). \
-            Once enforced, it deletes ended tasks after \(Starter.retentionInDays) days.
+            GuardPolicy \(starter.settings.name) (Audit mode) allows at most \(limits.maxGPUs) GPUs and \
+            \(limits.maxMonthly) \(currency) per month. Changes that add more than \(limits.approvalAbove) \
+            \(currency) per hour require approval by \(ScanText.list(approvers)). Once enforced, it deletes finished \
+            tasks after \(Starter.retentionInDays) days.
             """
     }
 
@@ -117,24 +118,33 @@ package struct StarterReport {
         all += books.compactMap { $0.spec.source?.ageWarning(at: starter.scan.time) }
         if !starter.cluster.unread.isEmpty {
             all.append(
-                "you may not read \(starter.cluster.unread.joined(separator: ", ")), so the files may repeat what the cluster has; compare with kubectl diff"
+                """
+                you do not have permission to read \(starter.cluster.unread.joined(separator: ", ")), so the \
+                files may duplicate existing objects; compare with kubectl diff
+                """
             )
         }
         let running = starter.limits.runningHourly * Money.hoursPerMonth
         if running > starter.limits.maxMonthly {
             all.append(
-                "what runs now costs \(running.text) \(starter.catalog.currency) a month, more than --monthly-budget"
+                """
+                the running nodes cost \(running.text) \(starter.catalog.currency) per month, which exceeds \
+                --monthly-budget
+                """
             )
         }
         all += newAgentGroups.filter { $0.hasPrefix("system:serviceaccounts:") }.map {
-            "a service account is no agent until the installation names its group, here \($0); all accounts of that namespace are then agents"
+            """
+            a service account is an agent only if the installation lists its group, here \($0); all service \
+            accounts in that namespace are then agents
+            """
         }
         return all + staleFiles.map { "\($0) is from an earlier run, and kubectl apply -f would still apply it" }
     }
 
     private var notes: [String] {
         let governed = starter.scan.groups.compactMap { group in
-            group.pool.map { "\(group.title): GPUNodePool \($0) governs it already" }
+            group.pool.map { "\(group.title): already governed by GPUNodePool \($0)" }
         }
         let sources = starter.books.compactMap(\.spec.source).map { "prices: \($0.text(at: starter.scan.time))" }
         let hasNoUsers = starter.settings.agentUsers.isEmpty && !starter.agentNamespaces.isEmpty
@@ -142,7 +152,7 @@ package struct StarterReport {
         all += starter.pools.compactMap { worstCaseNote(for: $0) }
         all += governed + sources
         if hasNoUsers {
-            all.append("only people can use agent \(starter.settings.agent); name its user with --agent-user")
+            all.append("only humans can use agent \(starter.settings.agent); specify its user with --agent-user")
         }
         return all
     }
@@ -155,9 +165,9 @@ package struct StarterReport {
         guard !own.isEmpty, scanned.isWhole, scanned.known.roundedUp < pool.hourly.roundedUp else { return nil }
         let size: String = pool.spec.sizeText(pool.spec.desiredReplicas)
         return """
-            \(pool.group.title): its present limits allow \(scanned.known.text) \(starter.catalog.currency) an hour, as scan \
-            shows; the pool counts \(pool.hourly.text), the most expensive mix of \(size), because your limit on \
-            \(ScanText.list(own)) can change without Interlock
+            \(pool.group.title): its current limits allow \(scanned.known.text) \(starter.catalog.currency) per hour, \
+            as scan shows; the pool counts \(pool.hourly.text), the most expensive mix of \(size), because your limit \
+            on \(ScanText.list(own)) can be changed outside of Interlock
             """
     }
 
@@ -176,17 +186,20 @@ package struct StarterReport {
         var steps: [(why: String, commands: [String])] = []
         if starter.cluster.isInstalled == false || !newAgentGroups.isEmpty {
             let why =
-                starter.cluster.isInstalled == false ? "Install Interlock" : "Tell the installation who the agents are"
+                starter.cluster.isInstalled == false ? "Install Interlock" : "Add the agent groups to the installation"
             steps.append(
-                ("\(why) (with Helm: docs/guides/operate/installing.md).", [Invocation.command("install --apply\(flags)")]))
+                (
+                    "\(why) (with Helm: docs/guides/operate/installing.md).",
+                    [Invocation.command("install --apply\(flags)")]
+                ))
         }
         let waits = starter.namespaces.map {
             "kubectl wait --for=condition=Ready gpunodepools --all -n \(ShellText.word($0))"
         }
         return steps + [
-            ("Read the files, and run the policy's tests.", [Invocation.command("policy test \(path)")]),
-            ("Apply them, or commit them. No node changes.", ["kubectl apply -k \(path)"] + waits),
-            ("See what the policy would stop.", [Invocation.command("plan -f \(policy)\(flags)")]),
+            ("Review the files, and run the policy's tests.", [Invocation.command("policy test \(path)")]),
+            ("Apply or commit the files. This does not change any node.", ["kubectl apply -k \(path)"] + waits),
+            ("See what the policy would block.", [Invocation.command("plan -f \(policy)\(flags)")]),
             (
                 "Set enforcement: Enforce in \(folder.place(of: .policy)), and apply again.",
                 ["kubectl apply -k \(path)"]

@@ -30,7 +30,10 @@ package struct StarterSettings: Sendable {
         where value.isEmpty || value != objectName(for: value, limit: limit) {
             throw ClientError(
                 .invalid,
-                "\(flag) \(printable(value)) is no possible name; use at most \(limit) lower-case letters, digits and -"
+                """
+                \(flag) \(printable(value)) is not a valid name; use at most \(limit) lowercase letters, digits \
+                and hyphens
+                """
             )
         }
     }

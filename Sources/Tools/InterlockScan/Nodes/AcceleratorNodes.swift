@@ -59,12 +59,12 @@ extension ScannedGroup {
             .sorted { rank($0) < rank($1) }
         limit =
             switch key.maker {
-            case .none: .unknown("nothing in the cluster says what makes these nodes")
+            case .none: .unknown("no object in the cluster shows what manages these nodes")
             case .computeClass:
                 .unknown("GKE creates its node pools automatically, within the cloud's limits and quotas")
-            case .nodeGroup: .unknown("it is in the cloud, and no operator's object was read")
+            case .nodeGroup: .unknown("it is set in the cloud, and no operator object was read")
             case .nodePool, .machineDeployment, .machinePool:
-                .unknown("the object that has it is missing, or was not read")
+                .unknown("the object that defines it is missing or was not read")
             }
     }
 }

@@ -55,7 +55,7 @@ package struct ScanReport {
                 [group.label, group.makerCell, group.machinesCell] + figures.map { isRead ? $0 : ScanText.unknown }
                     + [group.limitCells.gpus, group.limitCells.hourly])
         }
-        let legend = "FREE: GPUs that no pod asks for. LIMIT: in GPUs. AT LIMIT: the most expensive mix, for an hour."
+        let legend = "FREE: unallocated GPUs. LIMIT: in GPUs. AT LIMIT: hourly cost of the most expensive mix."
         return lines(of: table, cutting: ["MACHINES", "MADE BY", "GROUP"]) + [terminal.styled(legend, .dim)]
     }
 
@@ -111,7 +111,7 @@ package struct ScanReport {
 
     private var verdicts: [String] {
         guard let opinions, !opinions.isEmpty else { return [] }
-        return [terminal.styled("If the policies were enforced, and each group were a new pool:", .bold)]
+        return [terminal.styled("If the policies were enforced and each group were a new pool:", .bold)]
             + opinions.flatMap { opinion in
                 let style: Terminal.Style =
                     opinion.answer == .denied ? .red : opinion.answer == .allowed ? .green : .yellow

@@ -18,16 +18,16 @@ extension ClusterScan {
     /// Whether every accelerator is in `gpus`.
     var areAllCounted: Bool { allNodes != nil && groups.allSatisfy(\.areAllCounted) }
 
-    /// `12.00 USD an hour (8,760 a month)`; nil if nothing of it is known.
+    /// `12.00 USD per hour (8,760 per month)`; nil if nothing of it is known.
     private func cost(_ amount: Amount) -> String? {
         guard amount.isWhole || amount.known > .zero else { return nil }
-        return "\(amount.isWhole ? "" : "at least ")\(amount.known.text) \(currency) an hour "
-            + "(\(ScanText.month(amount.known)) a month)"
+        return "\(amount.isWhole ? "" : "at least ")\(amount.known.text) \(currency) per hour "
+            + "(\(ScanText.month(amount.known)) per month)"
     }
 
     var costSentence: String {
-        guard let allNodes else { return "The nodes could not be read, so what the GPUs cost is not known." }
-        guard nodes > 0 else { return "No node has an accelerator now (\(ScanText.count(allNodes, "node")) read)." }
+        guard let allNodes else { return "The nodes could not be read, so the GPU cost is unknown." }
+        guard nodes > 0 else { return "No node has an accelerator (\(ScanText.count(allNodes, "node")) read)." }
         let subject =
             "\(areAllCounted ? "" : "At least ")\(ScanText.count(gpus, "GPU")) on \(ScanText.count(nodes, "node"))"
         let isOne = gpus == 1
@@ -44,32 +44,33 @@ extension ClusterScan {
         }
         let isKnown = groups.contains { if case .limited = $0.limit { true } else { false } }
         return (isKnown ? cost(hourlyAtLimits) : nil).map { "The limits allow \($0)." }
-            ?? "What the limits allow is not known."
+            ?? "The cost at the limits is unknown."
     }
 
     var unrequestedSentence: String? {
         guard nodes > 0 else { return nil }
-        guard let unrequested else { return "Who uses the GPUs is not known." }
-        guard unrequested.gpus > 0 else { return unrequested.isCounted ? "Pods ask for every GPU." : nil }
-        let count = "\(ScanText.gpus(unrequested)) \(unrequested.gpus == 1 ? "GPU" : "GPUs")"
-        return "No pod asks for \(unrequested.isCounted ? "" : "at least ")\(count)"
+        guard let unrequested else { return "GPU allocation is unknown." }
+        guard unrequested.gpus > 0 else { return unrequested.isCounted ? "All GPUs are allocated." : nil }
+        let count = "\(ScanText.gpus(unrequested)) \(unrequested.gpus == 1 ? "GPU is" : "GPUs are")"
+        return "\(unrequested.isCounted ? "" : "At least ")\(count) unallocated"
             + (cost(unrequested.hourly).map { ": \($0)." } ?? ".")
     }
 
     var accessSentence: String {
-        guard let own = ownAccounts else { return "Who can change this is not known." }
+        guard let own = ownAccounts else { return "It is unknown who can change GPU capacity." }
         let strong = own.count { $0.power < .workloads }
         let groups = own.contains { if case .group = $0.subject { true } else { false } }
         func subject(_ count: Int) -> String {
-            ScanText.count(count, "service account") + (groups ? " or \(count == 1 ? "group" : "groups") of them" : "")
+            ScanText.count(count, "service account")
+                + (groups ? " or service account \(count == 1 ? "group" : "groups")" : "")
         }
         guard strong > 0 else {
             return own.isEmpty
-                ? "No service account but those of system components can change this."
+                ? "Apart from system components, no service account can change GPU capacity."
                 : "\(subject(own.count)) can start pods."
         }
         let rest = own.count > strong ? ", and \((own.count - strong).groupedText) more can start pods" : ""
-        return "\(subject(strong)) can change this\(rest)."
+        return "\(subject(strong)) can change GPU capacity\(rest)."
     }
 
     var priceSentences: [String] {
@@ -85,12 +86,12 @@ extension ClusterScan {
         case .files: return ["Prices: from --book, \(list)."]
         case .builtIn:
             guard !sources.isEmpty else {
-                return groups.isEmpty ? [] : ["Prices: the built-in list has none of these."]
+                return groups.isEmpty ? [] : ["Prices: the built-in list has none of these instance types."]
             }
             let cheaper = groups.flatMap(\.machines).filter { $0.capacityType != .onDemand && $0.price != nil }
                 .reduce(0) { $0 + $1.nodes }
-            let note = "The on-demand price also stands for \(ScanText.count(cheaper, "spot or reserved node")); "
-            return ["Prices: built in, on demand: \(list)."]
+            let note = "The on-demand price is also used for \(ScanText.count(cheaper, "spot or reserved node")); "
+            return ["Prices (built-in, on-demand): \(list)."]
                 + (cheaper > 0 ? [note + "the bill is usually lower."] : [])
         }
     }
@@ -101,18 +102,19 @@ extension ClusterScan {
             return "Next: `\(Invocation.command("demo"))` shows what Interlock does with GPUs."
         }
         guard groups.contains(where: { $0.pool == nil }) else {
-            return "Next: pools govern all these groups, and `\(Invocation.command("cost"))` shows their month."
+            return "Next: pools govern all these groups; `\(Invocation.command("cost"))` shows their monthly spend."
         }
         guard groups.contains(where: { $0.pool == nil && $0.maker != .computeClass && $0.maker != .none }) else {
-            return "Next: where no pool can govern the nodes, limit the GPUs of workloads (docs/guides/nodes/workloads.md)."
+            return
+                "Next: where no pool can govern the nodes, limit the GPUs of workloads (docs/guides/nodes/workloads.md)."
         }
-        return "Next: `\(Invocation.command("init"))` turns this into files for Git. Applying them changes no node."
+        return "Next: `\(Invocation.command("init"))` generates manifests for Git. Applying them changes no node."
     }
 
     /// Nil if the caller has all rights.
     var rightsSentence: String? {
         problems.contains { $0.kind == .missingRight }
-            ? "`\(Invocation.command("scan --print-role"))` prints a ClusterRole with the missing rights." : nil
+            ? "`\(Invocation.command("scan --print-role"))` prints a ClusterRole with the missing permissions." : nil
     }
 }
 
@@ -156,7 +158,7 @@ extension ScannedGroup {
         switch limit {
         case .limited: nil
         case .unlimited(let reason): reason
-        case .unknown(let reason): "the limit is not known: \(reason)"
+        case .unknown(let reason): "the limit is unknown: \(reason)"
         }
     }
 }
@@ -170,7 +172,7 @@ extension AccountAccess.Grant {
         if let actsAs { return "act as \(actsAs.title)" }
         return switch power {
         case .everything: "do everything"
-        case .escalate: "gain rights through \(kinds)\(named)\(place)"
+        case .escalate: "gain permissions through \(kinds)\(named)\(place)"
         case .policies, .capacity, .nodes: "change \(kinds)\(named)\(place)"
         case .workloads: "start pods\(names.isEmpty ? "" : " of")\(named)\(place)"
         }

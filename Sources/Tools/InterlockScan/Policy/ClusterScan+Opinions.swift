@@ -67,9 +67,9 @@ private struct Candidate {
             let nodes = specs.reduce(0) { $0 + $1.desiredReplicas }
             subject = specs.isEmpty ? nil : "its \(ScanText.count(nodes, "node"))"
             if specs.isEmpty {
-                obstacle = group.nodes == 0 ? error.message : "the class, number or region of its GPUs is not known"
+                obstacle = group.nodes == 0 ? error.message : "the class, number or region of its GPUs is unknown"
             } else if nodes < group.nodes {
-                obstacle = "the class, number or region of the GPUs of its other nodes is not known"
+                obstacle = "the class, number or region of the GPUs of its other nodes is unknown"
             }
         }
         let namespace = group.pool?.namespace ?? group.namespace ?? namespace
@@ -83,7 +83,7 @@ private struct Candidate {
         func miss(_ message: String) { found.append((.notJudged, PolicyOpinion.Reason(message: message))) }
         for pool in pools {
             guard let change = changes[pool.metadata.name], change.answer != .invalid else {
-                miss("no valid pool describes its machines")
+                miss("no valid pool can describe its instance types")
                 continue
             }
             // Interlock's own rules ask for an approval of any new pool, and deny one without a price.

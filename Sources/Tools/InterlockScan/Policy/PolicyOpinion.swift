@@ -15,7 +15,7 @@ package struct PolicyOpinion: Sendable {
             case .warned: "a warning"
             case .approvalNeeded: "needs approval"
             case .denied: "denied"
-            case .notJudged: "not judged"
+            case .notJudged: "not evaluated"
             }
         }
     }

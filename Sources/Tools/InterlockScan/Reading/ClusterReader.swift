@@ -124,9 +124,10 @@ struct ClusterReader {
         refusals.map { kinds, loss, hidesGroups in
             // Everybody knows the kinds of RBAC without their long group.
             let names = kinds.map { $0.group.hasSuffix("authorization.k8s.io") ? $0.plural : $0.qualifiedPlural }
-            let place = kinds.contains(where: \.isNamespaced) ? " in the whole cluster" : ""
+            let place = kinds.contains(where: \.isNamespaced) ? " cluster-wide" : ""
             return ScanProblem(
-                kind: .missingRight, message: "you may not list \(names.joined(separator: ", "))\(place), so \(loss)",
+                kind: .missingRight,
+                message: "you do not have permission to list \(names.joined(separator: ", "))\(place), so \(loss)",
                 hidesGroups: hidesGroups)
         } + failures
     }

@@ -31,7 +31,7 @@ extension ClusterSession {
             survey.caller = try await caller()
             survey.version = try await client.raw("GET", "/version")["gitVersion"]?.stringValue
         } catch {
-            let message = "separation of duties is checked only in part: \(ClientError(error).message)"
+            let message = "separation of duties is only partially checked: \(ClientError(error).message)"
             survey.problems.append(ScanProblem(kind: .notRead, message: message))
         }
         survey.absent = reader.absent
@@ -46,10 +46,10 @@ extension ClusterReader {
         // The claims come first: a node that joins between the two lists is then in both, and not in none.
         survey.nodeClaims =
             try await summary(
-                of: .nodeClaim, loss: "machines that have not joined yet are missing", startingWith: []
+                of: .nodeClaim, loss: "nodes that have not registered yet are missing", startingWith: []
             ) { $0.append(NodeRecord($1)) } ?? []
         survey.nodes = try await summary(
-            of: .node, loss: "what runs and who uses it is not known", hidesGroups: true, startingWith: []
+            of: .node, loss: "the running nodes and their usage are unknown", hidesGroups: true, startingWith: []
         ) { $0.append(NodeRecord($1)) }
         survey.offered =
             try await summary(
@@ -60,17 +60,17 @@ extension ClusterReader {
 
     fileprivate mutating func readMakers(into survey: inout Survey) async throws(APIError) {
         for kind in [.nodePool, .machineDeployment, .machinePool] + NodeGroupLayout.all.map(\.resource) {
-            let loss = "their limits are not known, and those without nodes are missing"
+            let loss = "their limits are unknown, and those without nodes are missing"
             survey.makers += try await objects(of: kind, loss: loss, hidesGroups: true) ?? []
         }
         survey.owners =
             try await summary(
-                of: .machine, loss: "nodes of Cluster API are grouped only by their annotations",
+                of: .machine, loss: "Cluster API nodes are grouped only by their annotations",
                 startingWith: MachineOwners()
             ) { $0.add(machine: $1) } ?? MachineOwners()
         let referenced = Set(survey.makers.map { InfrastructureReference(of: $0).kind })
         for kind in InfrastructureKind.all where referenced.contains(kind.name) {
-            let loss = "their machine types are not known"
+            let loss = "their instance types are unknown"
             for object in try await objects(of: kind.resource, loss: loss, hidesGroups: true) ?? [] {
                 let reference = InfrastructureReference(kind: kind.name, key: object.key)
                 survey.infrastructureTypes[reference] = kind.instanceType(in: object)
@@ -80,7 +80,7 @@ extension ClusterReader {
 
     fileprivate mutating func readInterlock(into survey: inout Survey, withBooks: Bool) async throws(APIError) {
         survey.pools = try await objects(of: GPUNodePool.kind, loss: "governed groups may not show their pools") ?? []
-        let policies = try await objects(of: GuardPolicy.kind, loss: "their identities of people are not known")
+        let policies = try await objects(of: GuardPolicy.kind, loss: "the user identities that they define are unknown")
         survey.policies = Self.decoded(policies ?? [], problems: &survey.problems)
         guard withBooks else { return }
         let books = try await objects(of: PriceBook.kind, loss: "the list prices are used")
@@ -90,11 +90,11 @@ extension ClusterReader {
     fileprivate mutating func readUse(into survey: inout Survey) async throws(APIError) {
         guard survey.nodes != nil else { return survey.pods = nil }
         survey.pods = try await summary(
-            of: .pod, where: PodRequests.selector, loss: "who uses the GPUs is not known", startingWith: PodRequests()
+            of: .pod, where: PodRequests.selector, loss: "GPU allocation is unknown", startingWith: PodRequests()
         ) { $0.add(pod: $1) }
         guard survey.pods?.nodesWithClaims.isEmpty == false else { return }
         survey.claimed = try await summary(
-            of: ClaimedDevices.kind, loss: "the devices that pods get by DRA are not counted",
+            of: ClaimedDevices.kind, loss: "devices that are allocated through DRA are not counted",
             startingWith: ClaimedDevices()
         ) { $0.add(claim: $1) }
     }
@@ -103,7 +103,7 @@ extension ClusterReader {
     fileprivate mutating func readRoles(into survey: inout Survey) async throws(APIError) {
         for kind in RoleIndex.kinds {
             let roles = try await summary(
-                of: kind, loss: "who can change the GPUs is not known", startingWith: survey.roles ?? RoleIndex()
+                of: kind, loss: "it is unknown who can change GPU capacity", startingWith: survey.roles ?? RoleIndex()
             ) { $0.add($1.value) }
             if survey.roles != nil { survey.roles = roles }
         }
@@ -117,7 +117,7 @@ extension ClusterReader {
             do throws(DecodingFailure) {
                 resources.append(try Resource(json: object))
             } catch {
-                let message = "\(Resource.kind.kind) \(object.key) cannot be read, and is left out: \(error)"
+                let message = "\(Resource.kind.kind) \(object.key) cannot be read and is omitted: \(error)"
                 problems.append(ScanProblem(kind: .brokenObject, message: message))
             }
         }

@@ -85,7 +85,7 @@ package enum GroupMaker: Sendable, Hashable {
         case .machineDeployment: "MachineDeployment"
         case .machinePool: "MachinePool"
         case .computeClass: "ComputeClass"
-        case .none: "no known maker"
+        case .none: "no known manager"
         }
     }
 }

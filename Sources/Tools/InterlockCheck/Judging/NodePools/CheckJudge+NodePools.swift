@@ -90,7 +90,7 @@ extension CheckJudge {
         func finding(_ level: Finding.Level, _ message: String) -> Finding {
             Finding(level: level, rule: "check/nodepool", message: message, place: place, subject: subject)
         }
-        let note = finding(.note, "GPUNodePool \(pool) sets its limits, and counts in its place")
+        let note = finding(.note, "GPUNodePool \(pool) sets its limits and is counted instead")
         let machines = Set(
             edit.unlisted.map { "\($0.spec.instanceType ?? $0.kind.title) \($0.spec.capacityType.rawValue)" }
         ).sorted()

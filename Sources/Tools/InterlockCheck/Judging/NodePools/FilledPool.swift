@@ -72,8 +72,9 @@ struct FilledPool: Equatable {
         let place = first.spec.region == UnprovenField.placeholder ? "" : " in \(first.spec.region)"
         let message = """
             no \(first.spec.capacityType.rawValue) price is known\(place) for \
-            \(list(unpriced.map { $0.spec.instanceType ?? $0.kind.title })); add prices by instanceType or by gpuClass \
-            (\(list(Set(unpriced.map(\.spec.gpuClass)).sorted()))) to a PriceBook, or exclude these machines
+            \(list(unpriced.map { $0.spec.instanceType ?? $0.kind.title })); add prices by instanceType or by \
+            gpuClass (\(list(Set(unpriced.map(\.spec.gpuClass)).sorted()))) to a PriceBook, or exclude these instance \
+            types
             """
         return (problem.message, message)
     }

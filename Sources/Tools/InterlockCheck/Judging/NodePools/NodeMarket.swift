@@ -49,7 +49,8 @@ struct NodeMarket {
             var anywhere = offer(in: UnprovenField.placeholder)
             anywhere.unproven.append(
                 UnprovenField(
-                    field: "region", reason: "the NodePool names no zone or region; name its cluster's with --region"))
+                    field: "region",
+                    reason: "the NodePool specifies no zone or region; specify the cluster's region with --region"))
             return [anywhere]
         }
     }

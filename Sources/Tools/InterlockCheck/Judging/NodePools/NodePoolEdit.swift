@@ -36,8 +36,8 @@ struct NodePoolEdit {
     var hasChanges: Bool { before != after }
 
     static let nodeLimitClause = """
-        can pass limits.nodes, because Karpenter does not count it down while it places the pods of one batch; limit \
-        the accelerators or cpu to the same size
+        can exceed limits.nodes, because Karpenter does not decrement that limit while it schedules one batch of \
+        pods; set an equivalent limit on accelerators or cpu
         """
 
     private func name(ofShare index: Int) -> String { index == 0 ? name : "\(name) (type \(index + 1))" }

@@ -77,8 +77,8 @@ extension CheckJudge {
         }
         if !plan.hasConfiguration, plan.changes.contains(where: \.hasChanges) {
             let message = """
-                the plan has no configuration, so some values are unknown, and rules that need them deny; use the whole \
-                output of `terraform show -json`
+                the plan has no configuration, so some values are unknown, and rules that need them deny; use the \
+                complete output of `terraform show -json`
                 """
             findings.append(finding(.note, "terraform/configuration", message))
         }
@@ -90,7 +90,7 @@ extension CheckJudge {
         let most = 20
         let found = plan.changes.compactMap { change in change.unread.map { (change.address, $0) } }
         let rest = found.count - most
-        let others = "\(rest) more resources may add GPU machines that no rule can check"
+        let others = "\(rest) more resources may add GPU instances that no rule can check"
         return found.prefix(most).map { unread($1, at: place, about: $0) }
             + (rest > 0 ? [unread(others, at: place, about: nil)] : [])
     }

@@ -38,7 +38,10 @@ struct TerraformSource: Sendable {
         guard modules[root]?.resources.isEmpty == false || modules[root]?.calls.isEmpty == false else {
             throw ClientError(
                 .invalid,
-                "\(printable(folder)): there is no resource in the .tf files; --source needs the folder of the root module"
+                """
+                \(printable(folder)): there is no resource in the .tf files; --source needs the directory of the \
+                root module
+                """
             )
         }
     }
@@ -92,7 +95,11 @@ struct TerraformSource: Sendable {
             // For a called module that is missing, findings have the position of the call.
             if folder != root { return module }
             throw ClientError(
-                .invalid, "\(printable(path)): this folder cannot be read; --source needs the folder of the root module"
+                .invalid,
+                """
+                \(printable(path)): this directory cannot be read; --source needs the directory of the root \
+                module
+                """
             )
         }
         for name in names where name.hasSuffix(".tf") {

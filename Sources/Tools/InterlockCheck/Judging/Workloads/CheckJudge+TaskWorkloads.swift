@@ -32,7 +32,8 @@ extension CheckJudge {
                 && policies.policies.contains { $0.limitsWorkloads(of: target.kind, in: namespace) }
         }
         let remedy =
-            live == nil ? "add it to the files or use --kubeconfig" : "check its name, and that you may read it"
+            live == nil
+            ? "add it to the files or use --kubeconfig" : "check its name and that you have permission to read it"
         return missing.map {
             "\(printable($0.kind.name)) \(namespace)/\(printable($0.name)) was not found, so its GPUs are unknown; \(remedy)"
         }

@@ -41,7 +41,7 @@ package struct CheckComment {
         var lines = ["\(marker)\n### \(answer.sign) Interlock: \(answer.words)"]
         // Without every object, a sum would mislead.
         if answer != .invalid { lines.append("**\(report.costTitle):** \(cost)") }
-        lines.append(report.summary + "." + (idle == 0 ? "" : " Not listed: \(idle.groupedText) without any effect."))
+        lines.append(report.summary + "." + (idle == 0 ? "" : " Not listed: \(idle.groupedText) with no effect."))
         return lines.joined(separator: "\n\n")
     }
 
@@ -93,7 +93,7 @@ package struct CheckComment {
         // A comment is read long after it was written, so it has start times instead of running times.
         for line in summary.evictedPodLines(at: nil, limit: 10) { facts.append(("Evicts", line)) }
         if let cost = summary.cost {
-            let amounts = "\(cost.text) (\(cost.hourlyBefore.text) → \(cost.hourlyAfter.text) an hour)"
+            let amounts = "\(cost.text) (\(cost.hourlyBefore.text) → \(cost.hourlyAfter.text) per hour)"
             facts.append(("Cost", ([amounts] + cost.notes).joined(separator: "; ")))
         }
         facts += summary.owners.map { ("Owner", $0.text) }
@@ -135,7 +135,7 @@ package struct CheckComment {
             blocks =
                 ["<details><summary>Difference, \(lines.count.groupedText) lines</summary>"] + blocks + ["</details>"]
         }
-        if let title { blocks.insert("**Difference of** \(MarkdownText.code(title))", at: 0) }
+        if let title { blocks.insert("**Diff of** \(MarkdownText.code(title))", at: 0) }
         return blocks.joined(separator: "\n\n")
     }
 }

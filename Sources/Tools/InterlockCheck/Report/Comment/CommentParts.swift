@@ -57,14 +57,15 @@ struct CommentParts {
             return count == 0 ? nil : "\(count.groupedText) \(count == 1 ? one : many)"
         }
         let list = [
-            words([.error], "error", "errors"), words([.firstRow, .row], "row of the table", "rows of the table"),
+            words([.error], "error", "errors"), words([.firstRow, .row], "table row", "table rows"),
             words([.details], "change's details", "changes' details"),
             words([.firstLine, .line], "other line", "other lines"),
             words([.difference], "difference", "differences"),
         ].compactMap(\.self)
         return """
-            \n\n> ⚠️ **This comment is not complete.** To stay within \(limit.groupedText) bytes, it leaves out \
-            \(list.joined(separator: ", ")). The verdict and the cost above count everything. `--comment-size 0` prints all of it.
+            \n\n> ⚠️ **This comment is truncated.** To stay within \(limit.groupedText) bytes, it omits \
+            \(list.joined(separator: ", ")). The verdict and the cost above include all changes. `--comment-size 0` \
+            prints the full comment.
             """
     }
 }

@@ -54,7 +54,8 @@ extension Starter {
         var object = ManifestText.object("v1", "Namespace", name: settings.namespace)
         object["metadata"]?["annotations"] = Self.syncAnnotations
         return [
-            ManifestText.protected(object, heading: ["NodePools have no namespace. Their pools and tasks are here."])
+            ManifestText.protected(
+                object, heading: ["NodePools are cluster-scoped. This namespace contains their pools and tasks."])
         ]
     }
 
@@ -65,10 +66,14 @@ extension Starter {
             + books.map { book in
                 let heading =
                     book.spec.source == nil
-                    ? "What your PriceBooks lack about the machines that the pools can start. On-demand prices stand in for others."
+                    ? """
+                    Entries that your PriceBooks lack for the instance types of the pools. On-demand prices \
+                    are also used for other capacity types.
+                    """
                     : """
-                    On-demand list prices of the machines that the pools can start. Without a capacityType they also count for \
-                    spot and reserved nodes, which mostly cost less. Put in what you pay: these prices decide what Interlock admits.
+                    On-demand list prices for the instance types of the pools. Without a capacityType, they also \
+                    apply to spot and reserved nodes, which usually cost less. Enter the prices that you pay, because \
+                    they determine what Interlock admits.
                     """
                 return ManifestText.protected(book.manifest, heading: [heading])
             }
@@ -79,7 +84,7 @@ extension Starter {
         return catalog.existing.filter { !given.contains($0.metadata.name) }.sorted {
             $0.metadata.name < $1.metadata.name
         }.map {
-            ManifestText.text(of: $0.manifest, heading: ["A copy of the cluster's PriceBook, only for the tests."])
+            ManifestText.text(of: $0.manifest, heading: ["A copy of the cluster's PriceBook, used only by the tests."])
         }
     }
 
@@ -92,10 +97,10 @@ extension Starter {
             AgentConfig.kind, name: settings.agent, namespace: namespace, spec: .object(spec))
         object["metadata"]?["annotations"] = Self.syncAnnotations
         let users =
-            settings.agentUsers.isEmpty ? " Until spec.users lists the agent's users, only people can use it." : ""
+            settings.agentUsers.isEmpty ? " Until spec.users lists the agent's users, only humans can use it." : ""
         return ManifestText.protected(
             object, heading: ["Each task names its agent.\(users)"],
-            comments: ["model": "Put in the agent's model, so that policies can bound it."])
+            comments: ["model": "Enter the agent's model, so that policies can restrict it."])
     }
 
     private func poolText(_ pool: Pool) -> String {
@@ -110,8 +115,8 @@ extension Starter {
                 + (pool.pool.warnings + pool.pool.notes).map { "Note: \($0)." },
             comments: [
                 "initialReplicas": """
-                \(pool.spec.sizeText(pool.spec.desiredReplicas)): \(pool.pool.sizeOrigin). Leave replicas out: tasks set it, and \
-                a sync then takes nothing back.
+                \(pool.spec.sizeText(pool.spec.desiredReplicas)): \(pool.pool.sizeOrigin). Do not set replicas: tasks \
+                set it, and a GitOps sync then does not revert their changes.
                 """
             ])
     }

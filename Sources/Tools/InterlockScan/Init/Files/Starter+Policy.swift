@@ -37,20 +37,29 @@ extension Starter {
         spec["retention"] = ["endedTasks": .string("\(Self.retentionInDays * 24)h")]
         let month =
             settings.monthlyBudget == nil
-            ? "maxMonthly is a guess, twice what ran at the scan and at least half of the limits: put in your own."
+            ? """
+            maxMonthly is an estimate: twice the cost at the time of the scan, and at least half the cost at \
+            the limits. Replace it with your own budget.
+            """
             : "maxMonthly is from --monthly-budget."
         return ManifestText.protected(
             ManifestText.object(GuardPolicy.kind, name: settings.name, spec: .object(spec)),
-            heading: ["A first policy, from what the cluster has."],
+            heading: ["A starter policy, based on the current state of the cluster."],
             comments: [
                 "enforcement":
-                    "Audit only records. Change it to Enforce; interlock plan -f on this file shows what that would stop.",
-                "nodePools": "Which pool may govern which NodePool. This also counts in Audit.",
+                    """
+                Audit mode only records verdicts. Change it to Enforce; interlock plan -f on this file shows \
+                what that would block.
+                """,
+                "nodePools": "Which pool may govern which NodePool. This also applies in Audit mode.",
                 "bounds":
-                    "The classes and regions of today. All pools can double, and none can grow by more at a time.",
+                    """
+                The GPU classes and regions in use. Every pool can double in size, but no single change can \
+                add more than that.
+                """,
                 "budget": """
-                maxHourly has room for all pools at twice their size. \(month) It counts the nodes that exist. When it runs out, \
-                an enforced policy closes autoscaled pools and drains their nodes.
+                maxHourly allows for all pools at twice their size. \(month) It counts the nodes that exist. When it \
+                is exhausted, an enforced policy closes autoscaled pools and drains their nodes.
                 """,
                 "approvals": "Nobody can approve their own change.",
                 "retention": """
@@ -86,9 +95,10 @@ extension Starter {
                     GuardPolicy.kind, name: "\(settings.name)-first-admission\(number)", spec: spec),
                 heading: [
                     """
-                    A new pool needs the approval of a second person. This policy waives that for exactly these pools at these \
-                    sizes, because they only describe what is there. It waives no rule of another policy, and nothing for a \
-                    task or a later edit. You can delete it with kubectl when the pools are Ready.
+                    A new pool requires approval from a second user. This policy waives that approval for exactly \
+                    these pools at these sizes, because they only describe existing capacity. It does not waive the \
+                    rules of other policies, and does not apply to tasks or later edits. You can delete it with \
+                    kubectl when the pools are Ready.
                     """
                 ])
         }

@@ -15,17 +15,20 @@ extension Starter {
                 Self.binding(
                     "\(name)-agents", in: namespace, of: "interlock-agent", to: agentSubjects,
                     why:
-                        "Agents can create tasks. Take their other rights to change capacity away: interlock scan lists them."
+                        """
+                        Agents can create tasks. Revoke their other permissions to change capacity, which \
+                        interlock scan lists.
+                        """
                 ))
             texts.append(
                 Self.binding(
                     "\(name)-approvers", in: namespace, of: "interlock-approver", to: people,
-                    why: "Approvers need this role, and a rule of the policy that names them."))
+                    why: "Approvers need this role, and must be named by a rule of the policy."))
         }
         return texts + [
             Self.binding(
                 "\(name)-readers", in: nil, of: "interlock-reader", to: agentSubjects + people,
-                why: "Both read policies, prices and budgets, which have no namespace.")
+                why: "Agents and approvers can read policies, prices and budgets, which are cluster-scoped.")
         ]
     }
 
@@ -52,7 +55,7 @@ extension Starter {
         role["metadata"]?["labels"] = ["interlock.dev/aggregate-to-controller": "true"]
         return ManifestText.protected(
             role,
-            heading: ["The API server lets the controller set the limits of these NodePools, and of no others."])
+            heading: ["The API server allows the controller to set the limits of these NodePools only."])
     }
 
     private static func subject(_ kind: String, _ name: String) -> JSONValue {

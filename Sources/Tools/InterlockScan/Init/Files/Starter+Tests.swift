@@ -16,7 +16,10 @@ extension Starter {
         return ManifestText.text(
             of: .object(suite),
             heading: [
-                "interlock policy test runs these cases without a cluster. With enforce, they expect the verdicts of Enforce, also while the policy is in Audit."
+                """
+                interlock policy test runs these cases without a cluster. With enforce, they expect the verdicts \
+                of Enforce, even while the policy is in Audit mode.
+                """
             ])
     }
 

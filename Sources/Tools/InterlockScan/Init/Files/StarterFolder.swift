@@ -20,20 +20,24 @@ package struct StarterFolder: Sendable {
         if !replacing, let file = changed.first(where: { present.contains($0.path) }) {
             throw ClientError(
                 .invalid,
-                "\(printable(place(of: file.path))) exists and differs; name another folder, or replace the files with --force"
+                """
+                \(printable(place(of: file.path))) exists and differs; choose another directory, or overwrite \
+                the files with --force
+                """
             )
         }
         if let other = ["kustomization.yaml", "kustomization.yml"].first(where: {
             manager.fileExists(atPath: "\(path)/\($0)")
         }) {
             throw ClientError(
-                .invalid, "\(printable(path)) has a \(other), and a folder can have only one; name another folder")
+                .invalid,
+                "\(printable(path)) has a \(other), and a directory can have only one; choose another directory")
         }
         do {
             try manager.createDirectory(atPath: "\(path)/tests", withIntermediateDirectories: true)
         } catch {
             throw ClientError(
-                .failed, "the folder \(printable(path))/tests cannot be created: \(systemReason(of: error))")
+                .failed, "the directory \(printable(path))/tests cannot be created: \(systemReason(of: error))")
         }
         for file in changed { try UserFile.write(Array(file.text.utf8), to: place(of: file.path)) }
         return present.filter { path in !files.contains { $0.path == path } }.map(place)

@@ -19,7 +19,10 @@ extension GroupPool {
         }
         guard template.regions.count <= 1 else {
             throw Obstacle(
-                "its template allows \(ScanText.list(template.regions)), and a pool has one region; narrow it")
+                """
+                its template allows \(ScanText.list(template.regions)), but a pool has only one region; restrict \
+                the template
+                """)
         }
         guard let region = template.regions.first ?? group.region else { throw .unknownRegion }
         spec.region = region
@@ -43,9 +46,12 @@ extension GroupPool {
         if let size {
             guard size >= running else {
                 throw Obstacle(
-                    "--size \(size) is less than the \(spec.sizeText(running)) that run; a first pool removes no node")
+                    """
+                    --size \(size) is less than the \(spec.sizeText(running)) currently running; a starter pool \
+                    never removes nodes
+                    """)
             }
-            (spec.initialReplicas, sizeOrigin) = (size, "as --size says")
+            (spec.initialReplicas, sizeOrigin) = (size, "as set by --size")
         } else if template.isStatic {
             setSize(ofStatic: object, running: running)
         } else {
@@ -56,9 +62,9 @@ extension GroupPool {
             warnings.append(
                 """
                 Interlock overrides its disruption budget of 0 nodes, which applies only to Karpenter: it drains busy \
-                nodes after a notice when the pool scales down, a lease ends or a budget runs out. With \
-                removal.busyNodes: Wait the pool waits for their pods instead, but budgets then cannot close it, and a \
-                lease has no worst-case cost
+                nodes after a notice when the pool scales down, a lease ends or a budget is exhausted. With \
+                removal.busyNodes: Wait, the pool waits for their pods instead, but budgets then cannot close it, and \
+                a lease has no worst-case cost
                 """)
         }
     }
@@ -69,7 +75,10 @@ extension GroupPool {
     ) throws(Obstacle) {
         guard !template.isStatic else {
             throw Obstacle(
-                "it is static and allows instance types without accelerators, which its limit on nodes would also stop; list only types with accelerators in the template"
+                """
+                it is static and allows instance types without accelerators, which its limit on nodes would also \
+                block; list only types with accelerators in the template
+                """
             )
         }
         let expectsGPUs: Bool = template.limits.contains { $0.value > 0 && AcceleratorResources.all.contains($0.key) }
@@ -79,7 +88,10 @@ extension GroupPool {
             ? "karpenter.azure.com/sku-family NotIn [N]"
             : template.clouds == [.aws] ? "instance-category In [c, m, r]" : "a list of instance families"
         throw Obstacle(
-            "it runs no GPU, and is not meant for GPUs, but its template allows them; exclude them with a requirement such as \(label), or govern them with --size \(name)=GPUS"
+            """
+            it runs no GPU and is not meant for GPUs, but its template allows them; exclude them with a \
+            requirement such as \(label), or govern them with --size \(name)=GPUS
+            """
         )
     }
 
@@ -140,7 +152,7 @@ extension GroupPool {
                 notSold.append(type)
             }
         }
-        guard !spelled.isEmpty else { throw Obstacle("its template allows no machine with accelerators") }
+        guard !spelled.isEmpty else { throw Obstacle("its template allows no instance type with accelerators") }
         guard needed.isEmpty, !offers.isEmpty else {
             throw .missingPrices(needed.isEmpty ? notSold : needed, in: spec.region, currency: catalog.currency)
         }
@@ -156,12 +168,18 @@ extension GroupPool {
         let estimated: [String] = offers.filter(\.isUpperBound).map(\.facts.name)
         if !free.isEmpty {
             warnings.append(
-                "Karpenter cannot limit \(ScanText.list(free)), so a node of one is drift; exclude them in the template"
+                """
+                Karpenter cannot limit \(ScanText.list(free)), so such a node counts as drift; exclude them in \
+                the template
+                """
             )
         }
         if !unknown.isEmpty {
             warnings.append(
-                "no price is known for \(ScanText.list(unknown)), which Karpenter may still start, so a node of one is drift (notSold); add prices with --book, or exclude them in the template"
+                """
+                no price is known for \(ScanText.list(unknown)), which Karpenter may still start, so such a node \
+                counts as drift (notSold); add prices with --book, or exclude them in the template
+                """
             )
         }
         if !estimated.isEmpty {

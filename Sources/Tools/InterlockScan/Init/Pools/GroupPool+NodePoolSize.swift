@@ -29,12 +29,15 @@ extension GroupPool {
         let resources = Set(kinds.compactMap(\.acceleratorResource)).sorted()
         let own = resources.count == 1 ? resources.first.flatMap { limits[$0] } : nil
         var size = most
-        sizeOrigin = "the most that the NodePool's limits allow"
+        sizeOrigin = "the maximum that the NodePool's limits allow"
         if !free.isEmpty, free.count == room.kinds.count {
             size = max(2 * running, largestNode)
-            sizeOrigin = "a new limit: " + (size > largestNode ? "twice what runs" : "its largest machine")
+            sizeOrigin = "a new limit: " + (size > largestNode ? "twice the current size" : "its largest instance type")
             warnings.append(
-                "it has NO LIMIT today and gets one of \(spec.sizeText(size)), beyond which pods will wait; choose another with --size \(name)=GPUS"
+                """
+                it currently has NO LIMIT and will be limited to \(spec.sizeText(size)), beyond which pods stay \
+                pending; choose another limit with --size \(name)=GPUS
+                """
             )
         } else if let own, let resource = resources.first,
             most == Self.mostGPUs(in: NodePoolRoom(kinds: kinds, limits: [resource: own]))
@@ -45,23 +48,31 @@ extension GroupPool {
             // Karpenter counts no GPU for a machine with a part of one. A larger size would allow more whole GPUs.
             (size, sizeOrigin) = (own, "the NodePool's limit for \(resource)")
             warnings.append(
-                "machines with a part of a GPU pass its limit for \(resource) today, and will count as one GPU each")
+                """
+                nodes with a fractional GPU currently bypass its limit for \(resource), and will count as one \
+                GPU each
+                """)
         } else if let own, let resource = resources.first, free.isEmpty, most >= running {
-            notes.append("its limit for \(resource) falls from \(own) to \(most), the most that its other limits allow")
+            notes.append(
+                "its limit for \(resource) decreases from \(own) to \(most), the maximum that its other limits allow")
         } else if resources.count(where: { limits[$0] != nil }) > 1 {
             warnings.append(
-                "its limits for \(ScanText.list(resources)) become one size, of which each kind can take all")
+                """
+                its limits for \(ScanText.list(resources)) are merged into one size, which any one of them can \
+                use in full
+                """)
         }
         if !free.isEmpty, free.count < room.kinds.count {
-            warnings.append("no limit holds for \(ScanText.list(free)) today, and the pool's size will")
+            warnings.append("no limit currently applies to \(ScanText.list(free)), but the pool's size will")
         }
         if size < running {
-            (size, sizeOrigin) = (running, "what runs")
-            warnings.append("\(spec.sizeText(running)) run, more than its limits allow, so its limit rises to that")
+            (size, sizeOrigin) = (running, "the current size")
+            warnings.append(
+                "it runs \(spec.sizeText(running)), more than its limits allow, so its limit increases to match")
         }
         if size > Self.largestSize {
             size = Self.largestSize
-            warnings.append("its limit falls to \(spec.sizeText(size)), the largest size of a pool")
+            warnings.append("its limit decreases to \(spec.sizeText(size)), the largest size that a pool can have")
         }
         spec.initialReplicas = size
     }

@@ -10,15 +10,15 @@ extension GroupPool {
     mutating func govern(nodeGroup object: JSONValue, of group: ScannedGroup, catalog: MachineCatalog) throws(Obstacle)
     {
         guard let facts = NodeGroupFacts(object) else {
-            throw Obstacle("its object is of no kind that Interlock knows")
+            throw Obstacle("Interlock does not support the kind of its object")
         }
         let title = "\(facts.name.kind.rawValue) \(facts.key)"
         guard !facts.instanceTypes.isEmpty else {
             throw Obstacle(
-                "\(title) names no instance type; its author declares it with the annotation \(PoolKey.instanceType)")
+                "\(title) specifies no instance type; declare one with the annotation \(PoolKey.instanceType)")
         }
         guard let limit = facts.limit else {
-            throw Obstacle("\(title) does not tell how many nodes it can have; set its size and its zones")
+            throw Obstacle("\(title) does not specify how many nodes it can have; set its size and its zones")
         }
         guard let region = facts.region ?? group.region else { throw .unknownRegion }
         (namespace, isAutoscaled) = (facts.key.namespace, facts.isAutoscaled)
@@ -30,15 +30,23 @@ extension GroupPool {
         spec.initialReplicas = size
         spec.floor = min(size, facts.isAutoscaled ? facts.minimum ?? 0 : facts.smallestSize)
         sizeOrigin = facts.isAutoscaled ? "the maximum of \(title)" : "the size of \(title)"
-        if size > limit { warnings.append("\(spec.sizeText(size)) run, more than its maximum, which rises to that") }
+        if size > limit {
+            warnings.append("it runs \(spec.sizeText(size)), more than its maximum, which increases to match")
+        }
         if group.nodes > size {
             warnings.append(
-                "\(spec.sizeText(group.nodes)) run, more than its size, and its pool is not Ready until the others are gone"
+                """
+                it runs \(spec.sizeText(group.nodes)), more than its size, and its pool is not Ready until the \
+                extra nodes are removed
+                """
             )
         }
         if object[path: "metadata", "annotations", NodeGroupKey.cluster] == nil {
             warnings.append(
-                "if its nodes join this cluster, annotate \(title) with \(NodeGroupKey.cluster)=this; else their number can be unknown"
+                """
+                if its nodes join this cluster, annotate \(title) with \(NodeGroupKey.cluster)=this; otherwise \
+                the node count may be unknown
+                """
             )
         }
         warnings.append(
@@ -56,7 +64,7 @@ extension GroupPool {
         let seen = Set((group.machines + group.allowed).compactMap(\.instanceType))
         guard let type = annotation(PoolKey.instanceType) ?? (seen.count == 1 ? seen.first : nil) else {
             throw Obstacle(
-                "its instance type is not known; the author of \(title) declares it with the annotation \(PoolKey.instanceType)"
+                "its instance type is unknown; declare it on \(title) with the annotation \(PoolKey.instanceType)"
             )
         }
         guard let region = group.region else { throw .unknownRegion }
@@ -65,7 +73,7 @@ extension GroupPool {
         isAutoscaled = annotation(ClusterAPIKey.maximumSize) != nil
         guard let limit = isAutoscaled ? maximum : replicas else {
             throw Obstacle(
-                "\(title) does not tell how many machines it can have; set spec.replicas, or the autoscaler's maximum")
+                "\(title) does not specify how many nodes it can have; set spec.replicas or the autoscaler's maximum")
         }
         namespace = key.namespace
         spec.region = region
@@ -81,7 +89,10 @@ extension GroupPool {
         sizeOrigin = isAutoscaled ? "the autoscaler's maximum for \(title)" : "the size of \(title)"
         if annotation(PoolKey.instanceType) == nil {
             warnings.append(
-                "its pool is not Ready until the author of \(title) confirms the type with the annotation \(PoolKey.instanceType): \(type)"
+                """
+                its pool is not Ready until you confirm the instance type on \(title) with the annotation \
+                \(PoolKey.instanceType): \(type)
+                """
             )
         }
         warnings.append(

@@ -41,7 +41,8 @@ package struct GroupPool: Sendable {
         case (let maker, _): throw Obstacle(maker.wayForward)
         }
         if size != nil, spec.provider.nodePool == nil {
-            throw Obstacle("--size is for NodePools; change the size of this group with a task, once its pool is Ready")
+            throw Obstacle(
+                "--size applies only to NodePools; change the size of this group with a task once its pool is Ready")
         }
         try checkAsTheClusterWill(catalog)
     }
@@ -85,7 +86,7 @@ package struct GroupPool: Sendable {
     private func checkAsTheClusterWill(_ catalog: MachineCatalog) throws(Obstacle) {
         let pool = GPUNodePool(metadata: ObjectMeta(name: "pool"), spec: spec)
         if let fault = ManifestSet.schemas.read(pool.manifest)?.faults.first {
-            throw Obstacle("its pool would be invalid, so narrow the group: \(fault.field): \(fault.message)")
+            throw Obstacle("its pool would be invalid, so restrict the group: \(fault.field): \(fault.message)")
         }
         var filled = spec
         filled.replicas = max(1, spec.desiredReplicas)
@@ -96,22 +97,22 @@ package struct GroupPool: Sendable {
 }
 
 extension GroupPool.Obstacle {
-    static let unknownRegion: Self = Self("its region is not known; name it with --region")
+    static let unknownRegion: Self = Self("its region is unknown; specify it with --region")
 
     static func unknownTypes(_ types: [String]) -> Self {
         Self(
             """
-            the accelerators of \(ScanText.list(types)) are not known; add {name: \(types.first ?? ""), gpuClass: CLASS, gpus: COUNT} \
-            to spec.instanceTypes of a PriceBook, and apply it or name it with --book
+            the accelerators of \(ScanText.list(types)) are unknown; add {name: \(types.first ?? ""), gpuClass: \
+            CLASS, gpus: COUNT} to spec.instanceTypes of a PriceBook, and apply it or pass it with --book
             """)
     }
 
     static func missingPrices(_ types: [String], in region: String, currency: String) -> Self {
         Self(
             """
-            no price in \(currency) is known for \(ScanText.list(types)) in \(region); add {instanceType: \(types.first ?? ""), region: \
-            \(region), hourly: PRICE} to spec.prices of a PriceBook (interlock prices import makes one), and apply it or \
-            name it with --book
+            no price in \(currency) is known for \(ScanText.list(types)) in \(region); add {instanceType: \
+            \(types.first ?? ""), region: \(region), hourly: PRICE} to spec.prices of a PriceBook (interlock prices \
+            import generates one), and apply it or pass it with --book
             """)
     }
 }
@@ -121,15 +122,21 @@ extension GroupMaker {
     fileprivate var wayForward: String {
         switch self {
         case .nodePool:
-            "its NodePool does not exist, or you may not read it; ask for the right to list nodepools.karpenter.sh"
+            "its NodePool does not exist, or you cannot read it; request permission to list nodepools.karpenter.sh"
         case .nodeGroup(let kind):
-            "only the cloud knows its size, and no \(kind.rawValue) of it was found; import it with \(kind.operatorName) (docs/guides/nodes/node-groups.md)"
+            """
+            only the cloud provider knows its size, and no \(kind.rawValue) was found for it; import it with \
+            \(kind.operatorName) (docs/guides/nodes/node-groups.md)
+            """
         case .machineDeployment, .machinePool:
-            "its object of Cluster API was not found in this cluster; run Interlock in the management cluster"
+            "its Cluster API object was not found in this cluster; run Interlock in the management cluster"
         case .computeClass:
             "GKE creates and deletes its node pools, so there is no size to govern; limit the GPUs of workloads instead (docs/guides/nodes/workloads.md)"
         case .none:
-            "no NodePool, node group or MachineDeployment makes these nodes, so there is no size to govern; move them into one, or limit the GPUs of workloads (docs/guides/nodes/workloads.md)"
+            """
+            no NodePool, node group or MachineDeployment manages these nodes, so there is no size to govern; \
+            move them into one, or limit the GPUs of workloads (docs/guides/nodes/workloads.md)
+            """
         }
     }
 }

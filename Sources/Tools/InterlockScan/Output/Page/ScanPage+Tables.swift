@@ -82,7 +82,7 @@ extension ScanPage {
         let system = all.filter(\.isSystem)
         let summary = HTML("summary", [:], HTML("\(ScanText.count(system.count, "account")) of system components"))
         return Self.card(
-            "Who can change it", HTML("p", ["class": "legend"], HTML(scan.accessSentence)),
+            "Who can change GPU capacity", HTML("p", ["class": "legend"], HTML(scan.accessSentence)),
             table(all.filter { !$0.isSystem }), system.isEmpty ? "" : HTML("details", [:], summary, table(system)))
     }
 
@@ -97,8 +97,8 @@ extension ScanPage {
             ]
         }
         return Self.card(
-            "What the policies would say",
-            HTML("p", ["class": "legend"], "If they were enforced, and each group were a new pool."),
+            "Policy verdicts",
+            HTML("p", ["class": "legend"], "Assuming that the policies were enforced and each group were a new pool."),
             Self.table(["Group", "Answer", "Reasons"], rows: rows))
     }
 }

@@ -42,7 +42,7 @@ package struct ScanPage {
 
     private var tiles: HTML {
         HTML(
-            "div", ["class": "tiles"], tile("Running now", scan.hourly, tone: "used"), limitTile, unrequestedTile,
+            "div", ["class": "tiles"], tile("Current cost", scan.hourly, tone: "used"), limitTile, unrequestedTile,
             accessTile)
     }
 
@@ -54,42 +54,42 @@ package struct ScanPage {
 
     private func tile(_ title: String, _ amount: Amount, tone: String) -> HTML {
         guard amount.isWhole || amount.known > .zero else {
-            return tile(title, figure: "Not known", note: "See the warnings below", tone: tone)
+            return tile(title, figure: "Unknown", note: "See the warnings below", tone: tone)
         }
         return tile(
             title, figure: ScanText.cell(amount), unit: "\(scan.currency)/h",
-            note: "\(amount.isWhole ? "" : "At least ")\(ScanText.month(amount.known)) \(scan.currency) a month",
+            note: "\(amount.isWhole ? "" : "At least ")\(ScanText.month(amount.known)) \(scan.currency) per month",
             tone: tone)
     }
 
     private var limitTile: HTML {
-        let title = "The limits allow"
+        let title = "Cost at the limits"
         let open = scan.unlimitedGroups.map(\.label)
         guard open.isEmpty else {
-            return tile(title, figure: "Any cost", note: "No limit: \(ScanText.list(open, most: 2))", tone: "endless")
+            return tile(title, figure: "Unlimited", note: "No limit: \(ScanText.list(open, most: 2))", tone: "endless")
         }
         guard scan.groups.contains(where: { $0.limitReason == nil }) else {
-            return tile(title, figure: "Not known", note: "No limit was read", tone: "room")
+            return tile(title, figure: "Unknown", note: "No limit was read", tone: "room")
         }
         return tile(title, scan.hourlyAtLimits, tone: "room")
     }
 
     private var unrequestedTile: HTML {
-        let title = "No pod asks for"
+        let title = "Unallocated"
         guard let share = scan.unrequested else {
-            return tile(title, figure: "Not known", note: "The pods were not read", tone: "free")
+            return tile(title, figure: "Unknown", note: "The pods were not read", tone: "free")
         }
         let month =
-            "\(share.hourly.isWhole ? "" : "At least ")\(ScanText.month(share.hourly.known)) \(scan.currency) a month"
+            "\(share.hourly.isWhole ? "" : "At least ")\(ScanText.month(share.hourly.known)) \(scan.currency) per month"
         return tile(
             title, figure: ScanText.cell(share), unit: "of \(ScanText.count(scan.gpus, "GPU"))",
-            note: share.hourly == .unknown ? "Their price is not known" : month, tone: "free")
+            note: share.hourly == .unknown ? "Their price is unknown" : month, tone: "free")
     }
 
     private var accessTile: HTML {
-        let title = "Can change this"
+        let title = "Can change capacity"
         guard let own = scan.ownAccounts else {
-            return tile(title, figure: "Not known", note: "The roles were not read", tone: "plain")
+            return tile(title, figure: "Unknown", note: "The roles were not read", tone: "plain")
         }
         let strong = own.count { $0.power < .workloads }
         return tile(
@@ -102,7 +102,7 @@ package struct ScanPage {
     /// Without any price, the bars show GPUs.
     private var showsMoney: Bool { scan.hourly.known > .zero }
 
-    private var unit: String { showsMoney ? "\(scan.currency) an hour" : "GPUs" }
+    private var unit: String { showsMoney ? "\(scan.currency) per hour" : "GPUs" }
 
     private func length(of share: GPUShare) -> Double { showsMoney ? share.hourly.known.length : share.gpus }
 
@@ -115,8 +115,9 @@ package struct ScanPage {
                 segments: [(.used, all - free), (.free, free)],
                 figure: showsMoney ? ScanText.cell(group.hourly) : group.gpusCell)
         }
-        let legend: [(BarChart.Shade, String)] = [(.used, "asked for"), (.free, "no pod asks")]
-        return BarChart(title: "What runs", subtitle: unit, legend: scan.unrequested == nil ? [] : legend, rows: rows)
+        let legend: [(BarChart.Shade, String)] = [(.used, "allocated"), (.free, "unallocated")]
+        return BarChart(
+            title: "Usage by group", subtitle: unit, legend: scan.unrequested == nil ? [] : legend, rows: rows)
     }
 
     private var namespaceChart: BarChart {
@@ -126,7 +127,7 @@ package struct ScanPage {
                 label: use.name, detail: "\(gpus) \(gpus == "1" ? "GPU" : "GPUs"), \(ScanText.count(use.pods, "pod"))",
                 segments: [(.used, length(of: use.share))], figure: showsMoney ? ScanText.cell(use.share.hourly) : gpus)
         }
-        return BarChart(title: "Who uses it", subtitle: unit, rows: rows)
+        return BarChart(title: "Usage by namespace", subtitle: unit, rows: rows)
     }
 
     private var limitChart: BarChart {
@@ -137,7 +138,7 @@ package struct ScanPage {
             )
             switch group.limit {
             case .limited: row.segments.append((.room, group.hourlyAtLimit.known.length - now))
-            case .unknown: row.figure = "not known"
+            case .unknown: row.figure = "unknown"
             case .unlimited:
                 row.segments.append((.endless, 0))
                 row.isAlarming = true
@@ -148,9 +149,9 @@ package struct ScanPage {
         let isKnown = scan.groups.contains { if case .unknown = $0.limit { false } else { true } }
         let ordered = scan.unlimitedGroups + closed.sorted { $0.hourlyAtLimit.known > $1.hourlyAtLimit.known }
         return BarChart(
-            title: "What the limits allow",
-            subtitle: "\(scan.currency) an hour, with the most expensive mix of machines",
-            legend: [(.used, "runs now"), (.room, "can start without an edit"), (.endless, "no limit")],
+            title: "Cost at the limits, by group",
+            subtitle: "\(scan.currency) per hour, with the most expensive mix of instance types",
+            legend: [(.used, "running"), (.room, "can scale up without an edit"), (.endless, "no limit")],
             rows: isKnown && scan.hourlyAtLimits.known > .zero ? ordered.map(row) : [])
     }
 
