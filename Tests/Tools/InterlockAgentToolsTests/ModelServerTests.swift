@@ -121,9 +121,9 @@ struct ModelServerTests {
     func refused() async throws {
         #expect(
             try await run { _, _ in Self.refusal(400, ["message": "too long"]) }.end
-                == "the model's server answered 400: too long")
+                == "the model server responded 400: too long")
         let wrongKey = try await run { _, _ in Self.refusal(401, ["message": "secret-key is wrong"]) }
-        #expect(wrongKey.end == "the model's server answered 401: *** is wrong; check the key in OPENAI_API_KEY")
+        #expect(wrongKey.end == "the model server responded 401: *** is wrong; check the key in OPENAI_API_KEY")
         #expect(wrongKey.requests.count == 1)
         #expect(try await run { _, _ in Self.refusal(200, "no credit") }.end.hasSuffix("message: no credit"))
     }
@@ -136,7 +136,7 @@ struct ModelServerTests {
         #expect(always.pauses == [1, 2, 4, 8, 16].map { .seconds($0) } && always.end.contains("asked 6 times"))
         for wait in ["3600", "1e99", "Fri, 01 Jan 2100 00:00:00 GMT"] {
             let late = try await run { _, _ in Self.refusal(429, wait: wait) }
-            #expect(late.pauses.isEmpty && late.end.hasSuffix("does not fit into --max-time"))
+            #expect(late.pauses.isEmpty && late.end.hasSuffix("would exceed --max-time"))
         }
         #expect(try await run { _, _ in Self.refusal(429, ["code": "insufficient_quota"]) }.requests.count == 1)
     }
@@ -185,7 +185,7 @@ struct ModelServerTests {
             number == 1 ? Self.answer(["content": .string(Self.scale(2))], finish: "length") : Self.proposal(3)
         }
         #expect(once.end == "3 nodes")
-        #expect(try await run { _, _ in Self.answer(["refusal": "I will not"]) }.end == "the model refuses: I will not")
+        #expect(try await run { _, _ in Self.answer(["refusal": "I will not"]) }.end == "the model refused: I will not")
     }
 
     @Test("an answer may use only the tokens that are left")

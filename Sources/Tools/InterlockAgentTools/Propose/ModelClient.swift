@@ -48,12 +48,12 @@ package final class ModelClient: Sendable {
                 let pause = max(wanted ?? .seconds(1 << pauses), .seconds(1))
                 let seconds = pause.components.seconds
                 guard pause < question.time - watch.elapsed else {
-                    throw failure(refusal, advice: "a pause of \(seconds) s does not fit into --max-time")
+                    throw failure(refusal, advice: "a pause of \(seconds) s would exceed --max-time")
                 }
                 pauses += 1
-                progress("waits \(seconds) s, because the model's server answered \(refusal.status)")
+                progress("waiting \(seconds) s because the model server responded with \(refusal.status)")
                 try await clock.sleep(for: pause)
-            case .pause: throw failure(refusal, advice: "it was asked \(pauses + 1) times, so try again later")
+            case .pause: throw failure(refusal, advice: "it was called \(pauses + 1) times; try again later")
             case .otherDialect, .none: throw failure(refusal, advice: address.advice(after: refusal.status))
             }
         }
@@ -81,13 +81,13 @@ package final class ModelClient: Sendable {
         do throws(JSONError) {
             return ModelReply(completion: try JSONValue(parsing: body))
         } catch {
-            throw ClientError(.unreachable, "the model's server did not answer with JSON: \(error); check --model-url")
+            throw ClientError(.unreachable, "the model server did not respond with JSON: \(error); check --model-url")
         }
     }
 
     private func failure(_ refusal: ModelRefusal, advice: String?) -> ClientError {
         let what = refusal.status == 200 ? "without a model's message" : "\(refusal.status)"
         let words = refusal.message.isEmpty ? "" : ": \(printable(refusal.message))"
-        return ClientError(.unreachable, "the model's server answered \(what)\(words)\(advice.map { "; \($0)" } ?? "")")
+        return ClientError(.unreachable, "the model server responded \(what)\(words)\(advice.map { "; \($0)" } ?? "")")
     }
 }

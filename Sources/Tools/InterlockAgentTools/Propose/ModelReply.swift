@@ -35,7 +35,7 @@ extension ModelReply {
         } else {
             switch choice["finish_reason"]?.stringValue {
             case "length", "model_length": ending = .cutOff
-            case "content_filter": ending = .refused("a filter of its server held the answer back")
+            case "content_filter": ending = .refused("a content filter on its server blocked the response")
             default: ending = .complete
             }
         }

@@ -11,7 +11,7 @@ enum Proposal {
     static let schema: JSONValue = [
         "type": "object",
         "properties": [
-            "reason": ["type": "string", "description": "Why these changes reach the objective, or why none do."],
+            "reason": ["type": "string", "description": "Why these changes meet the objective, or why none do."],
             "changes": ["type": "array", "description": "Empty if no change can help.", "items": change],
             "lease": ["type": "string", "description": "How long the changes are needed, such as 2h."],
         ],

@@ -19,7 +19,7 @@ package struct ProposalGoal {
         guard task.spec.changes.isEmpty else {
             throw ClientError(
                 .conflict,
-                "\(printable(task.metadata.name)) has changes already; \(Invocation.command("why")) shows its state")
+                "\(printable(task.metadata.name)) already has changes; \(Invocation.command("why")) shows its state")
         }
         objective = "\(task.spec.objective) (\(task.spec.justification))"
         agent = task.spec.agent

@@ -51,10 +51,10 @@ extension AgentTools {
         let (task, isRepeated) = try await createOnce(requested, identity, repeatsEnded: takesKey)
         var state = TaskState(task: await planned(task, until: end), isRepeated: isRepeated)
         if isRepeated, takesKey, identity.key == nil {
-            state.note = "you asked for the same before, and this is that task; to ask again, give a new key"
+            state.note = "this task is from an identical earlier request; to request it again, use a new key"
         }
         if state.task.isObserved, state.task.status.refusal != nil {
-            state.note = "you ask for too much at once; withdraw what you do not need, wait, and ask with a new key"
+            state.note = "too many requests; withdraw those you do not need, wait, and retry with a new key"
         } else if state.task.presentPhase == .denied, requested.pool != nil {
             state.alternatives = await alternatives(to: requested, until: end + .seconds(1))
         }

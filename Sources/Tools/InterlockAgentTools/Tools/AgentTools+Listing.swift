@@ -55,7 +55,7 @@ extension AgentTools {
         guard let kind, let served = try await served(kind) else {
             throw ClientError(
                 .invalid,
-                "\(printable(String(name.prefix(80)))) is no kind that you may change; list_objects shows those")
+                "\(printable(String(name.prefix(80)))) is not a kind that you may change; see list_objects")
         }
         return served
     }

@@ -71,7 +71,7 @@ extension AgentTools {
         if let forbidden = list.forbidden.first {
             throw ClientError(
                 .forbidden,
-                "you may not list objects of kind \(forbidden); a cluster admin can give you a role for that")
+                "you may not list objects of kind \(forbidden); a cluster admin can grant you a role for that")
         }
         var hint = Spelling.closest(to: name, among: list.rows.map(\.name)).map { "did you mean \($0)?" }
         if let other = try await rows(ofKind: nil).rows.first(where: { $0.name == name }) {
@@ -80,7 +80,7 @@ extension AgentTools {
         throw ClientError(
             .notFound,
             printable(
-                "there is no \(kind.prefix(80)) \(name.prefix(253)); \(hint ?? "list_objects shows what there is")"))
+                "there is no \(kind.prefix(80)) \(name.prefix(253)); \(hint ?? "list_objects shows what exists")"))
     }
 
     /// For what the controller cannot write: it never changes a node, and cannot remove the fields that an undo removes. So the
@@ -91,13 +91,16 @@ extension AgentTools {
         guard try await session.mayTry("patch", kind, key) else {
             throw ClientError(
                 .forbidden,
-                "\(request.operation.rawValue) needs your own role with the verb patch for \(kind.qualifiedPlural)")
+                """
+                \(request.operation.rawValue) requires that your own role allows the verb patch on \
+                \(kind.qualifiedPlural)
+                """)
         }
         let (field, value) = try await newField(for: request)
         var changed = live
         changed["spec"]?[field] = value
         let write = ObjectWrite(from: live, to: changed)
-        guard !write.isEmpty else { throw ClientError(.conflict, "\(kind.kind) \(key.name) is in this state already") }
+        guard !write.isEmpty else { throw ClientError(.conflict, "\(kind.kind) \(key.name) is already in this state") }
         let name = try await session.submit([write], as: spec)
         let task = await planned(try await task(named: name), until: .now + .seconds(WaitingTime.usual))
         guard task.presentPhase == .applying else {
@@ -109,7 +112,7 @@ extension AgentTools {
         operation["value"] = value
         _ = try await session.client.jsonPatch(
             kind, namespace: key.namespace, name: key.name, patch: [operation], fieldManager: "mcp")
-        return TaskState(task: task, note: "the change is made")
+        return TaskState(task: task, note: "the change was applied")
     }
 
     private func newField(for request: RoutineRequest) async throws -> (name: String, value: JSONValue?) {

@@ -12,8 +12,8 @@ import KubeRuntime
 extension AgentTools {
     static let priceShape = Shape<[PriceBook]>([.always("priceBooks", "The price lists.") { $0.map(\.spec) }])
     static let ruleShape = Shape<[String]>([
-        .always("policies", "Each policy in words.") { $0 },
-        .always("builtInLimits", "What applies unless a policy refuses tasks at other numbers.") { _ in
+        .always("policies", "A summary of each policy.") { $0 },
+        .always("builtInLimits", "Request limits that apply unless a policy sets others.") { _ in
             """
             a task is refused when you have \(RequestLimit.openTasks.builtIn) open tasks, or have made \
             \(RequestLimit.requestRate.builtIn) requests within a minute; check_change does not check this

@@ -90,7 +90,7 @@ extension AgentTools {
         }
         var state = TaskState(task: await planned(task, until: end), isRepeated: isRepeated)
         if isRepeated {
-            state.note = "the task has this lease and justification already; for more time, give a new justification"
+            state.note = "the task already has this lease and justification; for more time, provide a new justification"
         }
         return state
     }

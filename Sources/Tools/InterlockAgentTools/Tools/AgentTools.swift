@@ -26,12 +26,12 @@ package struct AgentTools: Sendable {
         var server = MCPServer(
             name: "interlock", version: InterlockVersion.text,
             instructions: """
-                Interlock decides on changes to infrastructure. whoami says who you are and what you can spend. list_objects and \
-                get_object read what you want to change. Use operate for everyday operations such as a restart or scaling. For \
-                other changes, find out with check_change what they cost and whether they would pass, and ask with \
-                request_change. Give it a key, so that you can repeat the call safely. Then call wait_for_change until hasEnded \
-                is true; if people must approve, do other work in between. A denied change has reasons, and often a smaller \
-                change that would pass.
+                Interlock governs infrastructure changes. whoami shows your identity and remaining budget. \
+                list_objects and get_object read the current state. Use operate for routine operations such as a \
+                restart or scaling. For other changes, call check_change to see the cost and whether they would pass, \
+                then call request_change with a key, so that you can retry safely. Then call wait_for_change until \
+                hasEnded is true; if approval is pending, do other work meanwhile. A denied change has reasons, and \
+                often a smaller change that would pass.
                 """, tools: tools)
         server.listed = toolSet.listed(among: tools)
         return server
@@ -40,7 +40,7 @@ package struct AgentTools: Sendable {
     private var readingTools: [MCPTool] {
         [
             tool(
-                "whoami", "Says who you are, which agents you may act as, and what is left of your budgets.",
+                "whoami", "Shows your identity, the agents you may act as, and your remaining budgets.",
                 answer: Identity.shape
             ) { _ in try await identity() },
             tool(
@@ -51,10 +51,10 @@ package struct AgentTools: Sendable {
             tool("list_prices", "Lists the prices of GPUs, instance types and models.", answer: Self.priceShape) { _ in
                 try await objects(PriceBook.self)
             },
-            tool("list_budgets", "Lists your budgets with the money that is left.", answer: BudgetList.shape) { _ in
+            tool("list_budgets", "Lists your budgets and remaining amounts.", answer: BudgetList.shape) { _ in
                 try await budgets(of: try await standing())
             },
-            tool("list_rules", "Lists the policies for you in this namespace in words.", answer: Self.ruleShape) { _ in
+            tool("list_rules", "Summarizes your policies in this namespace.", answer: Self.ruleShape) { _ in
                 try await rules(for: try await standing())
             },
             tool(
@@ -64,7 +64,7 @@ package struct AgentTools: Sendable {
             ) { try await rows(ofKind: $0.arguments["kind"]?.stringValue) },
             tool(
                 "get_object",
-                "Reads an object of your namespace, such as a Deployment or a GPUNodePool. Never a Secret.",
+                "Reads an object in your namespace, such as a Deployment or a GPUNodePool. Never a Secret.",
                 arguments: ToolArguments.object, answer: Self.objectShape
             ) { try await object(named: $0.arguments) },
         ]
@@ -73,19 +73,22 @@ package struct AgentTools: Sendable {
     private var requestingTools: [MCPTool] {
         [
             tool(
-                "operate", "Asks for an everyday operation on one object. Routine ones need no approval.",
+                "operate", "Requests a common operation on one object. Routine ones need no approval.",
                 arguments: ToolArguments.operation, answer: OperationAnswer.shape, effect: .writes(isIdempotent: false)
             ) { try await operate($0) },
             tool(
                 "check_change",
-                "Says what a request would change and cost, whether it would pass, and who would have to approve it. Changes nothing.",
+                """
+                Shows what a request would change and cost, whether it would pass, and who must approve it. \
+                Changes nothing.
+                """,
                 arguments: ToolArguments.check, answer: CheckAnswer.shape
             ) { try await check($0) },
             tool(
                 "request_change",
                 """
-                Asks for a change. Interlock carries it out when the policies and approvers allow it. verify checks the result, \
-                and onFailure Rollback takes the change back if a check fails.
+                Requests a change. Interlock applies it when the policies and approvers allow it. verify checks the \
+                result, and onFailure Rollback reverts the change if a check fails.
                 """, arguments: ToolArguments.request, answer: TaskState.shape, effect: .writes(isIdempotent: false)
             ) { try await request($0) },
         ]
@@ -94,24 +97,27 @@ package struct AgentTools: Sendable {
     private var taskTools: [MCPTool] {
         [
             tool(
-                "get_change", "Says how a requested change stands.", arguments: ToolArguments.task,
+                "get_change", "Gets the status of a change request.", arguments: ToolArguments.task,
                 answer: TaskState.shape
             ) { TaskState(task: try await task(named: try ToolArguments.name(in: $0))) },
             tool(
                 "wait_for_change",
-                "Waits a few seconds for a requested change to get another state, and says how it stands.",
+                "Waits a few seconds for the state of a change request to change, and returns its status.",
                 arguments: ToolArguments.wait, answer: TaskState.shape
             ) { try await wait(for: $0) },
             tool("list_changes", "Lists the changes that you requested.", answer: TaskList.shape) { _ in
                 try await ownTasks()
             },
             tool(
-                "cancel_change", "Withdraws a change of yours that has not begun, or ends your lease early.",
+                "cancel_change", "Withdraws a change of yours that has not started, or ends your lease early.",
                 arguments: ToolArguments.withdrawal, answer: Withdrawal.shape, effect: .writes(isIdempotent: true)
             ) { try await withdraw($0) },
             tool(
                 "renew_lease",
-                "Asks to keep the nodes of your lease for a new time. It is judged like a new request; the old lease goes on meanwhile.",
+                """
+                Requests a renewal of your lease. It is evaluated like a new request; the current lease \
+                continues meanwhile.
+                """,
                 arguments: ToolArguments.renewal, answer: TaskState.shape, effect: .writes(isIdempotent: true)
             ) { try await renew($0) },
         ]

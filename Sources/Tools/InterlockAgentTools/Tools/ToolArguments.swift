@@ -34,13 +34,13 @@ struct ToolArguments: Sendable {
             "name": ["type": "string", "description": "Name of the object."],
             "reason": ["type": "string", "description": "Why it is needed. Approvers read it."],
             "replicas": ["type": ["integer", "null"], "description": "For Scale: the new number."],
-            "image": ["type": ["string", "null"], "description": "For SetImage: the whole new image."],
+            "image": ["type": ["string", "null"], "description": "For SetImage: the full new image."],
             "cpu": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 500m."],
             "memory": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 1Gi."],
             "container": ["type": ["string", "null"], "description": "Needed if the pod has several."],
             "lease": ["type": ["string", "null"], "description": "For a GPUNodePool: how long, such as 2h."],
             "dryRun": [
-                "type": ["boolean", "null"], "description": "Only say what it costs and whether it would pass.",
+                "type": ["boolean", "null"], "description": "Only report the cost and whether it would pass.",
             ],
         ], required: ["operation", "kind", "name", "reason"])
 
@@ -52,7 +52,7 @@ struct ToolArguments: Sendable {
             "name": name,
             "endLease": [
                 "type": ["boolean", "null"],
-                "description": "Must be true if the task holds a lease. Its nodes are then drained, even if pods run.",
+                "description": "Must be true if the task has a lease. Its nodes are then drained, even if pods run.",
             ],
         ], required: ["name"])
 
@@ -79,7 +79,7 @@ struct ToolArguments: Sendable {
 
     static func text(_ argument: String, in call: MCPTool.Call) throws(ClientError) -> String {
         guard let text = call.arguments[argument]?.stringValue, !text.isEmpty else {
-            throw ClientError(.invalid, "\(argument) must be a text that is not empty")
+            throw ClientError(.invalid, "\(argument) must be a non-empty string")
         }
         return text
     }

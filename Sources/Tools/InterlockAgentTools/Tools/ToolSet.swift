@@ -18,7 +18,7 @@ package enum ToolSet: String, Sendable, CaseIterable {
             short.arguments.removeAll { !["agent", "objective", "justification", "lease", "key"].contains($0.key) }
             short.arguments["changes"] = Self.changes
             short.description =
-                tool.effect == .reads ? tool.description : "Asks for a change that operate cannot express."
+                tool.effect == .reads ? tool.description : "Requests a change that operate cannot express."
             return short
         }
     }

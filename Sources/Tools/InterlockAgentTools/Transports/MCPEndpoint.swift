@@ -39,7 +39,7 @@ package struct MCPEndpoint: Sendable {
         let namespace = request.query("namespace") ?? connection.namespace
         guard NamespaceName.isValid(namespace) else { return .text(400, NamespaceName.problem + "\n") }
         guard let toolSet = ToolSet(rawValue: request.query("tools") ?? toolSet.rawValue) else {
-            return .text(400, "tools is small or all.\n")
+            return .text(400, "tools must be small or all.\n")
         }
         return await ClusterSession.connected(by: connection.acting(with: token)) { session in
             await answer(request, in: session.inNamespace(namespace), listing: toolSet)

@@ -42,7 +42,7 @@ struct BudgetList: Sendable {
         }
     }
 
-    static let member = Shape<BudgetList>.Member.list("budgets", "Those that your changes can count to.", of: entry) {
+    static let member = Shape<BudgetList>.Member.list("budgets", "Budgets that apply to your changes.", of: entry) {
         $0.entries
     }
     static let shape = Shape<BudgetList>([member])
@@ -50,29 +50,29 @@ struct BudgetList: Sendable {
     private static let entry = Shape<Entry>([
         .always("policy", "Name of the policy.") { $0.policy },
         .always("currency", "Currency of all amounts.") { $0.budget.currency },
-        .always("per", "Who has these amounts: all together, or each team, namespace, agent or task.") {
+        .always("per", "Scope of the amounts: shared by all, or per team, namespace, agent or task.") {
             $0.budget.division
         },
-        .optional("maxHourly", "Limit of the cost per hour.") { $0.budget.maxHourly },
-        .optional("maxDaily", "Limit of a day.") { $0.budget.maxDaily },
-        .optional("maxPerTask", "Limit of what one task adds per hour.") { $0.budget.maxPerTask },
-        .optional("budget", "Limit of the month.") { $0.budget.maxMonthly },
+        .optional("maxHourly", "Hourly limit.") { $0.budget.maxHourly },
+        .optional("maxDaily", "Daily limit.") { $0.budget.maxDaily },
+        .optional("maxPerTask", "Hourly cost that one task may add.") { $0.budget.maxPerTask },
+        .optional("budget", "Monthly limit.") { $0.budget.maxMonthly },
         .optional("spent", "Spent this month.") { $0.month?.outlook.spent ?? $0.ledger?.spent },
-        .optional("committed", "To be spent this month.") { $0.month?.outlook.committed ?? $0.ledger?.committed },
+        .optional("committed", "Committed this month.") { $0.month?.outlook.committed ?? $0.ledger?.committed },
         .optional("left", "Left this month.") { $0.month?.outlook.left },
-        .list("limits", "Each limit with what is left of it.", of: limit) { $0.limits },
+        .list("limits", "Each limit and its remaining amount.", of: limit) { $0.limits },
     ])
 
     private static let limit = Shape<Limit>([
         .always("window", "Task, Hour, Day or Month.") { $0.outlook.window.rawValue },
-        .optional("of", "The namespace, agent or task that has it.") { $0.outlook.of },
+        .optional("of", "Its namespace, agent or task.") { $0.outlook.of },
         .always("limit", "The amount.") { $0.outlook.limit },
         .optional("spent", "Spent in the day or month.") { $0.outlook.spent },
         .optional("committed", "Admitted: per hour, or until the day or month ends.") { $0.outlook.committed },
-        .optional("left", "What is left. Missing if it is not known.") { $0.outlook.left },
-        .optional("problem", "Why it is not known.") { $0.outlook.problem },
+        .optional("left", "Remaining amount. Omitted if unknown.") { $0.outlook.left },
+        .optional("problem", "Why it is unknown.") { $0.outlook.problem },
         .optional("caveat", "Why less may be left.") { (limit: Limit) -> String? in
-            limit.isComplete ? nil : "pools of other namespaces can count, too, and you may not read them"
+            limit.isComplete ? nil : "pools in other namespaces may also count, and you may not read them"
         },
     ])
 }

@@ -34,7 +34,7 @@ struct CheckAnswer: Sendable {
 
     private static let difference = Shape<ChangeDifference>([
         .always("change", "Name of the change.") { $0.change },
-        .always("text", "Lines of YAML: those with - go, and those with + come.") {
+        .always("text", "YAML diff: - marks removed lines, + added lines.") {
             $0.unifiedLines.joined(separator: "\n")
         },
     ])
@@ -42,7 +42,7 @@ struct CheckAnswer: Sendable {
     static let shape = Shape<CheckAnswer>([
         .always("answer", "Allowed, ApprovalNeeded or Denied.") { $0.answer.rawValue },
         .always("reasons", "Why it is denied or needs approval, and warnings.") { $0.reasons },
-        .optional("impact", "How much harm it can do.") { $0.preview?.plan?.impact },
+        .optional("impact", "Impact of the change.") { $0.preview?.plan?.impact },
         .optional("cost", "Cost of the plan.") { $0.preview?.plan?.cost },
         Member.always("approvers", "Who would have to approve.") { $0.preview?.approvals?.needed ?? [] }.unlessEmpty,
         Alternative.member { $0.alternatives },
@@ -59,7 +59,7 @@ struct Alternative: Sendable, Hashable {
 
     static let shape = Shape<Alternative>([
         .always("replicas", "Size of the pool.") { $0.replicas },
-        .always("needsApproval", "Whether people would have to approve it.") { $0.needsApproval },
+        .always("needsApproval", "Whether it would require approval.") { $0.needsApproval },
     ])
 
     static func member<Root>(_ alternatives: @escaping @Sendable (Root) -> [Alternative]) -> Shape<Root>.Member {

@@ -40,7 +40,7 @@ struct ObjectRow: Sendable {
         .optional("ready", "Ready replicas.") {
             $0.object[path: "status", "readyReplicas"]?.integerValue.map { Int(clamping: $0) }
         },
-        .optional("state", "Such as Paused, or why a pod does not run.") { $0.state },
+        .optional("state", "Such as Paused, or why a pod is not running.") { $0.state },
         Shape<ObjectRow>.Member.always("containers", "Name, image and resources of each.") { row in
             row.containers.map { container in
                 var short = container.objectValue ?? [:]

@@ -21,11 +21,11 @@ enum PoolList {
 
     private static let sizes: [Member] = [
         .always("name", "Name of the pool.") { $0.pool.metadata.name },
-        .optional("state", "Reason of its condition Ready.") { $0.status.conditions[ConditionType.ready]?.reason },
+        .optional("state", "Reason of its Ready condition.") { $0.status.conditions[ConditionType.ready]?.reason },
         .always("admitted", "False while it waits for its first admission.") { $0.status.admitted != nil },
         .always("replicas", "Admitted size with leases. A change sets this field.") { $0.size },
-        .always("floor", "Smallest size.") { $0.spec.floor },
-        .optional("ceiling", "Largest size.") { $0.spec.ceiling },
+        .always("floor", "Minimum size.") { $0.spec.floor },
+        .optional("ceiling", "Maximum size.") { $0.spec.ceiling },
         .optional("sizeIn", "GPUs if sizes count GPUs instead of nodes.") { $0.spec.countsGPUs ? PoolUnit.gpus : nil },
         .optional("nodes", "Admitted nodes.") { $0.spec.countsGPUs ? nil : $0.size },
         .optional("gpus", "Admitted GPUs, with sizeIn.") { $0.spec.countsGPUs ? $0.size : nil },
@@ -36,29 +36,29 @@ enum PoolList {
 
     private static let machines: [Member] = [
         .always("region", "Region of the nodes.") { $0.spec.region },
-        .optional("provider", "What makes the nodes.") {
+        .optional("provider", "Provider of the nodes.") {
             ProviderKind.allCases.first(where: $0.spec.provider.has)?.rawValue
         },
         .optional("governs", "The provider's object that it governs.") { $0.spec.referenceTitle },
         .optional("gpuClass", "Class of its GPUs, if there is one.") { $0.spec.onlyGPUClass },
-        .optional("instanceType", "Type of its machines, if there is one.") { $0.spec.instanceType },
+        .optional("instanceType", "Its instance type, if there is one.") { $0.spec.instanceType },
         .optional("gpusPerNode", "GPUs of each node.") { $0.spec.countsGPUs ? nil : $0.spec.gpusPerNode },
-        .optional("gpuClasses", "Of a mixed pool.") { $0.spec.isMixed ? $0.spec.allGPUClasses : nil },
-        .optional("instanceTypes", "Of a mixed pool.") { $0.spec.isMixed ? $0.spec.allInstanceTypes : nil },
-        .optional("capacityTypes", "Of a mixed pool.") { $0.spec.isMixed ? $0.spec.allCapacityTypes : nil },
+        .optional("gpuClasses", "For mixed pools.") { $0.spec.isMixed ? $0.spec.allGPUClasses : nil },
+        .optional("instanceTypes", "For mixed pools.") { $0.spec.isMixed ? $0.spec.allInstanceTypes : nil },
+        .optional("capacityTypes", "For mixed pools.") { $0.spec.isMixed ? $0.spec.allCapacityTypes : nil },
     ]
 
     private static let money: [Member] = [
         .optional("currency", "Currency of the costs.") { $0.status.currency },
-        .optional("hourlyCost", "Of the admitted size.") { $0.status.admittedHourlyCost },
-        .optional("existingHourlyCost", "Of the nodes that exist.") {
+        .optional("hourlyCost", "At the admitted size.") { $0.status.admittedHourlyCost },
+        .optional("existingHourlyCost", "Cost of existing nodes.") {
             $0.status.nodes == nil ? nil : $0.status.hourlyCost
         },
     ]
 
     private static let lease = Shape<ActiveLease>([
         .always("task", "Its task, as namespace/name.") { $0.task },
-        .always("replicas", "Smallest size while it lasts.") { $0.replicas },
+        .always("replicas", "Minimum size while it lasts.") { $0.replicas },
         .optional("until", "When it ends.") { $0.until },
     ])
 }

@@ -14,7 +14,7 @@ extension Shape.Member {
             "required": ["sentence", "impact"],
         ]
         return Self(
-            "summary", "The plan as approvers see it. Missing if there is no plan.", schema: schema, isAlways: false,
+            "summary", "The plan as approvers see it. Omitted if there is no plan.", schema: schema, isAlways: false,
             value: summary)
     }
 }

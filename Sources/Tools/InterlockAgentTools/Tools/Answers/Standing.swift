@@ -46,25 +46,25 @@ struct Identity: Sendable {
             problems.append(
                 "AgentConfig \(agent) is missing, not admitted, or has other users, so its requests are denied")
         }
-        if case .failure(let error) = budgets { problems.append("your budgets are not known: \(error.message)") }
+        if case .failure(let error) = budgets { problems.append("your budgets are unknown: \(error.message)") }
         return problems.isEmpty ? nil : problems.joined(separator: "; ")
     }
 
     private static let budgetMember = Shape<Identity>.Member(
-        "budgets", "As of list_budgets. Missing if they are not known.", schema: BudgetList.member.schema,
+        "budgets", "As in list_budgets. Omitted if unknown.", schema: BudgetList.member.schema,
         isAlways: false
     ) { identity in
         if case .success(let list) = identity.budgets { BudgetList.member.value(list) } else { nil }
     }
 
     static let shape = Shape<Identity>([
-        .always("user", "Your name at the API server.") { $0.standing.caller.user },
+        .always("user", "Your Kubernetes user name.") { $0.standing.caller.user },
         .always("groups", "Your groups.") { $0.standing.caller.groups },
-        .always("namespace", "Where all tools work.") { $0.standing.namespace },
-        .optional("agent", "The agent of requests that name none.") { $0.standing.agent },
+        .always("namespace", "Scope of all tools.") { $0.standing.namespace },
+        .optional("agent", "Default agent for requests.") { $0.standing.agent },
         .list("agents", "The AgentConfigs that you may act as.", of: agent) { $0.standing.agents },
         budgetMember,
-        .optional("problem", "What is wrong or not known.") { $0.problem },
+        .optional("problem", "What is wrong or unknown.") { $0.problem },
     ])
 
     private static let agent = Shape<RequestingAgent>([

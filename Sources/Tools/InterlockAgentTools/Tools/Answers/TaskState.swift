@@ -30,12 +30,12 @@ struct TaskState: Sendable {
         .always("state", "Phase of the task.") { $0.task.presentPhase },
         .always("hasEnded", "Whether the state is final.") { $0.task.hasEnded },
         .optional("message", "Why it has this state.") { $0.status.message },
-        .optional("waitsFor", "Whose approval is missing.") { $0.status.needs },
+        .optional("waitsFor", "Approvers still required.") { $0.status.needs },
         .optional("leaseUntil", "When its lease ends, or was to end.") { $0.task.status.lease?.until },
     ]
 
     private static let details: [Member] = [
-        .optional("repeated", "True if an earlier call asked for this, and nothing new was created.") { $0.isRepeated },
+        .optional("repeated", "True if an earlier call requested this, so nothing was created.") { $0.isRepeated },
         .optional("note", "What else you should know.") { $0.note },
         Member.always("reasons", "Why it is denied or needs approval.") { $0.reasons }.unlessEmpty,
         .optional("cost", "Cost of the plan.") { $0.status.plan?.cost },
@@ -43,13 +43,13 @@ struct TaskState: Sendable {
         .summary { $0.summary?.json },
         Member.always("steps", "Progress of each change, with the results of Jobs.") { $0.status.steps }.unlessEmpty,
         Member.always("checks", "Progress of each check.") { $0.status.checks }.unlessEmpty,
-        .optional("rollback", "Why and how far the changes were taken back.") { $0.status.rollback },
+        .optional("rollback", "Reason and progress of the rollback.") { $0.status.rollback },
         .optional("sandbox", "The sandbox of the task.") { $0.status.sandbox },
-        .optional("askAgainAfterSeconds", "When news are likely.") { $0.pause },
+        .optional("askAgainAfterSeconds", "When to poll again.") { $0.pause },
     ]
 
     private static let listed: [Member] = [
-        .always("objective", "What it is for.") { $0.task.spec.objective },
+        .always("objective", "Its objective.") { $0.task.spec.objective },
         .optional("headline", "What it changes.") { $0.summary?.headline },
         .optional("createdAt", "When it was requested.") { $0.task.createdAt },
     ]
@@ -89,6 +89,6 @@ struct Withdrawal: Sendable {
     static let shape = Shape<Withdrawal>([
         .always("name", "Name of the task, which no longer exists.") { $0.name },
         .always("withdrawn", "Always true.") { _ in true },
-        .always("endsLease", "Whether the nodes of its lease go now.") { $0.endsLease },
+        .always("endsLease", "Whether its leased nodes are removed now.") { $0.endsLease },
     ])
 }

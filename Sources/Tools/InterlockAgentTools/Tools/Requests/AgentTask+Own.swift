@@ -42,14 +42,14 @@ extension AgentTask {
             guard !endsLease else { return }
             throw ClientError(
                 .conflict,
-                "task \(metadata.name) holds nodes until \(end); to give them up now, call again with endLease true")
+                "task \(metadata.name) leases nodes until \(end); to release them now, call again with endLease true")
         }
         guard status.phase?.isEnd != true else {
             throw ClientError(
                 .conflict,
                 """
-                task \(metadata.name) has ended as \(status.phase?.rawValue ?? "") and stays as a record; to take a change \
-                back, request the earlier values
+                task \(metadata.name) has ended as \(status.phase?.rawValue ?? "") and is kept as a record; to revert \
+                a change, request the earlier values
                 """)
         }
     }
@@ -58,7 +58,7 @@ extension AgentTask {
     func confirmRenewal(by user: String, at now: Timestamp) throws(ClientError) {
         try confirmAtRest(for: user, "renew")
         guard leaseEnd(at: now) != nil else {
-            throw ClientError(.conflict, "task \(metadata.name) holds no lease now; ask for one with request_change")
+            throw ClientError(.conflict, "task \(metadata.name) has no active lease; request one with request_change")
         }
         guard !spec.changes.contains(where: { $0.operation == .run }) else {
             throw ClientError(
@@ -69,7 +69,7 @@ extension AgentTask {
     func confirmRequester(_ user: String, _ verb: String) throws(ClientError) {
         guard isRequested(by: user) else {
             throw ClientError(
-                .forbidden, "you can \(verb) only your own tasks, and somebody else asked for \(metadata.name)")
+                .forbidden, "you can \(verb) only your own tasks, and another user requested \(metadata.name)")
         }
     }
 
@@ -78,7 +78,10 @@ extension AgentTask {
         guard !isUnderWay else {
             throw ClientError(
                 .conflict,
-                "you cannot \(verb) task \(metadata.name), because its changes have begun; wait until it ends, or ask a person"
+                """
+                you cannot \(verb) task \(metadata.name), because its changes have started; wait until it ends, \
+                or ask a human
+                """
             )
         }
     }

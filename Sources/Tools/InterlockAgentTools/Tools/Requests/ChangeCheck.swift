@@ -34,7 +34,10 @@ struct ChangeCheck {
     /// What a verdict may miss, because the agent may not read all namespaces, or a target.
     var caveat: String? {
         let targets = unread.map {
-            "you may not read \($0.kind.name) \($0.name), so it counts as new here, and the request can get another answer"
+            """
+            you may not read \($0.kind.name) \($0.name), so it counts as new here, and the request may get a \
+            different verdict
+            """
         }
         let parts = targets + [live.caveat].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
@@ -47,7 +50,7 @@ struct ChangeCheck {
                 return difference
             }
             var difference = difference
-            difference.gap = "the values before, which you may not read"
+            difference.gap = "the previous values, which you may not read"
             return difference
         }
     }

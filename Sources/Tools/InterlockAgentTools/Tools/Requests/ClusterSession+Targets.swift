@@ -23,7 +23,8 @@ extension ClusterSession {
             )
         }
         guard kind.isNamespaced else {
-            throw ClientError(.invalid, "\(kind.kind) has no namespace, and you work only in namespace \(namespace)")
+            throw ClientError(
+                .invalid, "\(kind.kind) is cluster-scoped, and you can work only in namespace \(namespace)")
         }
         return try await find(kind, namespace: namespace, name: target.name)
     }

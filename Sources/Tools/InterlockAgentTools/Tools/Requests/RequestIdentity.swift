@@ -14,8 +14,8 @@ struct RequestIdentity: Sendable {
     static let schema: JSONValue = [
         "type": ["string", "null"],
         "description": """
-        Your own name for this request, such as inc-4211-nodes. A repetition with the same key returns the first \
-        task and creates none. Use a new key for each new request. Maximum: 200 characters.
+        Your own name for this request, such as inc-4211-nodes. A retry with the same key returns the first task and \
+        creates none. Use a new key for each new request. Maximum: 200 characters.
         """,
     ]
 
@@ -26,7 +26,7 @@ struct RequestIdentity: Sendable {
 
     init(key given: JSONValue?, spec: AgentTaskSpec, user: String) throws(ClientError) {
         guard given?.isNull != false || given?.stringValue.map({ $0.unicodeScalars.count <= 200 }) == true else {
-            throw ClientError(.invalid, "key must be a text of at most 200 characters")
+            throw ClientError(.invalid, "key must be a string of at most 200 characters")
         }
         key = given?.stringValue.flatMap { $0.isEmpty ? nil : $0 }
         (self.user, self.spec) = (user, spec)
@@ -69,12 +69,12 @@ struct RequestIdentity: Sendable {
     func confirm(_ task: AgentTask) throws(ClientError) {
         let name = task.metadata.name
         guard task.isRequested(by: user) else {
-            throw ClientError(.conflict, "task \(name) belongs to another user; ask again with a new key")
+            throw ClientError(.conflict, "task \(name) belongs to another user; retry with a new key")
         }
         guard task.metadata.labels[TaskOrigin.contentLabel] == content else {
             throw ClientError(
                 .conflict,
-                "this key belongs to task \(name), which asks for something else; use a new key for a new request")
+                "this key belongs to task \(name), which requests something else; use a new key for a new request")
         }
     }
 

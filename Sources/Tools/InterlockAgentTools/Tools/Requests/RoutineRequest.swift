@@ -45,7 +45,10 @@ struct RoutineRequest {
         let others = RoutineOperation.allCases.filter(fits).map(\.rawValue).joined(separator: ", ")
         return ClientError(
             .invalid,
-            "\(operation.rawValue) is no operation for a \(target.kind.kind); use \(others.isEmpty ? "request_change" : others)"
+            """
+            \(operation.rawValue) is not supported for a \(target.kind.kind); use \
+            \(others.isEmpty ? "request_change" : others)
+            """
         )
     }
 
@@ -60,7 +63,7 @@ struct RoutineRequest {
             ]
         case .scale:
             guard let replicas = arguments["replicas"]?.integerValue, replicas >= 0 else {
-                throw ClientError(.invalid, "Scale needs replicas, a whole number of at least 0")
+                throw ClientError(.invalid, "Scale needs replicas, an integer of at least 0")
             }
             return ["replicas": .integer(replicas)]
         case .setImage:
@@ -70,7 +73,7 @@ struct RoutineRequest {
             guard
                 image.contains(where: { ":/".contains($0) }) || image.drop(while: { $0 == "v" }).first?.isNumber != true
             else {
-                throw ClientError(.invalid, "image must be the whole image with its repository, and not only a tag")
+                throw ClientError(.invalid, "image must be the full image reference, not only a tag")
             }
             return try changingContainer { _ in ["image": .string(image)] }
         case .setResources: return try changingContainer { ["resources": try resources(of: $0)] }

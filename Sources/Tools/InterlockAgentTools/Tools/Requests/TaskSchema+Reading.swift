@@ -19,7 +19,8 @@ extension TaskSchema {
             let place = path.isEmpty ? name : "\(path).\(name)"
             guard let field = fields[name]?.objectValue else {
                 let known = fields.keys.joined(separator: ", ")
-                throw ClientError(.invalid, "there is no field \(printable(place, limit: 200)); there are \(known)")
+                throw ClientError(
+                    .invalid, "there is no field \(printable(place, limit: 200)); valid fields are \(known)")
             }
             let value = try meant(value, by: field, at: place)
             if !isBlank(value) { members[name] = value }

@@ -22,7 +22,7 @@ enum TaskSchema {
         "changes.operation": "For a Job, the default is Run.",
         "changes.spec": "Only the fields to change, such as {\"replicas\": 4} of a GPUNodePool or a Deployment.",
         "lease": "Only for more replicas of pools.",
-        "suspend": "Only a person can resume it.",
+        "suspend": "Only a human can resume it.",
     ]
 
     private static let spec: JSONObject = AgentTaskSpec.schema.json

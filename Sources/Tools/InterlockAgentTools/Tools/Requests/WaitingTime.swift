@@ -11,13 +11,13 @@ enum WaitingTime {
 
     static let schema: JSONValue = [
         "type": ["integer", "null"], "minimum": 0, "maximum": longest.json,
-        "description": .string("The longest wait. Default: \(usual). Give more only if your client waits that long."),
+        "description": .string("Maximum wait. Default: \(usual). Raise it only if your client waits that long."),
     ]
 
     static func limit(_ seconds: JSONValue?) throws(ClientError) -> Duration {
         guard let seconds, !seconds.isNull else { return .seconds(usual) }
         guard let count = seconds.integerValue, (0...Int64(longest)).contains(count) else {
-            throw ClientError(.invalid, "seconds must be a whole number from 0 to \(longest)")
+            throw ClientError(.invalid, "seconds must be an integer from 0 to \(longest)")
         }
         return .seconds(count)
     }
