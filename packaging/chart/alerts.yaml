@@ -15,7 +15,7 @@ groups:
     for: 2m
     labels: {severity: warning}
     annotations:
-      summary: A task gets no verdict.
+      summary: A task is not receiving a verdict.
       description: Run interlock doctor, which names the objects and the next step.
   - alert: InterlockDeletionBlocked
     expr: max(interlock_stuck{reason="DeletionBlocked"}) > 0
@@ -52,22 +52,22 @@ groups:
     for: 3m
     labels: {severity: critical}
     annotations:
-      summary: Prometheus reaches no controller. Without one, no lease ends and no budget is counted.
+      summary: Prometheus cannot reach any controller. Without one, no lease ends and no budget is counted.
       description: Check the pods of the controller, and that Prometheus scrapes them.
   - alert: InterlockNoLeader
     expr: sum(avg_over_time(leader_election_master_status{name="interlock-controller"}[2m])) < 0.5
     for: 2m
     labels: {severity: critical}
     annotations:
-      summary: No controller keeps the leader lock, so no lease ends and no budget is counted.
-      description: Read the log of the controller. A slow or overloaded API server prevents the renewal of the lock.
+      summary: No controller holds the leader lock, so no lease ends and no budget is counted.
+      description: Check the controller's logs. A slow or overloaded API server prevents the renewal of the lock.
   - alert: InterlockLeaderNotReconciling
     expr: max(interlock_stuck{reason="LeaderNotReconciling"}) > 0
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: The leader holds its lock, but does not work.
-      description: Run interlock doctor, and read the log of the leader.
+      summary: The leader holds its lock, but is not making progress.
+      description: Run interlock doctor, and check the leader's logs.
   - alert: InterlockClockWrong
     expr: |-
       max(abs(interlock_clock_seconds - timestamp(interlock_clock_seconds))) > 60
@@ -99,7 +99,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: Reconciles of {{ $labels.controller }} keep failing.
-      description: Read the log of the controller.
+      description: Check the controller's logs.
   - alert: InterlockCertificateLost
     expr: |-
       max(interlock_stuck{reason="CertificateLost"}) > 0
@@ -108,14 +108,14 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The certificate of the webhook is missing or has expired.
-      description: Read in the log of the controller why it cannot generate one, or restore the Secret of your own certificate.
+      description: Check the controller's logs to see why it cannot generate one, or restore the Secret of your own certificate.
   - alert: InterlockCertificateExpiring
     expr: min(interlock_webhook_certificate_left_seconds > 0) < 7 * 86400
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: The certificate of the webhook expires within a week.
-      description: Read in the log of the controller why it cannot generate one, or renew your own certificate.
+      description: Check the controller's logs to see why it cannot generate one, or renew your own certificate.
 - name: interlock.storage
   rules:
   - alert: InterlockJournalNotWritten
@@ -124,7 +124,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: Audit events do not reach the volume or the bucket of the journal.
-      description: Read the log of the controller.
+      description: Check the controller's logs.
   - alert: InterlockJournalVolumeFilling
     expr: min(interlock_journal_volume_available_bytes / interlock_journal_volume_capacity_bytes) < 0.2
     for: 15m

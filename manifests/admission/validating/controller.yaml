@@ -53,7 +53,7 @@ spec:
     message: only the controller may write a status
     messageExpression: |-
       request.userInfo.username + ' may not write the status of ' + request.resource.resource
-      + '; only the controller may, and it corrects a wrong status by itself'
+      + '; only the controller may, and it corrects a wrong status automatically'
     reason: Forbidden
   - expression: |-
       request.resource.resource != 'spendledgers' || request.operation == 'DELETE'

@@ -26,7 +26,7 @@ spec:
     expression: oldObject.?status.breakGlass.orValue([]).filter(r, !has(r.reviewed))
   validations:
   - expression: size(variables.open) == 0 || has(namespaceObject.metadata.deletionTimestamp)
-    message: an object with a break-glass can be deleted only after the review
+    message: an object that used break-glass can be deleted only after the review
     messageExpression: |-
       oldObject.metadata.name + ' cannot be deleted yet: ' + variables.open[0].by
       + ' used break-glass for it, and another person has to review that first (kubectl interlock approve)'

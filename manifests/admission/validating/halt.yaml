@@ -135,7 +135,7 @@ spec:
     message: the role interlock-halter can only start and end halts; other changes need the verb update on guardpolicies
     reason: Forbidden
   - expression: "variables.opensNothing || !('interlock.dev/halt-of' in object.metadata.?annotations.orValue({}))"
-    message: this policy is the halt of another one; end it with interlock resume, or delete it
+    message: this policy is the halt of another policy; end it with interlock resume, or delete it
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -191,7 +191,7 @@ spec:
       request.resource.resource == 'configmaps' && !('interlock.dev/allowed-signers' in variables.labels)
       && (variables.labels.exists(k, k.startsWith('interlock.dev/'))
         || variables.labels[?'app.kubernetes.io/part-of'] == optional.of('interlock'))
-    message: Interlock may not write other objects than its own in its namespace
+    message: Interlock may write only its own objects in its namespace
     messageExpression: |-
       'Interlock may not write ' + request.resource.resource + ' in its own namespace ' + request.namespace
     reason: Forbidden

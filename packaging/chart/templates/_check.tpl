@@ -4,7 +4,7 @@
 
 {{- with $values.webhook -}}
 {{- if and .caBundle (not .existingSecret) -}}
-{{- fail "webhook.caBundle does not fit the certificate that is generated; set webhook.existingSecret, too" -}}
+{{- fail "webhook.caBundle does not match the generated certificate; also set webhook.existingSecret" -}}
 {{- end -}}
 {{- if and .certManager .existingSecret -}}
 {{- fail "webhook.certManager creates its own Secret; remove it, or webhook.existingSecret" -}}
@@ -32,7 +32,7 @@
 {{- $policy := lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicy" "" "interlock-policy-editors" | default dict -}}
 {{- range dig "spec" "variables" list $policy -}}
 {{- if and (eq .name "policyEditorGroups") (ne .expression "[]") -}}
-{{- fail (printf "only %s may edit policies now; set policyEditorGroups to these groups, or to [] to end that" .expression) -}}
+{{- fail (printf "only %s may edit policies now; set policyEditorGroups to these groups, or to [] to remove the restriction" .expression) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -49,11 +49,11 @@
 
 {{- with $values.journal -}}
 {{- if and (kindIs "invalid" .enabled) (or .keySecret .retention .volume.existingClaim .volume.emptyDir .bucket.url) -}}
-{{- fail "the journal has values, but is neither on nor off; set journal.enabled" -}}
+{{- fail "the journal has values, but is neither enabled nor disabled; set journal.enabled" -}}
 {{- end -}}
 {{- if .enabled -}}
 {{- if not .keySecret -}}
-{{- fail "the journal needs a key that signs it; set journal.keySecret to a Secret with the entry key" -}}
+{{- fail "the journal needs a signing key; set journal.keySecret to a Secret with the entry key" -}}
 {{- end -}}
 {{- if and .volume.emptyDir (or .volume.existingClaim .volume.storageClass) -}}
 {{- fail "journal.volume.emptyDir uses no claim; remove it, or journal.volume.existingClaim and journal.volume.storageClass" -}}
@@ -82,13 +82,13 @@
 {{- fail "credentials are sent to Prometheus only with TLS; set prometheus.url to an address with https://, or prometheus.allowHTTP=true" -}}
 {{- end -}}
 {{- if ne (empty .user) (empty .passwordSecret) -}}
-{{- fail "prometheus.user and prometheus.passwordSecret need each other; set both" -}}
+{{- fail "prometheus.user and prometheus.passwordSecret must be set together" -}}
 {{- end -}}
 {{- if gt (list .tokenSecret .passwordSecret .sigv4 | compact | len) 1 -}}
-{{- fail "Prometheus gets only one of prometheus.tokenSecret, prometheus.passwordSecret and prometheus.sigv4; choose one" -}}
+{{- fail "Prometheus can use only one of prometheus.tokenSecret, prometheus.passwordSecret and prometheus.sigv4; choose one" -}}
 {{- end -}}
 {{- if and .region (not .sigv4) -}}
-{{- fail "prometheus.region is that of a signature; remove it, or set prometheus.sigv4=true" -}}
+{{- fail "prometheus.region applies only to SigV4 signing; remove it, or set prometheus.sigv4=true" -}}
 {{- end -}}
 {{- if and .sigv4 (not $hasKeys) -}}
 {{- fail "prometheus.sigv4 needs keys; set aws.roleARN or aws.podIdentity" -}}
@@ -102,7 +102,7 @@
 
 {{- with $values.traces -}}
 {{- if and (or .headersSecret .protocol .caSecret .clientSecret .resourceAttributes) (not .endpoint) -}}
-{{- fail "traces has values, but no collector to go to; set traces.endpoint" -}}
+{{- fail "traces has values, but no collector; set traces.endpoint" -}}
 {{- end -}}
 {{- end -}}
 
@@ -113,17 +113,17 @@
 {{- end -}}
 
 {{- if and $values.console.enabled (not $values.console.url) -}}
-{{- fail "the console needs the address that browsers show; set console.url, as in https://interlock.example.com" -}}
+{{- fail "the console needs its external URL; set console.url, as in https://interlock.example.com" -}}
 {{- end -}}
 
 {{- if not $values.networkPolicy.enabled -}}
 {{- range $name := list "spans" "console" "mcp" -}}
 {{- if and (index $values $name "enabled") (index $values $name "from") -}}
-{{- fail (printf "%s.from limits nobody without a NetworkPolicy; remove it, or set networkPolicy.enabled=true" $name) -}}
+{{- fail (printf "%s.from has no effect without a NetworkPolicy; remove it, or set networkPolicy.enabled=true" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- if $values.networkPolicy.metricsFrom -}}
-{{- fail "networkPolicy.metricsFrom limits nobody without a NetworkPolicy; remove it, or set networkPolicy.enabled=true" -}}
+{{- fail "networkPolicy.metricsFrom has no effect without a NetworkPolicy; remove it, or set networkPolicy.enabled=true" -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

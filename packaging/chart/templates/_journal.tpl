@@ -38,6 +38,6 @@
 {{- if or (has "--journal" $lost) (has "--journal-key" $lost) -}}
 {{- fail "the Deployment interlock writes a journal, and these values would turn it off; set journal.enabled=true and journal.keySecret as before (--reset-then-reuse-values keeps them), or journal.enabled=false" -}}
 {{- else if has "--journal-bucket" $lost -}}
-{{- fail "the Deployment interlock copies its journal to a bucket, and these values would end that; set journal.bucket.url and journal.bucket.credentialsSecret as before, or journal.bucket.url=\"\"" -}}
+{{- fail "the Deployment interlock copies its journal to a bucket, and these values would stop the copies; set journal.bucket.url and journal.bucket.credentialsSecret as before, or journal.bucket.url=\"\"" -}}
 {{- end -}}
 {{- end -}}

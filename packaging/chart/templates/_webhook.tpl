@@ -11,7 +11,7 @@ kubelet's. An installation on 9443, the port of version 0.2.0, stays there, beca
 {{- range include "interlock.flagsOf" .Values.extraArgs | fromYamlArray -}}
 {{- if eq .name "--webhook-listen" -}}
 {{- $port = last .words | splitList ":" | last | int -}}
-{{- if and $value (ne $value $port) }}{{ fail "--webhook-listen in extraArgs has another port than webhook.port; remove the flag" }}{{ end -}}
+{{- if and $value (ne $value $port) }}{{ fail "--webhook-listen in extraArgs uses a different port from webhook.port; remove the flag" }}{{ end -}}
 {{- end -}}
 {{- end -}}
 {{- $value | default $port -}}
