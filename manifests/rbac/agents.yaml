@@ -1,5 +1,5 @@
-# What an agent needs in a namespace: it asks with tasks, and sees the pools and agents that it asks about. The admission policies let
-# it change and delete only its own tasks, to renew or withdraw them. The verb withdraw is Interlock's own: by it, they recognise a
+# What an agent needs in a namespace: it requests changes with tasks, and reads the pools and agents involved. The admission policies let
+# it change and delete only its own tasks, to renew or withdraw them. The verb withdraw is Interlock's own: they use it to recognize a
 # user who has this role and is in no group of agents.
 # For: agents
 # Bind: in a namespace
@@ -19,8 +19,8 @@ rules:
   resources: [gpunodepools, agentconfigs]
   verbs: [get, list, watch]
 ---
-# Lets an agent read the workloads that it asks to change, so that check_change can count their GPUs. It is a role of its own, because
-# the environment of a pod can contain credentials. Bind it in a namespace, beside interlock-agent.
+# Lets an agent read the workloads that it wants to change, so that check_change can count their GPUs. It is a separate role, because
+# the environment of a pod can contain credentials. Bind it in a namespace, with interlock-agent.
 # For: agents that change workloads
 # Bind: in a namespace
 # Allows: to read Deployments, StatefulSets, autoscalers and Jobs with their environments, for `get_object` and `check_change`

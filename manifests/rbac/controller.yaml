@@ -40,7 +40,7 @@ rules:
   - pricebooks/status
   - scheduledtasks/status
   verbs: [patch]
-# Ledgers of reserved and spent money. The controller creates them, never deletes them, and writes their status.
+# Ledgers of reservations and spend. The controller creates them, never deletes them, and writes their status.
 - apiGroups: [interlock.dev]
   resources: [spendledgers]
   verbs: [get, list, watch, create, patch]
@@ -73,7 +73,7 @@ rules:
 - apiGroups: [containerservice.azure.com]
   resources: [managedclustersagentpools]
   verbs: [get, list, watch, patch]
-# Running machines, to compute their cost. It deletes the surplus of its own pools; the admission policy
+# Running nodes, to compute their cost. It deletes the surplus of its own pools; the admission policy
 # interlock-controller-machines refuses all others.
 - apiGroups: [karpenter.sh]
   resources: [nodeclaims]
@@ -81,7 +81,7 @@ rules:
 - apiGroups: [cluster.x-k8s.io]
   resources: [machines]
   verbs: [get, list, watch]
-# It taints the nodes that leave its pools; the admission policy interlock-controller-nodes refuses all other changes.
+# It taints the nodes that it removes from its pools; the admission policy interlock-controller-nodes refuses all other changes.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch, patch]
@@ -121,7 +121,7 @@ rules:
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]
   verbs: [get]
-# Its own events. It reads those of a Job without pods and those of Karpenter, because nothing else says why they make none.
+# Its own events. It reads those of a Job without pods and those of Karpenter, because nothing else explains why no pod or node is created.
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch, list, watch]
@@ -167,7 +167,7 @@ subjects:
 # More kinds that tasks can change: the rules of all ClusterRoles with this label. docs/guides/agents/tasks.md has examples.
 # For: the controller
 # Bind: the installation binds it
-# Allows: the further kinds that an admin opens to tasks
+# Allows: the additional kinds that an admin allows tasks to change
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

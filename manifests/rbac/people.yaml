@@ -1,6 +1,6 @@
-# Roles for people. The built-in roles view, edit and admin include interlock-viewer; edit and admin include interlock-editor.
+# Roles for users. The built-in roles view, edit and admin include interlock-viewer; edit and admin include interlock-editor.
 # No role includes interlock-approver and interlock-breakglass: bind them to the approvers.
-# For: everybody who only looks
+# For: read-only users
 # Bind: in a namespace
 # Allows: `pending`, `why`, `check`, and the console's pages
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,9 +21,9 @@ rules:
   resources: [namespaces]
   verbs: [get, list, watch]
 ---
-# Reads what belongs to no namespace, which a RoleBinding cannot grant: policies, prices, budgets, and the labels by which policies
+# Reads cluster-scoped objects, which a RoleBinding cannot grant: policies, prices, budgets, and the labels by which policies
 # select namespaces. Bind it with a ClusterRoleBinding to everybody who has another of these roles in a namespace.
-# For: everybody who has another of these roles
+# For: everyone who has another of these roles
 # Bind: for the cluster
 # Allows: to read policies, prices, budgets, labels of namespaces, and whether the controller runs; `status`, `cost`, `prices show`
 apiVersion: rbac.authorization.k8s.io/v1
@@ -55,7 +55,7 @@ rules:
   verbs: [get]
 ---
 # Writes tasks, pools and agents, which all need an admission. Only cluster admins write policies and prices.
-# For: people and GitOps tools
+# For: users and GitOps tools
 # Bind: in a namespace, with `interlock-viewer`
 # Allows: to write pools, agents, tasks and schedules; `plan`, `rollback`, `agent promote`
 apiVersion: rbac.authorization.k8s.io/v1
@@ -98,7 +98,7 @@ rules:
 ---
 # For emergencies: `interlock approve --break-glass` needs the verb breakglass instead of approve, and a policy whose breakGlass
 # names the user.
-# For: people on call
+# For: on-call engineers
 # Bind: in a namespace
 # Allows: `pending`, `why`, `break-glass`
 apiVersion: rbac.authorization.k8s.io/v1
@@ -117,8 +117,8 @@ rules:
   verbs: [get, list, watch]
 ---
 # Without the verb update, the admission policy interlock-halters lets it write only policies that do nothing but halt.
-# For: people on call
-# Bind: in the whole cluster
+# For: on-call engineers
+# Bind: for the cluster
 # Allows: `halt`, `resume`
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -7,16 +7,16 @@ Files:
   source: [InputFiles.swift, 'maximumBytes = ']
   unit: bytes
   past: error
-- what: files in the folders of one option
+- what: files in the directories of one option
   source: [InputFiles.swift, 'maximumFiles = ']
   past: error
-- what: levels of folders
+- what: directory nesting depth
   source: [InputFiles.swift, 'maximumDepth = ']
   past: error
-- what: levels of YAML or JSON
+- what: nesting depth of YAML or JSON
   source: [YAMLParser.swift, 'maximumDepth: Int = ']
   past: error
-- what: what YAML aliases and merges add to a file
+- what: data that YAML aliases and merges add to a file
   source: [YAMLParser.swift, 'maximumExpansion: Int = ']
   unit: bytes
   past: error
@@ -56,11 +56,11 @@ Files:
 - what: line of the journal
   source: [JournalReader.swift, 'maximumLine = ']
   unit: bytes
-  past: it is not read, and readers say so
+  past: the line is skipped and reported
 - what: list of allowed signers
   source: [AllowedSigners.swift, 'maximumText = ']
   unit: bytes
-  past: none of it is used
+  past: the whole list is ignored
 
 Terraform:
 - what: plan
@@ -70,23 +70,23 @@ Terraform:
 - what: JSON values in a plan
   source: [TerraformPlan.swift, 'maximumValues: Int = ']
   past: error
-- what: levels of a plan
+- what: nesting depth of a plan
   source: [PlanText.swift, 'maximumDepth = ']
   past: error
 - what: resources in a plan
   source: [PlanReader.swift, 'maximumResources = ']
   past: error
-- what: resources that change
+- what: resource changes
   source: [TerraformPlan.swift, 'maximumChanges: Int = ']
   past: error
-- what: GPU machines and groups of them, changed or not; a group counts once for each type
+- what: GPU instances and instance groups, changed or not; a group counts once for each type
   source: [TerraformPlan.swift, 'maximumChanges: Int = ']
   past: error
-- what: file of `--source`
+- what: file in `--source`
   source: [TerraformSource.swift, 'maximumBytes = ']
   unit: bytes
   past: error
-- what: files of `--source`
+- what: files in `--source`
   source: [TerraformSource.swift, 'maximumFiles = ']
   past: error
 
@@ -109,7 +109,7 @@ Objects:
   source: [Verification.swift, '"query"', '.maximumLength(']
   unit: characters
   past: refused
-- what: time that a check's query looks back, and its `for`
+- what: lookback of a check's query, and its `for`
   source: [CheckRules.swift, 'longestPeriod = DurationString.hours(']
   unit: hours
   past: the task is denied
@@ -130,7 +130,7 @@ Objects:
 - what: devices in a PriceBook
   source: [PriceBook.swift, '"devices"', '.maximumItems(']
   past: refused
-- what: workloads with GPUs that tasks have raised, at a time
+- what: GPU workloads that tasks have scaled up, at any one time
   source: [CountedWorkload.swift, 'maximumKept = ']
   past: a task that adds one is denied
 - what: annotations of an object
@@ -151,7 +151,7 @@ Objects:
   source: [FieldSummary.swift, 'maximumBytes = ']
   unit: bytes
   past: readers take the value from the task
-- what: what a plan writes that is neither in its status nor in the task
+- what: data that a plan writes and that is neither in its status nor in the task
   source: [ChangeRemainder+Making.swift, 'maximumBytes = ']
   unit: bytes
   past: the change is shown as not verified
@@ -161,12 +161,12 @@ Objects:
   past: the change cannot be rolled back
 - what: leases of a pool
   source: [LeaseAdoption.swift, 'maximumLeases = ']
-  past: the next one does not begin
+  past: the next lease does not start
 - what: policy's expression
   source: [GuardPolicy/PolicyRules.swift, '"expression"', '.maximumLength(']
   unit: characters
   past: refused
-- what: levels of an expression
+- what: nesting depth of an expression
   source: [Environment.swift, 'maximumDepth = ']
   past: the policy blocks what it matches
 - what: cost of an expression
@@ -183,7 +183,7 @@ Direct writes:
 - what: changed objects in one `interlock submit`
   source: [RequestedWrite.swift, 'maximumInTask: Int = ']
   past: error
-- what: time in which a person's denial answers the same write
+- what: time for which an approver's denial also applies to the same write
   source: [WriteJudge+Approvals.swift, 'denialTime: Duration = .seconds(']
   unit: seconds
   past: the write creates a new request
@@ -201,14 +201,14 @@ Direct writes:
 - what: writes that were not allowed, in `status.writes`
   source: [GuardPolicy/WriteStatistics.swift, 'maximumRecent: Int = ']
   past: the oldest are dropped
-- what: recent routine operations that count towards rates and scale factors
+- what: recent routine operations that count toward rates and scale factors
   source: [SpendLedger/RecentOperation.swift, 'maximumKept: Int = ']
-  past: the oldest are forgotten, beginning with `Scale`
+  past: the oldest are dropped, beginning with `Scale`
 
 Commands and the controller:
 - what: namespaces that `-A` and the console try, for a user who may not list the whole cluster
   source: [ClusterSession+Namespaces.swift, 'maximumAsked = ']
-  past: name your namespace with `-n`
+  past: specify the namespace with `-n`
 - what: label sets of one metric
   source: [PrometheusRegistry.swift, 'maximumSeries: Int = ']
   past: further ones share the label value `overflow`
@@ -217,8 +217,8 @@ Requests to Interlock:
 - what: MCP message, over HTTP or standard input
   source: [MCPServer.swift, 'maximumMessageBytes = ']
   unit: bytes
-  past: 413, or a JSON-RPC error; the server goes on
-- what: form of the console
+  past: 413, or a JSON-RPC error; the server keeps running
+- what: console form submission
   source: [RunningConsole.swift, 'maximumBodyBytes: ']
   unit: bytes
   past: 413
@@ -230,7 +230,7 @@ Requests to Interlock:
   source: [HTTPServer+Configuration.swift, 'maximumHeaderBytes: Int = ']
   unit: bytes
   past: 431
-- what: OTLP request, packed and unpacked
+- what: OTLP request, compressed and uncompressed
   source: [SpanAnswer.swift, 'maximumBodyBytes = ']
   unit: bytes
   past: 413
@@ -240,62 +240,62 @@ Requests to Interlock:
 - what: spans in an OTLP request
   source: [SpanAllowance.swift, 'maximumSpans = ']
   past: 413
-- what: OTLP requests at the same time, together
+- what: total size of concurrent OTLP requests
   source: [SpanAnswer.swift, 'maximumTotalBodyBytes = ']
   unit: bytes
   past: 503 with `Retry-After`
-- what: reported calls that wait for their task
+- what: reported calls waiting for their task
   source: [AgentCallMatcher.swift, 'maximumWaiting = ']
   past: the oldest are dropped
-- what: size of the reported calls that wait
+- what: size of the waiting reported calls
   source: [AgentCallMatcher.swift, 'maximumWaitingBytes = ']
   unit: bytes
   past: the oldest are dropped
 - what: calls of one task in the journal
   source: [AgentCallReceiver.swift, 'maximumRecorded = ']
   past: later ones are only counted
-- what: audit events that wait for the journal's disk
+- what: audit events waiting to be written to the journal
   source: [JournalQueue.swift, 'let maximum = ']
-  past: later ones are dropped, and found again in the objects
-- what: prompt or response of a call in the journal
+  past: later ones are dropped, and recovered from the objects
+- what: prompt or response from a call in the journal
   source: [AgentCall.swift, 'maximumBytes = ']
   unit: bytes
-  past: the rest is cut
+  past: the rest is truncated
 
 Pools:
-- what: surplus nodes that are chosen at once
+- what: surplus nodes that are selected for removal at a time
   source: [Departures.swift, 'maximumChosen: Int = ']
   past: the next ones follow when these drain
-- what: other leaving nodes whose pods are read at once
+- what: other nodes pending removal whose pods are read at a time
   source: [Departures.swift, 'maximumWatched: Int = ']
-  past: the next ones follow when these are gone
+  past: the next ones follow when these are removed
 
 Responses to Interlock:
-- what: response of the API server
+- what: response from the API server
   source: [HTTPClient+Configuration.swift, 'maximumBodyBytes: Int = ']
   unit: bytes
   past: the request fails
-- what: event of a watch
+- what: watch event
   source: [APIClient+Configuration.swift, 'maximumEventBytes: Int = ']
   unit: bytes
   past: the watch fails
-- what: response of Prometheus
+- what: response from Prometheus
   source: [PrometheusClient.swift, 'maximumAnswerBytes: Int = ']
   unit: bytes
   past: the query has no result
-- what: response of a model
+- what: response from a model
   source: [ModelClient.swift, 'maximumAnswerBytes = ']
   unit: bytes
   past: error
-- what: response of OpenCost
+- what: response from OpenCost
   source: [OpenCostClient.swift, 'maximumBytes = ']
   unit: bytes
   past: error
-- what: response of a bucket
+- what: response from a bucket
   source: [Bucket.swift, 'maximumBodyBytes: ']
   unit: bytes
   past: the request fails
-- what: response of an OIDC provider
+- what: response from an OIDC provider
   source: [OIDCRefresh.swift, 'maximumBodyBytes: ']
   unit: bytes
   past: the login fails

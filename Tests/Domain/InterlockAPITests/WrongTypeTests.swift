@@ -23,7 +23,7 @@ struct WrongTypeTests {
             ("AgentTask", "/spec/changes", ["a": 1], "spec.changes: expected an array, found object"),
             (
                 "GuardPolicy", "/spec/match/kinds", [".apps"],
-                "spec.match.kinds[0]: \".apps\" is no kind, such as GPUNodePool or Deployment.apps"
+                "spec.match.kinds[0]: \".apps\" is not a kind, such as GPUNodePool or Deployment.apps"
             ),
             (
                 "AgentTask", "/spec/changes/0/operation", "apply",

@@ -25,16 +25,17 @@ public struct AgentConfig: CustomResource {
             .init("Revision", ".status.revision", "ConfigMap with the delivered revision."),
             .init(
                 "State", ".status.conditions[?(@.type==\"Ready\")].reason",
-                "Reason of the condition Ready."),
-            .init("Serving", ".status.rollout.serving", "Revisions that new sessions get."),
-            .init("Since", ".status.rollout.since", type: "date", "Since when new sessions get these revisions."),
+                "Reason of the Ready condition."),
+            .init("Serving", ".status.rollout.serving", "Revisions that new sessions receive."),
+            .init(
+                "Since", ".status.rollout.since", type: "date", "When new sessions started to receive these revisions."),
             .init("Rollout", ".status.rollout.message", "What the rollout waits for, or why it ended."),
-            .init("Impact", ".status.plan.impact", "Impact of the change that waits."),
-            .init("Needs", ".status.needs", "Approvers whose approval is missing."),
+            .init("Impact", ".status.plan.impact", "Impact of the pending change."),
+            .init("Needs", ".status.needs", "Approvers who are still required."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),
             .init("Model", ".spec.model", wide: true, "Model of the agent."),
             .init("Team", ".spec.owner.team", wide: true, "Team that owns the agent."),
-            .init("Digest", ".status.plan.digest", wide: true, "Digest of the plan that waits."),
+            .init("Digest", ".status.plan.digest", wide: true, "Digest of the pending plan."),
             .init("Message", ".status.message", wide: true, "Why the object is in this state."),
         ])
 }

@@ -22,11 +22,17 @@ public struct AgentConfigSpec: SchemaObject {
         .required("owner", \.owner, "Team and person responsible for the agent."),
         .collection(
             "users", \.users,
-            "API server users with which the agent signs in. Tasks of this agent from other users are denied. If empty, people can create tasks for this agent, and agents cannot.",
+            """
+            Kubernetes users that the agent authenticates as. Tasks for this agent from other users are denied. \
+            If empty, only humans can create tasks for this agent.
+            """,
             .setItems, .minimumItems(1), .maximumItems(64), .eachItem([.minimumLength(1), .maximumLength(253)])),
         .required(
             "riskClass", \.riskClass,
-            "How far the agent may act by itself. Advisory agents change nothing. ChangeMaking and Autonomous agents can create tasks."
+            """
+            Autonomy level of the agent. Advisory agents cannot make changes. ChangeMaking and Autonomous agents \
+            can create tasks.
+            """
         ),
         .defaulted(
             "enabled", \.enabled, to: true, "Whether the agent may act. While false, Interlock denies its tasks."),
@@ -43,7 +49,7 @@ public struct AgentConfigSpec: SchemaObject {
             "features", \.features, "Settings for the agent's runtime, the same for all sessions.",
             .maximumProperties(128)),
         .collection(
-            "flags", \.flags, "Features that a percentage of the sessions has, until an end date.",
+            "flags", \.flags, "Features that are enabled for a percentage of sessions until an end date.",
             .itemsByKey(["name"]), .maximumItems(128)),
         .collection(
             "endpoints", \.endpoints, "Where the model is served. Requests are divided between the endpoints.",
@@ -52,7 +58,7 @@ public struct AgentConfigSpec: SchemaObject {
             "routing", \.routing, "How requests are divided between the endpoints. Default: by their weights alone."),
         .optional(
             "rollout", \.rollout,
-            "How sessions move to a new revision. Without it, all sessions change at once, also those that have begun."),
+            "How sessions move to a new revision. If unset, all sessions switch immediately, including running ones."),
     ]
 }
 
@@ -90,7 +96,7 @@ public struct AgentPrompt: SchemaObject {
 
     public static let rules: [SchemaRule] = [
         SchemaRule("has(self.text) != has(self.uri)", message: "set either text or uri"),
-        SchemaRule("!has(self.uri) || has(self.digest)", message: "a prompt with a uri needs its digest"),
+        SchemaRule("!has(self.uri) || has(self.digest)", message: "a prompt with a uri requires a digest"),
     ]
 }
 

@@ -26,11 +26,11 @@ public struct AgentConfigStatus: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .observed("observedGeneration", \.observedGeneration, "Generation of the spec that this status describes."),
-        .optional("admitted", \.admitted, "Spec that Interlock admitted last and delivers."),
+        .optional("admitted", \.admitted, "Most recently admitted spec, which Interlock delivers."),
         .optional("admittedBy", \.admittedBy, "Plan, task and user behind the admitted spec."),
         .optional(
             "earlier", \.earlier,
-            "Admitted spec before that one. During a rollout and after a rollback, it is the stable revision."),
+            "Previously admitted spec. During a rollout and after a rollback, it is the stable revision."),
         .optional("revision", \.revision, "ConfigMap with the delivered revision."),
         .optional("rollout", \.rollout, "Which sessions get which revision."),
         .collection(
@@ -40,14 +40,14 @@ public struct AgentConfigStatus: SchemaObject {
             "endpoints", \.endpoints, "Share of the requests that each endpoint gets.", .itemsByKey(["name"])),
         .collection(
             "unused", \.unused,
-            "Revisions, models and indexes that no new session gets for longer than a policy's retireUnusedAfter.",
+            "Revisions, models and indexes that no new session has used for longer than a policy's retireUnusedAfter.",
             .atomicItems),
         .optional("endpointsMeasuredAt", \.endpointsMeasuredAt, "When the endpoints were last measured."),
         .optional("message", \.message, "Why the configuration is in this state."),
-        .optional("needs", \.needs, "Approvers whose approval is missing."),
-        .optional("plan", \.plan, "Plan of the change that waits."),
+        .optional("needs", \.needs, "Approvers who are still required."),
+        .optional("plan", \.plan, "Plan of the pending change."),
         .optional("verdict", \.verdict, "Verdict of the policies on this plan."),
-        .optional("approvals", \.approvals, "Required and given approvals."),
+        .optional("approvals", \.approvals, "Required and received approvals."),
         .collection(
             "breakGlass", \.breakGlass,
             "Emergency approvals that admitted a change, latest first. They stay until the object is deleted.",

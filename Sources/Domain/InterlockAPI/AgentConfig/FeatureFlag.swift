@@ -14,7 +14,7 @@ public struct FeatureFlag: SchemaObject {
             "name", \.name, "Name of the feature.", .pattern("^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$"),
             .maximumLength(63)),
         .defaulted("percentage", \.percentage, to: 100, "Percentage of sessions.", .minimum(0), .maximum(100)),
-        .optional("until", \.until, "No session has the feature from this time on."),
+        .optional("until", \.until, "When the feature is turned off for all sessions."),
         .defaulted(
             "dangerous", \.isDangerous, to: false,
             "Whether Interlock turns the feature off while the agent is disabled or halted, or its circuit breaker is open."

@@ -24,10 +24,10 @@ public struct AgentTask: CustomResource {
             .init("Phase", ".status.phase", "Phase of the task."),
             .init("Impact", ".status.plan.impact", "Impact of the plan."),
             .init("Cost/h", ".status.plan.cost.hourlyDelta", "Hourly cost that the plan adds."),
-            .init("Needs", ".status.needs", "Approvers whose approval is missing."),
+            .init("Needs", ".status.needs", "Approvers who are still required."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),
             .init("Agent", ".spec.agent", wide: true, "Agent that requests the change."),
-            .init("Digest", ".status.plan.digest", wide: true, "Digest of the plan. An approval names it."),
+            .init("Digest", ".status.plan.digest", wide: true, "Digest of the plan. An approval refers to it."),
             .init("Message", ".status.message", wide: true, "Why the task is in this phase."),
         ])
 }

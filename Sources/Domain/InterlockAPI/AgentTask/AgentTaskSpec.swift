@@ -47,12 +47,15 @@ public struct AgentTaskSpec: SchemaObject {
             .maximumItems(50), .itemsByKey(["name"])),
         .collection(
             "writes", \.writes,
-            "Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field.",
+            """
+            Instead of changes: writes that the requester makes itself after the task is admitted. Each is \
+            allowed once. Interlock and interlock submit set this field.
+            """,
             .maximumItems(RequestedWrite.maximumInTask), .itemsByKey(["name"])),
         .optional("bounds", \.bounds, "Limits for this task. They apply in addition to all policies."),
         .optional(
             "lease", \.lease,
-            "How long the change lasts. Then the pool returns to its own spec, which the task never changes."
+            "How long the change lasts. The pool then reverts to its own spec, which the task never changes."
         ),
         .optional(
             "sandbox", \.sandbox, "Sandbox in which the agent works on the task. It exists until the task has ended."),
@@ -62,7 +65,10 @@ public struct AgentTaskSpec: SchemaObject {
             .maximumItems(16), .itemsByKey(["name"])),
         .defaulted(
             "onFailure", \.onFailure, to: .hold,
-            "Treatment of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values."
+            """
+            Handling of applied changes when a later change or a check fails. Hold keeps them. Rollback restores \
+            the earlier values.
+            """
         ),
         .optional(
             "deadline", \.deadline, "The task fails if it has not ended this long after the last edit of its spec."),

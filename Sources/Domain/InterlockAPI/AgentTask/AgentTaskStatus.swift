@@ -39,18 +39,18 @@ public struct AgentTaskStatus: SchemaObject {
         .observed("observedGeneration", \.observedGeneration, "Generation of the spec that this status describes."),
         .optional("phase", \.phase, "Phase of the task."),
         .optional("message", \.message, "Why the task is in this phase."),
-        .optional("held", \.held, "Whether something stops the task for a time, such as a freeze or a halt.")
+        .optional("held", \.held, "Whether the task is temporarily held, for example by a freeze or a halt.")
             .ifMissing { $0.deriveHold() },
-        .optional("needs", \.needs, "Approvers whose approval is missing."),
+        .optional("needs", \.needs, "Approvers who are still required."),
         .optional("session", \.session, "Current run of the task. A change of the spec starts a new run."),
         .optional("restoredAt", \.restoredAt, "When the task was restored from a backup, if it has not run since."),
-        .optional("counted", \.counted, "For whom the task counts against the limits on open tasks and on requests."),
+        .optional("counted", \.counted, "Whose open-task and request rate limits the task counts against."),
         .optional("refusal", \.refusal, "Set if the task is denied without a plan, because of one of these limits."),
         .optional("problem", \.problem, "Last reason why the task was denied or planned again."),
         .optional("sandbox", \.sandbox, "Sandbox of the task."),
-        .optional("plan", \.plan, "Plan of the task: the difference, the cost and the impact."),
+        .optional("plan", \.plan, "Plan of the task: the diff, cost and impact."),
         .optional("verdict", \.verdict, "Verdict of the policies on the plan."),
-        .optional("approvals", \.approvals, "Required and given approvals."),
+        .optional("approvals", \.approvals, "Required and received approvals."),
         .collection(
             "breakGlass", \.breakGlass,
             "Emergency approvals that admitted the task, latest first. They stay until the object is deleted.",
@@ -65,7 +65,8 @@ public struct AgentTaskStatus: SchemaObject {
             "failure", \.failure, "Why the task makes no more changes. It fails when the checks of policies have ended."
         ),
         .collection(
-            "endingJobs", \.endingJobs, "Jobs that the task no longer waits for, until they and their pods are gone.",
+            "endingJobs", \.endingJobs,
+            "Jobs that the task no longer waits for, until they and their pods are deleted.",
             .atomicItems),
         .optional("lease", \.lease, "Start and end of the task's lease."),
         .collection("steps", \.steps, "Progress of each change.", .itemsByKey(["name"])),
@@ -73,7 +74,10 @@ public struct AgentTaskStatus: SchemaObject {
         .optional("rollback", \.rollback, "Rollback of the changes."),
         .collection(
             "calls", \.calls,
-            "Calls of models and tools that the agent reported, by the controller process that received them. Nothing proves them."
+            """
+            Model and tool calls that the agent reported, grouped by the controller process that received them. \
+            They are unverified.
+            """
         ),
         .collection(
             "conditions", \.conditions, "Conditions: Ready, Reconciling, Stalled, BreakGlass.", .itemsByKey(["type"])),
@@ -90,7 +94,7 @@ public struct LeaseStatus: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .optional("from", \.from, "When the lease started."),
-        .optional("until", \.until, "When the lease ends by itself."),
+        .optional("until", \.until, "When the lease expires."),
         .optional("endedAt", \.endedAt, "When all targets had returned to their own spec."),
     ]
 }
@@ -106,7 +110,8 @@ public struct Session: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("id", \.id, "ID of the run."),
-        .optional("changes", \.changes, "Digest of the changes and checks. While it stays, so do the task's Jobs."),
+        .optional(
+            "changes", \.changes, "Digest of the changes and checks. The task's Jobs are kept while it is unchanged."),
         .optional("startedAt", \.startedAt, "When planning started."),
         .optional("lastProgressAt", \.lastProgressAt, "When the task last made progress."),
     ]

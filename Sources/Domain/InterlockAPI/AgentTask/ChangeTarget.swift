@@ -38,7 +38,7 @@ public struct ChangeTarget: SchemaObject {
     public static let fields: [Field<Self>] = [
         .optional(
             "apiVersion", \.apiVersion,
-            "API version of the target, such as apps/v1. Required for other kinds than Interlock's own.",
+            "API version of the target, such as apps/v1. Required for kinds other than Interlock's own.",
             .pattern("^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$"), .maximumLength(317)),
         .required(
             "kind", \.kindName,
@@ -52,6 +52,7 @@ public struct ChangeTarget: SchemaObject {
     public static let rules: [SchemaRule] = [
         SchemaRule(
             "has(self.apiVersion) || self.kind in ['\(TargetKind.inClusters.map(\.name).joined(separator: "', '"))']",
-            message: "kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1")
+            message: "kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1"
+        )
     ]
 }

@@ -34,7 +34,7 @@ public struct CheckStatus: SchemaObject {
     public init(name: String) { self.name = name }
 
     public static let fields: [Field<Self>] = [
-        .required("name", \.name, "Name of the check. A check of a policy begins with the policy's name."),
+        .required("name", \.name, "Name of the check. A policy's check is prefixed with the policy's name."),
         .required("phase", \.phase, "Progress of the check."),
         .optional("value", \.value, "Last measured value."),
         .optional("baseline", \.baseline, "Value before the change."),
@@ -44,7 +44,10 @@ public struct CheckStatus: SchemaObject {
         .optional("since", \.since, "Since when the value has been within the limits, outside of them, or unknown."),
         .optional(
             "progress", \.progress,
-            "For a check of a policy: how far the task was when it began. It runs again if the task went on since."),
+            """
+            For a policy's check: the task's progress when the check started. It runs again if the task has \
+            progressed since.
+            """),
         .optional("message", \.message, "Why the check has this phase."),
     ]
 }

@@ -38,11 +38,11 @@ public struct Refusal: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("limit", \.limit, "Limit that the agent or the requester had reached."),
-        .optional("requester", \.requester, "User who created the task. Empty if that is not proven."),
+        .optional("requester", \.requester, "User who created the task. Empty if the user is unverified."),
         .optional("retryAt", \.retryAt, "When the rate allows the next request. Empty if a task has to end first."),
         .optional(
             "reportedAt", \.reportedAt,
-            "Set if this refusal has an event and a notification. Only one in an hour has them, for each requester."),
+            "Set if this refusal has an event and a notification. At most one per requester and hour has them."),
     ]
 }
 
@@ -60,7 +60,7 @@ public struct CountedRequest: SchemaObject {
         .optional("at", \.at, "When the task was created, or when Interlock saw its edit."),
         .optional(
             "requester", \.requester,
-            "User for whom the task counts. Tasks without a proven requester have none, and count together."),
+            "User for whom the task counts. Tasks without a verified requester have none, and count together."),
         .optional("agent", \.agent, "Agent for which the task counts. Empty if the requester may not act as it."),
     ]
 }

@@ -13,7 +13,7 @@ public struct RepeatedProblem: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("message", \.message, "What stopped the task."),
-        .required("count", \.count, "How often in a row."),
-        .optional("until", \.until, "When a stalled task fails, by the stuckAfter of the policies."),
+        .required("count", \.count, "Number of consecutive occurrences."),
+        .optional("until", \.until, "When the stalled task fails, based on stuckAfter in the policies."),
     ]
 }

@@ -29,7 +29,7 @@ public struct ReportedCalls: SchemaObject {
         .optional(
             "earlierTask", \.earlierTask,
             "Earlier task of the same trace. It has the calls until this task was created."),
-        .optional("agent", \.agent, "Agent whose budgets count the cost. The requester is proven to act as it."),
+        .optional("agent", \.agent, "Agent whose budgets count the cost. The requester is verified to act as it."),
         .optional("currency", \.currency, "Currency of the costs."),
     ]
 }

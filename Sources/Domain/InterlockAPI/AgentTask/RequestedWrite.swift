@@ -35,7 +35,7 @@ package struct RequestedWrite: SchemaObject {
             "JSON patch from the target to the requested object, with the operations add, remove and replace.",
             .atomicItems, .maximumItems(4_096)),
         .optional(
-            "baseDigest", \.baseDigest, "Digest of the target for which the write was requested. Missing for Create.",
+            "baseDigest", \.baseDigest, "Digest of the target for which the write was requested. Omitted for Create.",
             .maximumLength(71)),
     ]
 }

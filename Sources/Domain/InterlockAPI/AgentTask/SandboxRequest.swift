@@ -31,7 +31,7 @@ public struct SandboxStatus: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("claim", \.claim, "SandboxClaim of the task."),
-        .optional("name", \.name, "Sandbox that the claim got."),
+        .optional("name", \.name, "Sandbox that is bound to the claim."),
         .collection("addresses", \.addresses, "IP addresses of the sandbox.", .atomicItems),
         .optional("from", \.from, "When Interlock created the claim."),
         .optional("endedAt", \.endedAt, "When Interlock deleted the claim."),

@@ -19,11 +19,11 @@ public struct TaskAdmission: SchemaObject {
         .required(
             "hourlyDelta", \.hourlyDelta,
             "Hourly cost that the plan adds. It stays reserved until the targets adopt their content."),
-        .optional("stuckAfter", \.stuckAfter, "Longest time that the policies give a target to become ready."),
+        .optional("stuckAfter", \.stuckAfter, "Maximum time that the policies give a target to become ready."),
         .collection("targets", \.targets, "Content that each target can adopt.", .itemsByKey(["change"])),
         .collection(
-            "checks", \.checks, "Checks of the task and of the policies, as they were at the admission.", .atomicItems),
-        .optional("onMissingData", \.onMissingData, "What the policies say about checks without data."),
+            "checks", \.checks, "Checks of the task and of the policies, as they were at admission.", .atomicItems),
+        .optional("onMissingData", \.onMissingData, "How the policies handle checks without data."),
     ]
 }
 
@@ -49,8 +49,9 @@ public struct AdmittedCheck: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the check in status.checks."),
         .optional(
-            "change", \.change, "Change that the check follows. Empty if it follows all changes, or is of a policy."),
-        .optional("onFailure", \.onFailure, "For a check of a policy: what the policy says about its failure."),
+            "change", \.change,
+            "Change that the check follows. Empty if it follows all changes, or belongs to a policy."),
+        .optional("onFailure", \.onFailure, "For a policy's check: how the policy handles its failure."),
         .required("check", \.content, "Content of the check."),
     ]
 }
@@ -69,7 +70,7 @@ public struct EarlierValues: SchemaObject {
     }
 
     public static let fields: [Field<Self>] = [
-        .required("spec", \.spec, "Earlier values of the fields that the change sets. Fields without one are missing."),
+        .required("spec", \.spec, "Earlier values of the fields that the change sets. Fields without one are omitted."),
         .required("digest", \.digest, "Digest of the whole earlier spec."),
         .collection(
             "owners", \.owners, "Field managers that owned these fields. A rollback returns the fields to them.",
@@ -142,10 +143,10 @@ public struct AdmittedTarget: SchemaObject {
         .optional("sealed", \.sealed, "Instead of earlier, if only readers of the target may see the values."),
         .collection(
             "tolerated", \.tolerated,
-            "Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.",
+            "Digests of the limits that the earlier values violated at admission. Other limits block a rollback.",
             .atomicItems),
         .optional(
-            "resumed", \.isResumed, "True if an interrupted run of the task has made this change already."),
+            "resumed", \.isResumed, "True if an interrupted run of the task already made this change."),
         .optional("created", \.wasCreated, "True if that run created the target."),
     ]
 

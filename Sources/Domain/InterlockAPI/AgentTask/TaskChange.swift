@@ -19,7 +19,7 @@ public struct TaskChange: SchemaObject {
         .required(
             "name", \.name, "Name of the change. It is unique in the task.", .minimumLength(1), .maximumLength(63),
             .pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")),
-        .required("target", \.target, "Object that the change is about."),
+        .required("target", \.target, "Object to change."),
         .defaulted(
             "operation", \.operation, to: .apply,
             "Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended."),
@@ -29,7 +29,7 @@ public struct TaskChange: SchemaObject {
             "pool", \.pool, "For Run: GPUNodePool whose nodes run the Job. Its prices give the cost of the Job.",
             .minimumLength(1), .maximumLength(253)),
         .collection(
-            "dependsOn", \.dependsOn, "Changes of this task that must be done first.", .maximumItems(50), .setItems,
+            "dependsOn", \.dependsOn, "Changes of this task that must finish first.", .maximumItems(50), .setItems,
             .eachItem([.maximumLength(63)])),
         .optional(
             "timeout", \.timeout,

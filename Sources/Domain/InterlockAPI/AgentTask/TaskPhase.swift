@@ -1,24 +1,24 @@
 /// The phase of a task.
 public enum TaskPhase: String, SchemaEnum {
-    /// Interlock makes the plan, or waits for something that the plan needs.
+    /// Interlock is creating the plan, or is waiting for something that the plan needs.
     case planning = "Planning"
     /// A policy or an approver denied the task, or the task cannot be planned.
     case denied = "Denied"
-    /// The plan needs approvals.
+    /// The plan requires approval.
     case awaitingApproval = "AwaitingApproval"
-    /// The task is admitted, and Interlock applies its changes.
+    /// The task is admitted, and Interlock is applying its changes.
     case applying = "Applying"
-    /// The changes are applied, and the checks run.
+    /// The changes are applied, and the checks are running.
     case verifying = "Verifying"
     /// All changes are applied, and all checks passed.
     case succeeded = "Succeeded"
-    /// Interlock restores what the task changed.
+    /// Interlock is reverting the task's changes.
     case rollingBack = "RollingBack"
-    /// What the task changed is restored.
+    /// The task's changes have been reverted.
     case rolledBack = "RolledBack"
-    /// The task failed. The changes that it applied stay.
+    /// The task failed. The changes that it applied remain in place.
     case failed = "Failed"
-    /// A check has no data, or the task met the same problem again and again. It needs a person.
+    /// A check has no data, or the task repeatedly hit the same problem. It requires human intervention.
     case stalled = "Stalled"
     /// `spec.suspend` pauses the task.
     case suspended = "Suspended"

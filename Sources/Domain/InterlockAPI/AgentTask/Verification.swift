@@ -24,7 +24,7 @@ public struct Verification: SchemaObject {
             "prometheus", \.prometheus,
             "Prometheus query for the value. A query without data neither passes nor fails the check."),
         .optional("object", \.object, "Object for which an expression must be true, instead of a query."),
-        .optional("job", \.job, "Job that must complete, instead of a query. Only possible in tasks."),
+        .optional("job", \.job, "Job that must complete, instead of a query. Only allowed in tasks."),
         .optional("min", \.min, "Lowest value that passes."),
         .optional("max", \.max, "Highest value that passes."),
         .optional(
@@ -94,7 +94,7 @@ public struct ObjectCheck: SchemaObject {
             "apiVersion", \.apiVersion, "API version of the object, such as apps/v1.", .minimumLength(1),
             .maximumLength(253)),
         .required(
-            "kind", \.kind, "Kind of the object. Secrets are not possible.", .minimumLength(1), .maximumLength(63)),
+            "kind", \.kind, "Kind of the object. Secrets are not allowed.", .minimumLength(1), .maximumLength(63)),
         .required("name", \.name, "Name of the object.", .minimumLength(1), .maximumLength(253)),
         .required(
             "expression", \.expression, "CEL expression over object, such as object.status.readyReplicas >= 2.",

@@ -12,7 +12,7 @@ public struct CloudResourceSpec: SchemaObject {
         .required("type", \.type, "Terraform type of the resource, such as aws_s3_bucket.", .minimumLength(1)),
         .collection("regions", \.regions, "Regions of the resource. Empty if it has no region."),
         .collection("stores", \.stores, "Data stores of the resource."),
-        .defaulted("replaced", \.isReplaced, to: false, "Whether Terraform deletes the resource and creates it again."),
+        .defaulted("replaced", \.isReplaced, to: false, "Whether Terraform deletes the resource and recreates it."),
     ]
 }
 

@@ -24,16 +24,16 @@ public struct ActiveLease: SchemaObject {
         .required("change", \.change, "Name of the change in the task."),
         .optional("agent", \.agent, "Agent of the task."),
         .required("digest", \.digest, "Digest of the admitted plan."),
-        .required("replicas", \.replicas, "Smallest size of the pool while the lease is active."),
+        .required("replicas", \.replicas, "Minimum size of the pool while the lease is active."),
         .optional(
             "over", \.over,
             "Size that the pool had without the lease when Interlock admitted it. It does not belong to the lease."),
         .optional("from", \.from, "When the lease started."),
         .optional(
             "since", \.since,
-            "When the first of the leases began that this one continues without an approval. Missing if it continues none."
+            "Start of the first lease that this lease continues without approval. Omitted if it continues none."
         ),
-        .optional("until", \.until, "When the lease ends by itself."),
+        .optional("until", \.until, "When the lease expires."),
         .optional("warnedAt", \.warnedAt, "When Interlock recorded the event that the lease ends soon."),
     ]
 }

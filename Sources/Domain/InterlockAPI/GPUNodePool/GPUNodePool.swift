@@ -16,8 +16,8 @@ public struct GPUNodePool: CustomResource {
         kind: InterlockGroup.kind("GPUNodePool", plural: "gpunodepools", isNamespaced: true), singular: "gpunodepool",
         shortNames: ["gpool"],
         description: """
-            A pool of GPU nodes. Only the admitted spec in status.admitted reaches the provider. If spec differs \
-            from it, the difference is a change that waits for policies and approvals.
+            A pool of GPU nodes. Only the admitted spec in status.admitted reaches the provider. If spec differs from \
+            it, the difference is a pending change that is subject to policies and approvals.
             """,
         columns: [
             .init("Class", ".spec['gpuClass','gpuClasses']", "GPU class of the nodes, or their classes."),
@@ -28,16 +28,16 @@ public struct GPUNodePool: CustomResource {
             .init("Ready", ".status.readyReplicas", type: "integer", "Nodes or GPUs that are ready."),
             .init("Cost/h", ".status.hourlyCost", "Hourly cost of the existing nodes."),
             .init(
-                "State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the condition Ready."),
-            .init("Impact", ".status.plan.impact", "Impact of the change that waits."),
-            .init("Needs", ".status.needs", "Approvers whose approval is missing."),
+                "State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the Ready condition."),
+            .init("Impact", ".status.plan.impact", "Impact of the pending change."),
+            .init("Needs", ".status.needs", "Approvers who are still required."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),
-            .init("Floor", ".spec.floor", type: "integer", wide: true, "Smallest size that the pool keeps."),
+            .init("Floor", ".spec.floor", type: "integer", wide: true, "Minimum size of the pool."),
             .init("Region", ".spec.region", wide: true, "Region of the nodes."),
-            .init("Capacity", ".spec.capacityType", wide: true, "How the nodes are bought."),
-            .init("Unit", ".spec.sizeIn", wide: true, "What the sizes count. Empty for nodes."),
-            .init("Delta/h", ".status.plan.cost.hourlyDelta", wide: true, "Hourly cost that the waiting change adds."),
-            .init("Digest", ".status.plan.digest", wide: true, "Digest of the plan that waits."),
+            .init("Capacity", ".spec.capacityType", wide: true, "Capacity type of the nodes."),
+            .init("Unit", ".spec.sizeIn", wide: true, "Unit of the sizes. Empty for nodes."),
+            .init("Delta/h", ".status.plan.cost.hourlyDelta", wide: true, "Hourly cost that the pending change adds."),
+            .init("Digest", ".status.plan.digest", wide: true, "Digest of the pending plan."),
             .init("Message", ".status.message", wide: true, "Why the pool is in this state."),
         ],
         scale: .init(specReplicasPath: ".spec.replicas", statusReplicasPath: ".status.replicas"))

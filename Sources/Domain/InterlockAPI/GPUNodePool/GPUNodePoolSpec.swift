@@ -46,14 +46,14 @@ public struct GPUNodePoolSpec: SchemaObject {
     public static let fields: [Field<Self>] = [
         .collection(
             "gpuClass", \.gpuClass,
-            "GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set it, or gpuClasses.",
+            "GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set either this or gpuClasses.",
             .minimumLength(1), .maximumLength(63), .pattern(classPattern)),
         .collection(
             "gpuClasses", \.gpuClasses, "The GPU classes of instanceTypes, if they have several.", .maximumItems(64),
             .setItems, .eachItem([.maximumLength(63), .pattern(classPattern)])),
         .optional(
             "instanceType", \.instanceType,
-            "Instance type of the nodes. If a provider makes the nodes, set it, or instanceTypes.",
+            "Instance type of the nodes. If a provider creates the nodes, set either this or instanceTypes.",
             .minimumLength(1), .maximumLength(63)),
         .collection(
             "instanceTypes", \.instanceTypes,
@@ -61,11 +61,11 @@ public struct GPUNodePoolSpec: SchemaObject {
             .maximumItems(256), .setItems, .eachItem([.minimumLength(1), .maximumLength(63)])),
         .defaulted(
             "gpusPerNode", \.gpusPerNode, to: 1,
-            "Number of GPUs in each node; with instanceTypes, in the largest. It has no meaning with sizeIn GPUs.",
+            "Number of GPUs in each node; with instanceTypes, in the largest. Ignored with sizeIn GPUs.",
             .minimum(1), .maximum(64)),
         .optional(
             "sizeIn", \.sizeIn,
-            "What replicas, floor, ceiling and leases count. GPUs needs provider.nodePool. It cannot be changed. Default: Nodes."
+            "Unit of replicas, floor, ceiling and leases. GPUs requires provider.nodePool. Immutable. Default: Nodes."
         ),
         .optional(
             "replicas", \.replicas,
@@ -76,14 +76,14 @@ public struct GPUNodePoolSpec: SchemaObject {
             "Size while replicas is not set. A manifest with this and without replicas leaves the size to tasks.",
             .minimum(0), .maximum(100_000)),
         .defaulted(
-            "floor", \.floor, to: 0, "Smallest size that the pool keeps. Scale-downs do not go below it.", .minimum(0),
+            "floor", \.floor, to: 0, "Minimum size of the pool. Scale-downs do not go below it.", .minimum(0),
             .maximum(100_000)),
-        .optional("ceiling", \.ceiling, "Largest size. Default: no limit.", .minimum(0), .maximum(100_000)),
+        .optional("ceiling", \.ceiling, "Maximum size. Default: no limit.", .minimum(0), .maximum(100_000)),
         .defaulted(
             "capacityType", \.capacityType, to: .onDemand,
-            "How the nodes are bought. It has no meaning beside capacityTypes."),
+            "Capacity type of the nodes. Ignored if capacityTypes is set."),
         .collection(
-            "capacityTypes", \.capacityTypes, "All ways in which an existing NodePool can buy its nodes.",
+            "capacityTypes", \.capacityTypes, "All capacity types that an existing NodePool can launch.",
             .maximumItems(3), .setItems),
         .required("region", \.region, "Region of the nodes.", .minimumLength(1), .maximumLength(63)),
         .collection(
@@ -98,12 +98,15 @@ public struct GPUNodePoolSpec: SchemaObject {
             "lease", \.lease, "How long the pool lasts after Interlock admitted it. Then it scales down to its floor."),
         .optional(
             "retireAfterIdle", \.retireAfterIdle,
-            "The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle."
+            """
+            The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool \
+            keeps its size. GPUs without metrics do not count as idle.
+            """
         ),
         .optional(
             "removal", \.removal,
             "How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice."),
-        .required("provider", \.provider, "Provider that makes the nodes. Set exactly one member."),
+        .required("provider", \.provider, "Provider that creates the nodes. Set exactly one field."),
     ]
 
     public static let rules: [SchemaRule] = [

@@ -45,11 +45,13 @@ public struct GPUNodePoolStatus: SchemaObject {
             "replicas", \.replicas, "Nodes, or GPUs with sizeIn GPUs, that Interlock requests from the provider."),
         .optional("readyReplicas", \.readyReplicas, "Nodes that are ready, or their GPUs with sizeIn GPUs."),
         .optional("nodes", \.nodes, "Existing nodes. They include nodes that are not ready and nodes that drain."),
-        .collection("machines", \.machines, "The existing nodes, by what decides their price.", .atomicItems),
-        .collection("leaving", \.leaving, "Nodes that should go and still exist.", .atomicItems),
+        .collection(
+            "machines", \.machines, "Existing nodes, grouped by the attributes that determine their price.",
+            .atomicItems),
+        .collection("leaving", \.leaving, "Nodes that are pending removal.", .atomicItems),
         .optional(
             "deletionApproved", \.isDeletionApproved,
-            "True if a person approved the deletion of the pool. Its nodes are then drained without the default notice."
+            "True if a user approved the deletion of the pool. Its nodes are then drained without the default notice."
         ),
         .collection(
             "overlays", \.activeLeases, "Active leases. Each of them adds nodes until it ends.", .maximumItems(64),
@@ -63,7 +65,10 @@ public struct GPUNodePoolStatus: SchemaObject {
             .atomicItems),
         .collection(
             "unapproved", \.unapproved,
-            "Sizes before the changes since the last approval, latest first. The next change adds up with them.",
+            """
+            Sizes before the changes since the last approval, latest first. The next change is evaluated \
+            cumulatively with them.
+            """,
             .maximumItems(UnapprovedStep.maximumKept), .atomicItems),
         .optional("provider", \.provider, "Object at the provider, and its progress."),
         .optional(
@@ -74,10 +79,10 @@ public struct GPUNodePoolStatus: SchemaObject {
         .optional("admittedHourlyCost", \.admittedHourlyCost, "Hourly cost of the pool with all admitted nodes."),
         .optional("currency", \.currency, "Currency of the cost."),
         .optional("message", \.message, "Why the pool is in this state."),
-        .optional("needs", \.needs, "Approvers whose approval is missing."),
-        .optional("plan", \.plan, "Plan of the change that waits."),
+        .optional("needs", \.needs, "Approvers who are still required."),
+        .optional("plan", \.plan, "Plan of the pending change."),
         .optional("verdict", \.verdict, "Verdict of the policies on this plan."),
-        .optional("approvals", \.approvals, "Required and given approvals."),
+        .optional("approvals", \.approvals, "Required and received approvals."),
         .collection(
             "breakGlass", \.breakGlass,
             "Emergency approvals that admitted a change, latest first. They stay until the object is deleted.",

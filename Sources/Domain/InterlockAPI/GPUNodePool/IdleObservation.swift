@@ -13,13 +13,13 @@ public struct IdleObservation: SchemaObject {
     public static let fields: [Field<Self>] = [
         .optional(
             "since", \.since,
-            "Since when the GPUs are idle. Empty if they are busy, or if their utilisation is unknown."),
-        .optional("observedAt", \.observedAt, "When Interlock last checked the utilisation."),
-        .optional("percent", \.percent, "Utilisation at that time, of the busiest node if the query names nodes."),
+            "Since when the GPUs have been idle. Empty if they are busy or their utilization is unknown."),
+        .optional("observedAt", \.observedAt, "When Interlock last checked the utilization."),
+        .optional("percent", \.percent, "Utilization at that time, of the busiest node if the query names nodes."),
         .optional("message", \.message, "Result of the last check."),
         .collection(
             "retiring", \.retiring,
-            "UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change.",
+            "UIDs of the idle nodes that Interlock removes from an autoscaled pool, whose size does not change.",
             .atomicItems),
     ]
 }

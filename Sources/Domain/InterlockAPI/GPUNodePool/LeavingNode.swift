@@ -33,13 +33,13 @@ public struct LeavingNode: SchemaObject {
     public init() {}
 
     public static let fields: [Field<Self>] = [
-        .required("name", \.name, "Name of the node, or of its machine until it has joined."),
-        .required("uid", \.uid, "UID of its machine."),
-        .required("reason", \.reason, "Why it should go."),
-        .required("since", \.since, "Since when it should go."),
+        .required("name", \.name, "Name of the node, or of its provider object until it has registered."),
+        .required("uid", \.uid, "UID of its provider object."),
+        .required("reason", \.reason, "Why the node is to be removed."),
+        .required("since", \.since, "When it was selected for removal."),
         .optional(
-            "drainAt", \.drainAt, "When Interlock has it drained. Empty if it waits for pods or for the provider."),
-        .optional("heldBy", \.heldBy, "What keeps it, such as a pod that cannot be evicted."),
+            "drainAt", \.drainAt, "When Interlock drains it. Empty if it waits for pods or for the provider."),
+        .optional("heldBy", \.heldBy, "What blocks its removal, such as a pod that cannot be evicted."),
         .optional("cause", \.cause, "Why Interlock removes it, and how to keep it."),
         .optional(
             "chosenByProvider", \.isChosenByProvider,
@@ -49,7 +49,7 @@ public struct LeavingNode: SchemaObject {
             "Set while the node is still admitted: when its lease ends, or when its budget expects to close the pool."),
         .optional("noticeUntil", \.noticeUntil, "When the notice that its pods received ends."),
         .collection("pods", \.pods, "Pods that a drain evicts, as namespace/name. At most 8 are listed.", .atomicItems),
-        .optional("podCount", \.podCount, "Number of all these pods. Empty if there are none, or they are unknown."),
+        .optional("podCount", \.podCount, "Total number of these pods. Empty if there are none or they are unknown."),
         .optional("hourlyCost", \.hourlyCost, "Hourly cost of the node."),
     ]
 }

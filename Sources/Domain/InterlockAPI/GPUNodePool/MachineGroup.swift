@@ -17,7 +17,7 @@ public struct MachineGroup: SchemaObject {
         .optional("instanceType", \.instanceType, "Their instance type."),
         .required("gpuClass", \.gpuClass, "Their GPU class. Empty if no PriceBook lists the instance type."),
         .required("gpusPerNode", \.gpusPerNode, "Number of GPUs in each node."),
-        .required("capacityType", \.capacityType, "How they are bought."),
+        .required("capacityType", \.capacityType, "Their capacity type."),
         .required("region", \.region, "Their region."),
         .optional("zone", \.zone, "Their zone."),
         .required("draining", \.isDraining, "Whether the provider is removing them."),

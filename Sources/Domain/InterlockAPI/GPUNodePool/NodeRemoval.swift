@@ -19,7 +19,10 @@ public struct NodeRemoval: SchemaObject {
     public static let fields: [Field<Self>] = [
         .defaulted(
             "busyNodes", \.busyNodes, to: .drain,
-            "Drain: the pods of a node that must go are evicted. Wait: the node stays, and costs, until its pods have ended."
+            """
+            Drain evicts the pods of a node that must be removed. Wait keeps the node, which still incurs cost, \
+            until its pods have finished.
+            """
         ),
         .optional(
             "notice", \.notice,

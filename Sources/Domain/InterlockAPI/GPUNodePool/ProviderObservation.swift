@@ -23,12 +23,13 @@ public struct ProviderObservation: SchemaObject {
             "uid", \.uid,
             "UID of the provider's object. The pool keeps this object, even if other users change its annotations."),
         .optional("replicas", \.replicas, "Nodes that Interlock requested."),
-        .optional("waitingSince", \.waitingSince, "Since when nodes are missing. Empty if no node is missing."),
-        .optional("joined", \.joined, "Most nodes that joined since then."),
+        .optional("waitingSince", \.waitingSince, "Since when nodes have been missing. Empty if none is missing."),
+        .optional("joined", \.joined, "Highest number of registered nodes since then."),
         .optional(
             "autoscaled", \.isAutoscaled, "Whether Interlock sets the limits of an autoscaler instead of a size."),
         .optional(
-            "referenced", \.isReference, "Whether the object was there before the pool, and keeps its nodes after it."),
+            "referenced", \.isReference,
+            "Whether the object existed before the pool, and keeps its nodes when the pool is deleted."),
         .optional("takeover", \.takeover, "Set while the pool takes over the nodes of an earlier pool."),
         .optional("message", \.message, "Message of the provider."),
     ]

@@ -30,15 +30,18 @@ public struct ScaleDown: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("reason", \.reason, "Why Interlock removed nodes."),
-        .required("replicas", \.replicas, "Largest size of the pool while the scale-down lasts."),
+        .required("replicas", \.replicas, "Maximum size of the pool while the scale-down lasts."),
         .optional("at", \.at, "When the scale-down started."),
         .optional(
             "until", \.until,
-            "Set if a budget that charges what runs has closed the pool: the end of its day or month. Interlock then opens the pool by itself, and no change of the pool does."
+            """
+            If a budget that charges for running nodes has closed the pool: the end of its day or month. \
+            Interlock then reopens the pool automatically; changing the pool does not reopen it.
+            """
         ),
         .required("digest", \.digest, "Digest of the plan that Interlock made for the scale-down."),
-        .required("message", \.message, "Explanation for people."),
-        .optional("policy", \.policy, "Policy whose budget is used up."),
+        .required("message", \.message, "Human-readable explanation."),
+        .optional("policy", \.policy, "Policy whose budget is exhausted."),
         .optional(
             "agent", \.agent,
             "Agent whose nodes are limited. If agent and task are empty, the limit applies to the whole pool."

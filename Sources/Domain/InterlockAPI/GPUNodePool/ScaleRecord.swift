@@ -13,6 +13,6 @@ public struct ScaleRecord: SchemaObject {
         .optional("at", \.at, "When the number changed."),
         .required("from", \.from, "Size before the change."),
         .required("to", \.to, "Size after the change."),
-        .optional("leasedSince", \.leasedSince, "If the end of a lease lowered the size: when that lease started."),
+        .optional("leasedSince", \.leasedSince, "If the end of a lease scaled the pool down: when that lease started."),
     ]
 }

@@ -19,7 +19,7 @@ package struct Takeover: SchemaObject {
         .optional("at", \.at, "When the pool took the object over."),
         .optional("replicas", \.replicas, "Admitted spec.replicas at that time. Another value ends the takeover."),
         .required("size", \.size, "Admitted size at that time, with leases and scale-downs."),
-        .optional("kept", \.kept, "Nodes that Interlock keeps, if they are more than the admitted size."),
+        .optional("kept", \.kept, "Nodes that Interlock keeps, if they exceed the admitted size."),
     ]
 
     package init(by status: GPUNodePoolStatus, at now: Timestamp) {

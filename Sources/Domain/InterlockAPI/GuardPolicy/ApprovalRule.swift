@@ -24,10 +24,11 @@ public struct ApprovalRule: SchemaObject {
             .minimumLength(1), .maximumLength(8192)),
         .optional(
             "message", \.message,
-            "Why these changes need approval, for the approvers. An edit of it makes no approval invalid.",
+            "Why these changes need approval, for the approvers. Editing it does not invalidate approvals.",
             .maximumLength(1024)),
         .defaulted(
-            "quorum", \.quorum, to: 1, "Number of different people in from who must approve.", .minimum(1), .maximum(32)
+            "quorum", \.quorum, to: 1, "Number of distinct approvers in from who must approve.", .minimum(1),
+            .maximum(32)
         ),
         .optional("from", \.namedFrom, "Approvers. Set either from or committee."),
         .collection(
@@ -36,7 +37,7 @@ public struct ApprovalRule: SchemaObject {
             .minimumItems(1), .maximumItems(16), .itemsByKey(["name"])),
         .defaulted(
             "separationOfDuties", \.separationOfDuties, to: true,
-            "Whether the requester, the agent's owner on call and the agent's users are excluded as approvers."),
+            "Whether the requester, the agent's on-call owner and the agent's users are excluded as approvers."),
         .defaulted(
             "secondFactor", \.secondFactor, to: .none,
             "SecurityKey requires a signature from a hardware key that the approver touches. SecurityKeyVerified also requires the key's PIN or a fingerprint."
@@ -91,7 +92,7 @@ public struct CommitteeSeat: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the seat in verdicts.", .minimumLength(1), .maximumLength(63)),
         .defaulted(
-            "quorum", \.quorum, to: 1, "Number of different people who must approve for this seat.", .minimum(1),
+            "quorum", \.quorum, to: 1, "Number of distinct approvers required for this seat.", .minimum(1),
             .maximum(32)),
         .required("from", \.from, "Approvers for this seat."),
     ]

@@ -9,10 +9,10 @@ public struct ApproverSet: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .collection(
-            "groups", \.groups, "Groups of API server users.", .setItems, .minimumItems(1), .maximumItems(64),
+            "groups", \.groups, "Kubernetes groups.", .setItems, .minimumItems(1), .maximumItems(64),
             .eachItem([.minimumLength(1), .maximumLength(253)])),
         .collection(
-            "users", \.users, "Names of API server users.", .setItems, .minimumItems(1), .maximumItems(256),
+            "users", \.users, "Kubernetes user names.", .setItems, .minimumItems(1), .maximumItems(256),
             .eachItem([.minimumLength(1), .maximumLength(253)])),
         .collection(
             "signers", \.signers, "Public keys whose signatures count.", .atomicItems, .minimumItems(1),

@@ -23,18 +23,25 @@ public struct Autonomy: SchemaObject {
             .maximum(AgentSession.maximumKept / 2)),
         .optional(
             "maxOpenTasks", \.maxOpenTasks,
-            "Maximum number of tasks that have not ended, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is \(RequestLimit.openTasks.builtIn).",
+            """
+            Maximum number of open tasks per agent and per requester in a namespace. Interlock refuses further \
+            tasks without a plan. Without a policy, the limit is \(RequestLimit.openTasks.builtIn).
+            """,
             .minimum(1)),
         .optional(
             "maxRequestsPerMinute", \.maxRequestsPerMinute,
-            "Maximum number of new and edited tasks within a minute, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is \(RequestLimit.requestRate.builtIn).",
+            """
+            Maximum number of new and edited tasks per minute, per agent and per requester in a namespace. \
+            Interlock refuses further tasks without a plan. Without a policy, the limit is \
+            \(RequestLimit.requestRate.builtIn).
+            """,
             .minimum(1)),
         .optional(
             "stuckAfter", \.stuckAfter,
             "A change fails if its target is not ready after this time. A longer timeout in the task does not extend it."
         ),
         .optional(
-            "circuitBreaker", \.circuitBreaker, "When an agent with failing tasks has to pause."),
+            "circuitBreaker", \.circuitBreaker, "Circuit breaker that pauses an agent whose tasks fail."),
         .optional(
             "escalateTo", \.escalateTo, "Destination for notifications, if the policy's own escalateTo is not set."),
     ]

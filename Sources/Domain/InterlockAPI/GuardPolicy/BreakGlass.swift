@@ -15,7 +15,7 @@ public struct BreakGlass: SchemaObject {
             "How long a break-glass approval is valid after Interlock first saw it. Maximum: 1h."),
         .defaulted(
             "reviewWithin", \.reviewWithin, to: .hours(24),
-            "Time within which another person must review the change. From 1m to 720h."),
+            "Time within which another user must review the change. From 1m to 720h."),
     ]
 
     public static let rules: [SchemaRule] = [
@@ -43,10 +43,10 @@ public struct BreakGlassSet: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .collection(
-            "groups", \.groups, "Groups of API server users.", .setItems, .minimumItems(1), .maximumItems(64),
+            "groups", \.groups, "Kubernetes groups.", .setItems, .minimumItems(1), .maximumItems(64),
             .eachItem([.minimumLength(1), .maximumLength(253)])),
         .collection(
-            "users", \.users, "Names of API server users.", .setItems, .minimumItems(1), .maximumItems(256),
+            "users", \.users, "Kubernetes user names.", .setItems, .minimumItems(1), .maximumItems(256),
             .eachItem([.minimumLength(1), .maximumLength(253)])),
     ]
 

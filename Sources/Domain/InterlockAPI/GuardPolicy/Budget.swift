@@ -55,15 +55,24 @@ public struct Budget: SchemaObject {
         ),
         .optional(
             "teamLabel", \.teamLabel,
-            "For per Team: the label of namespaces that names their team. Namespaces without it share one amount. Default: team.",
+            """
+            For per: Team, the namespace label that identifies the team. Namespaces without it share one amount. \
+            Default: team.
+            """,
             .minimumLength(1), .maximumLength(317)),
         .defaulted(
             "onExhausted", \.onExhausted, to: .block,
-            "Reaction to a daily or monthly budget that is used up. Block stops changes that add cost. ScaleToFloor also scales the matching pools down to their floor."
+            """
+            Action when a daily or monthly budget is exhausted. Block blocks changes that add cost. ScaleToFloor \
+            also scales the matching pools down to their floor.
+            """
         ),
         .optional(
             "charge", \.charge,
-            "What a pool that an autoscaler fills costs a day and a month. Admitted reserves its whole size. Running counts the nodes that exist, and Interlock closes the pool in time. Default: Admitted."
+            """
+            How an autoscaled pool counts toward daily and monthly budgets. Admitted reserves its full size. \
+            Running counts the existing nodes, and Interlock closes the pool in time. Default: Admitted.
+            """
         ),
     ]
 

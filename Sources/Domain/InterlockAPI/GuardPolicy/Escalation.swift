@@ -41,8 +41,8 @@ public struct EscalationWebhook: SchemaObject {
         .defaulted(
             "format", \.messageFormat, to: .interlock,
             """
-            Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is \
-            a card for a workflow of Microsoft Teams.
+            Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. \
+            Teams is a card for a Microsoft Teams workflow.
             """),
     ]
 
@@ -63,7 +63,8 @@ public struct FileReference: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required(
-            "file", \.file, "Name of a file in the folder of the controller's --escalation-dir.", .minimumLength(1),
+            "file", \.file, "Name of a file in the directory set by the controller's --escalation-dir.",
+            .minimumLength(1),
             .maximumLength(253), .pattern("^[A-Za-z0-9_-][A-Za-z0-9._-]*$"))
     ]
 }

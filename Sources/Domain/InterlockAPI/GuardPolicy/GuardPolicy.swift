@@ -29,7 +29,7 @@ public struct GuardPolicy: CustomResource {
                 "Pools", ".status.matchedPools", type: "integer", wide: true, "Pools that the policy's totals include."),
             .init(
                 "Cost/h", ".status.hourlyCommitted", wide: true, "Hourly cost of everything that the policy matches."),
-            .init("State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the condition Ready."),
+            .init("State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the Ready condition."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),
         ])
 }

@@ -48,13 +48,19 @@ public struct GuardPolicySpec: SchemaObject {
             .maximumItems(64), .itemsByKey(["name"])),
         .defaulted(
             "enforcement", \.enforcement, to: .enforce,
-            "Enforce applies the verdicts. Warn shows them to the requester, and Audit records them; both stop no change."
+            """
+            Enforce applies the verdicts. Warn shows them to the requester, and Audit records them; neither \
+            blocks a change.
+            """
         ),
         .optional("bounds", \.bounds, "Limits and lists of allowed values."),
         .optional("budget", \.budget, "Maximum cost of everything that the policy matches."),
         .collection(
             "nodePools", \.nodePools,
-            "Existing NodePools, each with the one pool that may govern it. They apply whatever the policy matches and enforces.",
+            """
+            Existing NodePools, each with the one pool that may govern it. They apply regardless of match and \
+            enforcement.
+            """,
             .maximumItems(256), .itemsByKey(["name"])),
         .collection(
             "workloadKinds", \.workloadKinds,
@@ -62,7 +68,10 @@ public struct GuardPolicySpec: SchemaObject {
             .maximumItems(64), .itemsByKey(["kind"])),
         .collection(
             "routine", \.routine,
-            "Everyday operations that need no approval within their bounds. Limits, budgets and approval rules still apply.",
+            """
+            Routine operations that need no approval within their bounds. Limits, budgets and approval rules \
+            still apply.
+            """,
             .maximumItems(16), .itemsByKey(["operation"])),
         .collection(
             "harmlessValues", \.harmlessValues, "Values that a change may set without approval, such as pull secrets.",
@@ -70,7 +79,10 @@ public struct GuardPolicySpec: SchemaObject {
         .optional("idleness", \.idleness, "When the GPUs of a pool are idle, and when an idle pool scales down."),
         .defaulted(
             "shadowChanges", \.driftHandling, to: .report,
-            "Reaction to drift, which is a change at the provider that Interlock did not admit. Report reports it. PutBack also writes the admitted values again."
+            """
+            Response to drift, which is a change at the provider that Interlock did not admit. Report reports \
+            it. PutBack also restores the admitted values.
+            """
         ),
         .optional("rules", \.rules, "Rules in CEL."),
         .collection(
@@ -81,7 +93,7 @@ public struct GuardPolicySpec: SchemaObject {
             .maximumItems(512), .itemsByKey(["person"])),
         .optional(
             "breakGlass", \.breakGlass,
-            "People who can admit a change in an emergency, without this policy's approvals and despite its freezes."),
+            "Users who can admit a change in an emergency, without this policy's approvals and despite its freezes."),
         .optional(
             "escalateTo", \.escalateTo,
             "Where Interlock sends a message when a change waits too long, is denied, or used break-glass."),
@@ -96,17 +108,24 @@ public struct GuardPolicySpec: SchemaObject {
             .maximumItems(16), .itemsByKey(["suite"])),
         .optional(
             "retireUnusedAfter", \.retireUnusedAfter,
-            "After this time without new sessions, the status of matching agents names revisions, models and indexes as unused, and interlock agent retire deletes what serves them."
+            """
+            After this long without new sessions, the status of matching agents lists revisions, models and \
+            indexes as unused, and interlock agent retire deletes the objects that serve them.
+            """
         ),
         .optional(
-            "retention", \.retention, "When Interlock deletes ended tasks. It applies only with enforcement Enforce."),
+            "retention", \.retention, "When Interlock deletes finished tasks. It applies only with enforcement Enforce."
+        ),
         .optional(
             "evidence", \.evidence,
             "Required holds matching changes until their plan is in the controller's journal. It applies only with enforcement Enforce."
         ),
         .optional(
             "telemetry", \.telemetry,
-            "Interlock expects that agents report their calls of models and tools. It applies to the namespaces and agents of match, and only with enforcement Enforce."
+            """
+            Expects agents to report their model and tool calls. It applies to the namespaces and agents in \
+            match, and only with enforcement Enforce.
+            """
         ),
         .collection(
             "freeze", \.freeze, "Time windows in which Interlock admits no matching change.", .maximumItems(32),

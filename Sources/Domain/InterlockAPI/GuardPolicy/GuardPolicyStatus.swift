@@ -32,7 +32,7 @@ public struct GuardPolicyStatus: SchemaObject {
             "denials", \.denials,
             "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied.",
             .atomicItems, .maximumItems(PolicyDenial.maximumKept)),
-        .optional("writes", \.writes, "Direct writes of agents. Each counts under one policy."),
+        .optional("writes", \.writes, "Direct writes by agents. Each counts under one policy."),
         .collection(
             "conditions", \.conditions, "Conditions: Ready, Stalled, BudgetAlert, OutOfBounds, WorkloadsUnknown.",
             .itemsByKey(["type"])),

@@ -16,7 +16,7 @@ public struct PersonIdentity: SchemaObject {
         .required(
             "person", \.person, "Name of the person in statuses and verdicts.", .minimumLength(1), .maximumLength(253)),
         .collection(
-            "users", \.users, "The person's API server users.", .setItems, .minimumItems(1), .maximumItems(32),
+            "users", \.users, "The person's Kubernetes users.", .setItems, .minimumItems(1), .maximumItems(32),
             .eachItem([.minimumLength(1), .maximumLength(253)])),
         .collection(
             "principals", \.principals, "Principals with which the person's keys sign.", .setItems, .minimumItems(1),

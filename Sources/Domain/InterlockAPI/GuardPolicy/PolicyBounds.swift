@@ -39,11 +39,11 @@ public struct PolicyBounds: SchemaObject {
         .optional("gpuClasses", \.gpuClasses, "GPU classes of pools.", .names(.gpuClass)),
         .optional(
             "instanceTypes", \.instanceTypes,
-            "Instance types of pools, in upper or lower case. With this limit, a pool must set its instanceType.",
+            "Instance types of pools, case-insensitive. With this limit, a pool must set its instanceType.",
             .names(.instanceType)),
-        .optional("regions", \.regions, "Regions of pools, in upper or lower case.", .names(.region)),
+        .optional("regions", \.regions, "Regions of pools, case-insensitive.", .names(.region)),
         .optional(
-            "zones", \.zones, "Zones of pools, in upper or lower case. With this limit, a pool must set its zones.",
+            "zones", \.zones, "Zones of pools, case-insensitive. With this limit, a pool must set its zones.",
             .names(.zone)),
         .optional("capacityTypes", \.capacityTypes, "Capacity types of pools."),
         .optional(
@@ -64,29 +64,32 @@ public struct PolicyBounds: SchemaObject {
             .pattern(#"^[0-9]{1,6}(\.[0-9]{1,6})?$"#)),
         .optional(
             "maxScaleStep", \.maxScaleStep,
-            "Maximum number of nodes that a pool may add to its fewest nodes within scaleWindow.", .minimum(0)),
+            "Maximum number of nodes that a pool may add above its lowest node count within scaleWindow.", .minimum(0)),
         .optional(
             "scaleWindow", \.scaleWindow,
-            "Time over which several changes of a pool add up: for maxScaleFactor and maxScaleStep, and for the impact and cost of those without approval. With 0s, each change counts alone. Default: 1h."
+            """
+            Time over which changes to a pool accumulate: for maxScaleFactor and maxScaleStep, and for the \
+            impact and cost of those without approval. With 0s, each change counts separately. Default: 1h.
+            """
         ),
         .optional(
             "requireEncryptionAtRest", \.requireEncryptionAtRest,
             "Whether pools and retrieval indexes must be encrypted at rest."),
         .optional(
             "retrievalRegions", \.retrievalRegions,
-            "Regions of the indexes that agents search, in upper or lower case.",
+            "Regions of the indexes that agents search, case-insensitive.",
             .names(.region)),
         .optional("models", \.models, "Models of agents.", .names(.text)),
         .optional("tools", \.tools, "Tools of agents.", .names(.text)),
         .optional(
-            "modelRegions", \.modelRegions, "Regions of the endpoints of agents, in upper or lower case.",
+            "modelRegions", \.modelRegions, "Regions of the endpoints of agents, case-insensitive.",
             .names(.region)),
         .optional(
             "maxModelPrice", \.maxModelPrice,
             "Maximum price of a million tokens. With this limit, each endpoint of an agent must set its price.",
             .pattern(Money.nonNegativePattern)),
         .optional("maxChangesPerTask", \.maxChangesPerTask, "Maximum number of changes in one task.", .minimum(1)),
-        .optional("maxLease", \.maxLease, "Longest lease of a task or a pool."),
+        .optional("maxLease", \.maxLease, "Maximum lease duration of a task or a pool."),
         .optional(
             "images", \.images, "Container images of Jobs and other objects that run pods.", .names(.text)),
         .optional(
@@ -94,16 +97,16 @@ public struct PolicyBounds: SchemaObject {
             "Whether these images must have a digest, as in example.com/eval@sha256:…."),
         .optional(
             "serviceAccounts", \.serviceAccounts,
-            "Service accounts of pods. A change can choose another one than default only if a policy lists it in allow.",
+            "Service accounts of pods. A change can choose one other than default only if a policy lists it in allow.",
             .names(.text)),
         .optional("maxJobGPUs", \.maxJobGPUs, "Maximum number of GPUs that one Job uses at a time.", .minimum(0)),
-        .optional("maxJobDuration", \.maxJobDuration, "Longest time that a Job may run."),
+        .optional("maxJobDuration", \.maxJobDuration, "Maximum time that a Job may run."),
         .optional(
             "maxJobCost", \.maxJobCost, "Maximum cost of a Job's GPUs. With this limit, a Job must name its pool.",
             .pattern(Money.nonNegativePattern)),
         .optional(
             "warmPools", \.warmPools,
-            "SandboxWarmPools of tasks. A task gets a sandbox only of a pool that a policy lists in allow.",
+            "SandboxWarmPools of tasks. A task gets a sandbox only from a pool that a policy lists in allow.",
             .names(.text)),
     ]
 }

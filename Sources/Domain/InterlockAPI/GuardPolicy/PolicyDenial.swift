@@ -24,7 +24,7 @@ public struct PolicyDenial: SchemaObject {
         .required("name", \.name, "Name of the object."),
         .required("rule", \.rule, "Rule of the policy."),
         .required("decision", \.decision, "Decision of the rule."),
-        .required("enforcement", \.enforcement, "Enforcement of the policy. Only Enforce stops a change."),
+        .required("enforcement", \.enforcement, "Enforcement of the policy. Only Enforce blocks a change."),
         .required("message", \.message, "Why the rule denied the change."),
         .optional("plan", \.plan, "Digest of the plan."),
     ]

@@ -38,7 +38,10 @@ public struct PolicyMatch: SchemaObject {
             .maximumItems(256), .eachItem([.minimumLength(1), .maximumLength(253)] + NameSyntax.text.constraints)),
         .collection(
             "groups", \.groups,
-            "Groups of the requester. * matches any text. If empty, all groups. If users is set, too, one of both must match.",
+            """
+            Groups of the requester. * matches any text. If empty, all groups. If users is also set, either one \
+            must match.
+            """,
             .setItems, .maximumItems(256),
             .eachItem([.minimumLength(1), .maximumLength(253)] + NameSyntax.text.constraints)),
     ]

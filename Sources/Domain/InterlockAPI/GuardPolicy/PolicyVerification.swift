@@ -10,11 +10,14 @@ public struct PolicyVerification: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .collection(
-            "checks", \.checks, "Checks after each change of a task, beside its own.", .maximumItems(16),
+            "checks", \.checks, "Checks after each change of a task, in addition to its own.", .maximumItems(16),
             .itemsByKey(["name"])),
         .defaulted(
             "onFailure", \.onFailure, to: .rollback,
-            "What happens when one of these checks fails. Rollback restores the earlier values, whatever the task says. Hold leaves it to the task's onFailure."
+            """
+            What happens when one of these checks fails. Rollback restores the earlier values, regardless of the \
+            task's settings. Hold defers to the task's onFailure.
+            """
         ),
         .optional(
             "onMissingData", \.onMissingData, "What happens to a task whose checks have no data for a long time."),
@@ -32,6 +35,6 @@ public struct OnMissingData: SchemaObject {
         .defaulted("after", \.after, to: .minutes(30), "How long a check may have no data."),
         .defaulted(
             "action", \.action, to: .hold,
-            "Hold keeps the changes and waits for data or a person. Rollback restores the earlier values."),
+            "Hold keeps the changes and waits for data or a human. Rollback restores the earlier values."),
     ]
 }

@@ -19,7 +19,7 @@ public struct RequiredEvaluation: SchemaObject {
             "riskClasses", \.riskClasses, "Risk classes of the agents that need it. Default: all.", .setItems,
             .maximumItems(3)),
         .collection(
-            "signers", \.signers, "Keys that may sign results, as of a CI system.", .maximumItems(16),
+            "signers", \.signers, "Keys that may sign results, such as those of a CI system.", .maximumItems(16),
             .itemsByKey(["principal", "publicKey"])),
         .optional(
             "job", \.job,

@@ -9,7 +9,11 @@ public struct Retention: SchemaObject {
     public static let fields: [Field<Self>] = [
         .optional(
             "endedTasks", \.endedTasks,
-            "Interlock deletes a matching task this long after the end of the task and of its lease, unless something still needs it. Of several policies, the longest time applies. Without any, no task is deleted."
+            """
+            Interlock deletes a matching task this long after the task and its lease have ended, unless it is \
+            still needed. If several policies set this, the longest time applies. If none does, no task is \
+            deleted.
+            """
         )
     ]
 }

@@ -36,17 +36,20 @@ package struct RoutineRule: SchemaObject {
             .setItems,
             .maximumItems(16), .eachItem([.rule(TargetKind.isKnown)])),
         .optional(
-            "maxPerHour", \.maxPerHour, "How often one agent or user may do it within an hour without approval.",
+            "maxPerHour", \.maxPerHour, "How often one agent or user may perform it per hour without approval.",
             .minimum(1), .maximum(100)),
         .optional(
             "maxFactor", \.maxFactor,
-            "For Scale: the factor by which the replicas may rise or fall within an hour. For SetResources: the factor by which one change may move a value. Default for SetResources: 2.",
+            """
+            For Scale: the factor by which the replicas may increase or decrease within an hour. For \
+            SetResources: the factor by which one change may alter a value. Default for SetResources: 2.
+            """,
             .pattern(#"^[1-9][0-9]{0,5}(\.[0-9]{1,6})?$"#)),
-        .optional("minReplicas", \.minReplicas, "For Scale: the fewest replicas. Default: 1.", .minimum(0)),
-        .optional("maxReplicas", \.maxReplicas, "For Scale: the most replicas.", .minimum(1)),
+        .optional("minReplicas", \.minReplicas, "For Scale: the minimum number of replicas. Default: 1.", .minimum(0)),
+        .optional("maxReplicas", \.maxReplicas, "For Scale: the maximum number of replicas.", .minimum(1)),
         .collection(
             "repositories", \.repositories,
-            "For SetImage: repositories besides that of the present image. * matches any text.", .setItems,
+            "For SetImage: repositories other than that of the current image. * matches any text.", .setItems,
             .maximumItems(32), .eachItem([.minimumLength(1), .maximumLength(253)])),
     ]
 

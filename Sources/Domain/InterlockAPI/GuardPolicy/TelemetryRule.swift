@@ -8,10 +8,16 @@ public struct TelemetryRule: SchemaObject {
     public static let fields: [Field<Self>] = [
         .defaulted(
             "required", \.isRequired, to: false,
-            "If true, tasks wait until their agent has reported a call of a model or tool. If false, an event names tasks without any."
+            """
+            If true, tasks wait until their agent has reported a model or tool call. If false, an event reports \
+            tasks without any.
+            """
         ),
         .defaulted(
             "recordText", \.recordsText, to: false,
-            "If true, the journal has prompts, answers and arguments as text. If false, it has their digests."),
+            """
+            If true, the journal contains prompts, responses and arguments as text. If false, it contains their \
+            digests.
+            """),
     ]
 }

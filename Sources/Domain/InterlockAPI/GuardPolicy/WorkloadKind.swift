@@ -20,7 +20,8 @@ package struct WorkloadKind: SchemaObject {
     package static let fields: [Field<Self>] = [
         .required("kind", \.kind, "Kind with its API group, such as RayCluster.ray.io."),
         .optional(
-            "version", \.version, "API version in which Interlock lists existing objects, such as v1. podSets need it.",
+            "version", \.version,
+            "API version in which Interlock lists existing objects, such as v1. Required by podSets.",
             .maximumLength(63), .pattern("^[a-z][a-z0-9]*$")),
         .collection(
             "creates", \.creates,
@@ -28,7 +29,10 @@ package struct WorkloadKind: SchemaObject {
             .maximumItems(16), .setItems),
         .optional(
             "createdLabel", \.createdLabel,
-            "Label that tells the objects which it creates through those kinds from others, such as pod-template-hash. creates needs it.",
+            """
+            Label that identifies the objects that it creates through those kinds, such as pod-template-hash. \
+            Required by creates.
+            """,
             .minimumLength(1), .maximumLength(317)),
         .optional(
             "references", \.references,
@@ -62,7 +66,10 @@ package struct WorkloadKind: SchemaObject {
             .maximumItems(16), .atomicItems),
         .collection(
             "scaleFields", \.scaleFields,
-            "Fields that only set a number of pods, such as /spec/workers/*/replicas. A small change of them needs no approval.",
+            """
+            Fields that only set a number of pods, such as /spec/workers/*/replicas. A small change to them \
+            needs no approval.
+            """,
             .maximumItems(32), .setItems, .eachItem([.maximumLength(253), .pattern("^/spec(/[^/ ]+)+$")])),
     ]
 }
@@ -116,7 +123,7 @@ package struct WorkloadCondition: SchemaObject {
         .required(
             "when", \.when, "CEL expression that is true if the condition applies.", .minimumLength(1),
             .maximumLength(8192)),
-        .optional("message", \.message, "Explanation for people.", .minimumLength(1), .maximumLength(1024)),
+        .optional("message", \.message, "Human-readable explanation.", .minimumLength(1), .maximumLength(1024)),
         .optional(
             "messageExpression", \.messageExpression, "CEL expression for the explanation, instead of message.",
             .minimumLength(1), .maximumLength(8192)),

@@ -13,7 +13,7 @@ package struct WriteStatistics: SchemaObject {
     package static let fields: [Field<Self>] = [
         .collection(
             "counts", \.counts,
-            "Writes of the last 31 days. If there are too many entries, older ones lose their details.",
+            "Writes in the last 31 days. If there are too many entries, older ones lose their details.",
             .maximumItems(maximumCounts), .atomicItems),
         .collection(
             "recent", \.recent, "Latest writes that were not allowed, or would not have been.",
@@ -47,13 +47,13 @@ package struct WriteCount: SchemaObject {
 
     package static let fields: [Field<Self>] = [
         .required("day", \.day, "Day in UTC, as 2026-12-28."),
-        .optional("user", \.user, "User who wrote."),
+        .optional("user", \.user, "User who made the write."),
         .optional("namespace", \.namespace, "Namespace of the targets."),
         .optional("action", \.action, "Routine operation, or else the verb."),
         .required("outcome", \.outcome, "Verdict on the writes."),
         .required(
             "audited", \.isAudited,
-            "True if the writes passed whatever the verdict, because the policy is not enforced."),
+            "True if the writes were allowed despite the verdict, because the policy is not enforced."),
         .required("count", \.count, "Number of writes."),
     ]
 }
@@ -72,7 +72,7 @@ package struct StoppedWrite: SchemaObject {
 
     package static let fields: [Field<Self>] = [
         .optional("at", \.at, "When the agent last tried it."),
-        .required("user", \.user, "User who wrote."),
+        .required("user", \.user, "User who made the write."),
         .required("namespace", \.namespace, "Namespace of the target."),
         .required("summary", \.summary, "What the write does, and what it costs."),
         .required("outcome", \.outcome, "Verdict on the write."),

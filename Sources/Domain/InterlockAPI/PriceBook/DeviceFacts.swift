@@ -15,7 +15,7 @@ public struct DeviceFacts: SchemaObject {
             "name", \.name, "Extended resource, such as nvidia.com/gpu.shared, or name of a DeviceClass.",
             .minimumLength(1), .maximumLength(317)),
         .required(
-            "gpus", \.gpus, "GPUs that one of it takes: 0 for a network card, 0.25 for a quarter of a GPU.",
+            "gpus", \.gpus, "GPUs that one unit represents: 0 for a network card, 0.25 for a quarter of a GPU.",
             .pattern(FixedDecimal.nonNegativePattern)),
     ]
 }

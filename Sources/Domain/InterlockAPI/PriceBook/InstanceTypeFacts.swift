@@ -24,10 +24,10 @@ public struct InstanceTypeFacts: SchemaObject {
             "Resource under which its nodes offer the GPUs, such as aws.amazon.com/neuron. Default: the one of the class's vendor.",
             .maximumLength(317), .pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$")),
         .optional(
-            "cpus", \.cpus, "Number of its CPUs, for the share that a pod takes. Interlock knows those of AWS.",
+            "cpus", \.cpus, "Number of its CPUs, for the share that a pod uses. Built in for AWS.",
             .minimum(1), .maximum(4096)),
         .optional(
-            "memoryGiB", \.memoryGiB, "Its memory in GiB, for the share that a pod takes. Interlock knows that of AWS.",
+            "memoryGiB", \.memoryGiB, "Its memory in GiB, for the share that a pod uses. Built in for AWS.",
             .minimum(1), .maximum(1_048_576)),
     ]
 }

@@ -25,8 +25,8 @@ public struct Price: SchemaObject {
         .optional(
             "capacityType", \.capacityType, "Capacity type to which the price applies. Default: all capacity types."),
         .required("hourly", \.hourly, "Price per hour.", .pattern(Money.nonNegativePattern)),
-        .optional("from", \.from, "First moment at which the price applies. Default: no start."),
-        .optional("until", \.until, "First moment at which the price no longer applies. Default: no end."),
+        .optional("from", \.from, "When the price starts to apply. Default: no start."),
+        .optional("until", \.until, "When the price stops applying (exclusive). Default: no end."),
     ]
 
     public static let rules: [SchemaRule] = [

@@ -22,7 +22,7 @@ public struct PriceBook: CustomResource {
         columns: [
             .init("Currency", ".spec.currency", "Currency of all prices."),
             .init("Prices", ".status.prices", type: "integer", "Number of prices."),
-            .init("State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the condition Ready."),
+            .init("State", ".status.conditions[?(@.type==\"Ready\")].reason", "Reason of the Ready condition."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),
         ])
 }
@@ -42,15 +42,21 @@ public struct PriceBookSpec: SchemaObject {
         .required(
             "currency", \.currency, "Currency of all prices, as an ISO 4217 code such as USD.", .pattern("^[A-Z]{3}$"),
             .maximumLength(3)),
-        .optional("source", \.source, "Where the prices came from. It is for readers, and decides nothing."),
+        .optional("source", \.source, "Where the prices came from. Informational only."),
         .collection("prices", \.prices, "Hourly prices.", .maximumItems(4096), .atomicItems),
         .collection(
             "instanceTypes", \.instanceTypes,
-            "GPUs of each instance type. If a provider makes a pool's nodes, the pool's GPU class and number of GPUs must match this list.",
+            """
+            GPUs of each instance type. If a provider creates a pool's nodes, the pool's GPU class and number of \
+            GPUs must match this list.
+            """,
             .maximumItems(1024), .itemsByKey(["name"])),
         .collection(
             "devices", \.devices,
-            "What resources and device classes of pods are, in GPUs. For those that Interlock does not know, and for shared GPUs.",
+            """
+            GPU equivalents of pod resources and device classes, for those that Interlock does not know and for \
+            shared GPUs.
+            """,
             .maximumItems(256), .itemsByKey(["name"])),
         .collection(
             "models", \.models,

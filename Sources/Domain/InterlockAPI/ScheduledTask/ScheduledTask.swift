@@ -16,13 +16,13 @@ public struct ScheduledTask: CustomResource {
         kind: InterlockGroup.kind("ScheduledTask", plural: "scheduledtasks", isNamespaced: true),
         singular: "scheduledtask", shortNames: ["stask"],
         description: """
-            Creates AgentTasks on a schedule, as a CronJob creates Jobs. Policies decide on each task. Its requester is the \
-            user who last changed the ScheduledTask.
+            Creates AgentTasks on a schedule, as a CronJob creates Jobs. Policies evaluate each task. Its requester \
+            is the user who last changed the ScheduledTask.
             """,
         columns: [
             .init("Schedule", ".spec.schedule", "Schedule of the tasks."),
             .init("Time Zone", ".spec.timeZone", "Time zone of the schedule."),
-            .init("Suspend", ".spec.suspend", type: "boolean", "Whether no task is created."),
+            .init("Suspend", ".spec.suspend", type: "boolean", "Whether the schedule is suspended."),
             .init("Last", ".status.lastScheduleTime", type: "date", "Time since the last scheduled task."),
             .init("Next", ".status.nextScheduleTime", "Time of the next task."),
             .init("Age", ".metadata.creationTimestamp", type: "date", "Time since the object was created."),

@@ -33,7 +33,10 @@ public struct ScheduledTaskSpec: SchemaObject {
             .minimumLength(1), .maximumLength(64), .rule(ScheduleSyntax.timeZone)),
         .optional(
             "startingDeadlineSeconds", \.startingDeadlineSeconds,
-            "A task that could not be created in time is left out after this many seconds. Without it, the latest one is always created.",
+            """
+            A task that could not be created on time is skipped after this many seconds. If unset, the latest \
+            one is always created.
+            """,
             .minimum(10)),
         .defaulted(
             "concurrencyPolicy", \.concurrencyPolicy, to: .forbid,
@@ -46,7 +49,8 @@ public struct ScheduledTaskSpec: SchemaObject {
             "Number of successful tasks that are kept.",
             .minimum(0), .maximum(100)),
         .defaulted(
-            "failedTasksHistoryLimit", \.failedTasksHistoryLimit, to: 3, "Number of other ended tasks that are kept.",
+            "failedTasksHistoryLimit", \.failedTasksHistoryLimit, to: 3,
+            "Number of other finished tasks that are kept.",
             .minimum(0), .maximum(100)),
     ]
 }

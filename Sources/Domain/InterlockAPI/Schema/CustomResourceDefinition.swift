@@ -44,7 +44,7 @@ public enum CustomResourceDefinition {
             ]
         }
         var specSchema = spec.json
-        specSchema["description"] = "Requested state."
+        specSchema["description"] = "Desired state."
         var statusSchema = status.json
         statusSchema["description"] = "Observed state. Only the controller writes it."
         if definition.isObserved { statusSchema["default"] = ["observedGeneration": -1] }

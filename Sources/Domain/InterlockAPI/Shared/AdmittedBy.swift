@@ -28,7 +28,7 @@ public struct AdmittedBy: SchemaObject {
         .optional("change", \.change, "Name of the change in the task."),
         .optional("requester", \.requester, "User who requested the change."),
         .optional("source", \.source, "For a direct edit by a sync tool: its commit. It is unverified."),
-        .optional("approved", \.isApproved, "True if a person approved the plan."),
+        .optional("approved", \.isApproved, "True if a user approved the plan."),
         .collection(
             "drains", \.drains,
             "For a pool: busy nodes that the approved plan listed. They are drained without the default notice.",

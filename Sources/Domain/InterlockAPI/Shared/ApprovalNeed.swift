@@ -12,8 +12,8 @@ public struct ApprovalNeed: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("rule", \.rule, "Rule that requires the approvals, as policy/rule."),
         .optional("seat", \.seat, "Seat of the rule's committee. Empty if the rule has no committee."),
-        .required("quorum", \.quorum, "Number of different people who must approve."),
-        .required("have", \.have, "Number of people who approved."),
+        .required("quorum", \.quorum, "Number of distinct approvers required."),
+        .required("have", \.have, "Number of approvers who approved."),
         .required("from", \.from, "Approvers, as text."),
         .optional("obstacle", \.obstacle, "Why no approval can count now, such as an unknown requester."),
     ]

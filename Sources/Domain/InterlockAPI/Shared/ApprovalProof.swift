@@ -23,13 +23,13 @@ public struct ApprovalProof: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "policies", \.policies,
-            "Digest of the API server's rules that protect approvals on this object, and of their start."),
+            "Digest of the admission policies that protect approvals on this object, and of their start time."),
         .required(
             "generation", \.generation, "Generation of the object when Interlock first saw these policies in force."),
         .collection(
             "setAside", \.setAside,
             "Approvals from before that time. They do not count until the approver writes them again.", .setItems),
-        .optional("requester", \.requester, "Digest of the requester's identity, once it is proven."),
+        .optional("requester", \.requester, "Digest of the requester's identity, once it is verified."),
         .optional("syncAccount", \.syncAccount, "Sync account that made the pending edits that name no author."),
         .optional(
             "settledPlan", \.settledPlan, "Plan of the last task that wrote the object before the spec was admitted."),

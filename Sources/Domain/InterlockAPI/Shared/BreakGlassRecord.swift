@@ -28,8 +28,8 @@ public struct BreakGlassRecord: SchemaObject {
         .collection(
             "rules", \.rules, "Rules that did not apply: missing approvals and freezes.",
             .atomicItems),
-        .optional("reviewBy", \.reviewBy, "Deadline for the review by another person."),
-        .optional("reviewed", \.reviewed, "Review of the change. Empty until another person approves the plan."),
+        .optional("reviewBy", \.reviewBy, "Deadline for the review by another user."),
+        .optional("reviewed", \.reviewed, "Review of the change. Empty until another user approves the plan."),
         .optional("remindedAt", \.remindedAt, "When Interlock last reported that the review is overdue."),
     ]
 }

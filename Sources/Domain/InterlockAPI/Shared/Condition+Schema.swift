@@ -12,8 +12,12 @@ extension Condition: SchemaValue {
                 "status": [
                     "type": "string", "description": "Status of the condition.", "enum": ["True", "False", "Unknown"],
                 ],
-                "reason": ["type": "string", "description": "Reason for the status, for programs.", "maxLength": 1024],
-                "message": ["type": "string", "description": "Reason for the status, for people.", "maxLength": 32768],
+                "reason": [
+                    "type": "string", "description": "Machine-readable reason for the status.", "maxLength": 1024,
+                ],
+                "message": [
+                    "type": "string", "description": "Human-readable reason for the status.", "maxLength": 32768,
+                ],
                 "observedGeneration": [
                     "type": "integer", "format": "int64",
                     "description": "Generation of the spec that the condition describes.",

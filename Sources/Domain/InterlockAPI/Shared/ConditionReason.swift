@@ -16,43 +16,44 @@ package enum ConditionReason {
 
     /// Interlock waits for something that the message names, such as a cache or a provider's object.
     package static let waiting = "Waiting"
-    /// A halt stops the change. It is also the reason of the condition `FlagsOff`.
+    /// A halt holds the change. It is also the reason of the condition `FlagsOff`.
     package static let halted = "Halted"
-    /// The edit needs approvals. The spec that was admitted earlier stays in effect.
+    /// The edit requires approval. The previously admitted spec remains in effect.
     package static let awaitingApproval = "AwaitingApproval"
-    /// A policy or an approver denied the edit. The spec that was admitted earlier stays in effect. On a schedule: a
-    /// policy will deny its tasks.
+    /// A policy or an approver denied the edit. The previously admitted spec remains in effect. On a schedule: a policy
+    /// will deny its tasks.
     package static let denied = "Denied"
     /// The edit is admitted, and takes effect next.
     package static let admitted = "Admitted"
-    /// The API server refused to apply the admitted spec. Interlock tries again.
+    /// The API server refused to apply the admitted spec. Interlock will retry.
     package static let failed = "Failed"
 
     // MARK: Ready, of a pool
 
-    /// The provider has what was admitted.
+    /// The provider matches the admitted spec.
     package static let ready = "Ready"
-    /// The provider has not made all admitted nodes yet.
+    /// The provider has not created all admitted nodes yet.
     package static let provisioning = "Provisioning"
     /// Nodes differ from the admitted spec, and are being replaced.
     package static let replacing = "Replacing"
     /// More nodes exist than are admitted, and the surplus is being removed.
     package static let draining = "Draining"
-    /// A budget that charges what runs has lowered the pool to its floor, until the day or month ends or the amount is raised.
+    /// A budget that charges for running nodes has scaled the pool down to its floor, until the day or month ends or
+    /// the amount is raised.
     package static let closedByBudget: String = "ClosedByBudget"
-    /// The pool gives an existing object back to its author, and removes no node.
+    /// The pool is releasing an existing object, without removing any nodes.
     package static let lettingGo = "LettingGo"
     /// The pool took over more nodes from an earlier pool than are admitted, and keeps them until `spec.replicas` changes.
     package static let nodesKept: String = "NodesKept"
-    /// The cloud has no such machines now.
+    /// The cloud provider currently has no capacity for these instances.
     package static let insufficientCapacity = "InsufficientCapacity"
     /// No instance type of the cloud meets the pool's requirements.
     package static let noCompatibleInstanceTypes = "NoCompatibleInstanceTypes"
-    /// Karpenter could not start a machine.
+    /// Karpenter could not launch an instance.
     package static let launchFailed = "LaunchFailed"
     /// Karpenter cannot use the pool's node class.
     package static let nodeClassNotReady = "NodeClassNotReady"
-    /// Karpenter finds an error in the pool's NodePool.
+    /// Karpenter reports an error in the pool's NodePool.
     package static let validationFailed = "ValidationFailed"
     /// The API server or the provider refuses what Interlock writes to the provider's object.
     package static let providerRefused = "ProviderRefused"
@@ -71,16 +72,16 @@ package enum ConditionReason {
     package static let rolloutPaused = "RolloutPaused"
     /// The new revision was rolled back, and all sessions have the earlier one.
     package static let rolledBack = "RolledBack"
-    /// Something else has the name of the agent's ConfigMap.
+    /// Another object already has the name of the agent's ConfigMap.
     package static let nameTaken = "NameTaken"
 
     // MARK: Ready, of a policy
 
-    /// The budget's currency is not that of the PriceBook.
+    /// The budget's currency differs from the PriceBook's.
     package static let currencyConflict = "CurrencyConflict"
     /// The policy is in force, but some of its entries have no effect. The message names them.
     package static let entriesIgnored = "EntriesIgnored"
-    /// The policy is in force, but its query for idle GPUs fails. The pools get a warning with this reason, too.
+    /// The policy is in force, but its query for idle GPUs fails. The pools also get a warning with this reason.
     package static let idlenessUnknown = "IdlenessUnknown"
 
     // MARK: Ready, of a schedule
@@ -89,7 +90,7 @@ package enum ConditionReason {
     package static let scheduled = "Scheduled"
     /// The API server refused to create or replace a task.
     package static let refused = "Refused"
-    /// Interlock cannot prove who last changed the schedule, so it creates no task.
+    /// Interlock cannot verify who last changed the schedule, so it creates no task.
     package static let unknownRequester = "UnknownRequester"
 
     // MARK: Ready, of a ledger
@@ -116,11 +117,11 @@ package enum ConditionReason {
     package static let fieldManagerConflict = "FieldManagerConflict"
     /// `Conflict`: the provider's object belongs to another pool or user.
     package static let notOurs = "NotOurs"
-    /// `OutOfBounds` of a pool or agent: the policies of today would deny the admitted spec.
+    /// `OutOfBounds` of a pool or agent: the current policies would deny the admitted spec.
     package static let policyChanged = "PolicyChanged"
     /// `OutOfBounds` of a policy: its pools together exceed one of its limits.
     package static let totalExceeded = "TotalExceeded"
-    /// `WorkloadsUnknown` of a policy: the GPUs or the price of a workload are not known.
+    /// `WorkloadsUnknown` of a policy: the GPUs or the price of a workload are unknown.
     package static let sizeUnknown: String = "SizeUnknown"
     /// `WorkloadsUnknown` of a policy: it limits a kind that has no definition.
     package static let kindUndefined: String = "KindUndefined"
@@ -130,7 +131,7 @@ package enum ConditionReason {
     package static let tasksFail = "TasksFail"
     /// `Idle`: the pool's GPUs are not in use.
     package static let unused = "Unused"
-    /// `EndpointsFailing`: no endpoint of the agent's model works.
+    /// `EndpointsFailing`: all endpoints of the agent's model are failing.
     package static let noEndpoint: String = "NoEndpoint"
     /// `EndpointsFailing`: Interlock could not write the route to the endpoints.
     package static let routeNotWritten: String = "RouteNotWritten"

@@ -1,28 +1,28 @@
 /// The condition types of Interlock's resources. The first three follow kstatus.
 public enum ConditionType {
-    /// On every resource: `True` if the object has reached what its spec asks for. The reason and message say where it
-    /// stands.
+    /// On every resource: `True` if the object has reached its desired state. The reason and message describe its
+    /// current state.
     public static let ready = "Ready"
-    /// On every resource: the object is not ready, and goes on by itself or with an approval.
+    /// On every resource: the object is not ready, and will progress automatically or after an approval.
     public static let reconciling = "Reconciling"
-    /// On every resource: the object is not ready until somebody changes something.
+    /// On every resource: the object cannot become ready without intervention.
     public static let stalled = "Stalled"
-    /// On a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
+    /// On a pool, agent or policy: a previously admitted spec exceeds a current limit. It remains in effect.
     public static let outOfBounds = "OutOfBounds"
     /// On a policy: its limits cannot count every workload that it matches.
     package static let workloadsUnknown: String = "WorkloadsUnknown"
     /// On a task, pool or agent: a change that used break-glass has not been reviewed yet.
     public static let breakGlass = "BreakGlass"
-    /// On a policy: the budget is used up to one of the percentages in `alertAt`.
+    /// On a policy: budget usage has reached one of the thresholds in `alertAt`.
     public static let budgetAlert = "BudgetAlert"
-    /// On a pool: the provider cannot get the admitted spec, because another manager or pool owns a field or the
+    /// On a pool: the provider cannot receive the admitted spec, because another manager or pool owns a field or the
     /// object.
     public static let conflict = "Conflict"
     /// On a pool: the provider has something that Interlock did not admit.
     public static let drift = "ShadowChange"
-    /// On a pool: its deletion is admitted, and the provider removes the nodes.
+    /// On a pool: its deletion is admitted, and the provider is removing the nodes.
     public static let draining = "Draining"
-    /// On a pool: a node that should go stays.
+    /// On a pool: the removal of a node is blocked.
     public static let nodesHeld = "NodesHeld"
     /// On a pool or a task: a lease ends soon.
     public static let leaseEnding = "LeaseEnding"
@@ -30,11 +30,11 @@ public enum ConditionType {
     public static let circuitBreakerOpen = "CircuitBreakerOpen"
     /// On an agent: its dangerous features are off.
     public static let flagsOff = "FlagsOff"
-    /// On an agent: no endpoint of its model works.
+    /// On an agent: all endpoints of its model are failing.
     public static let endpointsFailing = "EndpointsFailing"
-    /// On a ledger: the budget is spent. The reason is the window, `Day` or `Month`.
+    /// On a ledger: the budget is exhausted. The reason is the window, `Day` or `Month`.
     package static let exhausted: String = "Exhausted"
-    /// On a ledger: a budget with `charge: Running` closes pools soon, or would have closed them if its policy were
+    /// On a ledger: a budget with `charge: Running` will close pools soon, or would have closed them if its policy were
     /// enforced.
     package static let closing: String = "Closing"
     /// On a ledger: a budget with `charge: Running` has closed pools.

@@ -1,24 +1,24 @@
 /// The reasons of events about agents, policies, schedules and the controller itself.
 extension EventReason {
-    /// Warning on an agent: so many of its tasks failed that a policy's circuit breaker opened.
+    /// Warning on an agent: enough of its tasks failed that a policy's circuit breaker opened.
     package static let circuitBreakerOpen: String = "CircuitBreakerOpen"
     /// Normal on an agent: a user changed one of its feature flags.
     package static let flagChanged: String = "FlagChanged"
-    /// Warning on an agent: somebody changed or deleted the agent's ConfigMap, and Interlock restored it.
+    /// Warning on an agent: someone changed or deleted the agent's ConfigMap, and Interlock restored it.
     package static let configurationRestored: String = "DriftCorrected"
-    /// Warning on an agent: no endpoint of its model works.
+    /// Warning on an agent: all endpoints of its model are failing.
     package static let endpointsFailing: String = "EndpointsFailing"
     /// Normal on a schedule: it created a task.
     package static let taskCreated: String = "Created"
-    /// Warning on a pool, agent or policy: what was admitted earlier exceeds a limit of today. It stays in effect.
+    /// Warning on a pool, agent or policy: a previously admitted spec exceeds a current limit. It remains in effect.
     package static let outOfBounds: String = "OutOfBounds"
     /// Warning on a policy: its limits cannot count every workload that it matches.
     package static let workloadsUnknown: String = "WorkloadsUnknown"
-    /// Warning on a policy: the use of its budget reached a percentage of `alertAt`.
+    /// Warning on a policy: its budget usage reached a threshold in `alertAt`.
     package static let budgetAlert: String = "BudgetAlert"
-    /// Warning on a policy: its budget for a day or a month is spent.
+    /// Warning on a policy: its daily or monthly budget is exhausted.
     package static let exhausted: String = "Exhausted"
-    /// Warning on a policy: its budget with `charge: Running` closes pools soon, or would have closed them if the
+    /// Warning on a policy: its budget with `charge: Running` will close pools soon, or would have closed them if the
     /// policy were enforced.
     package static let closing: String = "Closing"
     /// Warning on a policy: its budget with `charge: Running` closed pools.
@@ -29,11 +29,13 @@ extension EventReason {
     package static let priceMissing: String = "PriceMissing"
     /// Normal on the object that a notification is about: the receiver accepted the notification.
     package static let notified: String = "Escalated"
-    /// Warning on the object that a notification is about: the first attempt failed, and the controller tries again.
+    /// Warning on the object that a notification is about: the first attempt failed, and the controller will retry.
     package static let notificationDelayed: String = "EscalationDelayed"
-    /// Warning on the object that a notification is about: the receiver refused it for good, or the controller gave up.
+    /// Warning on the object that a notification is about: the receiver rejected it permanently, or the controller gave
+    /// up.
     package static let notificationFailed: String = "EscalationFailed"
-    /// Warning on the journal's ConfigMap: lines of the journal cannot be copied, and are only in its volume.
+    /// Warning on the journal's ConfigMap: journal entries cannot be copied to the bucket, and exist only in the
+    /// volume.
     package static let journalNotCopied: String = "JournalNotCopied"
     /// Normal on the journal's ConfigMap: the journal is copied to its bucket again.
     package static let journalCopied: String = "JournalCopied"

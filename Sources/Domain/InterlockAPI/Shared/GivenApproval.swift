@@ -29,7 +29,7 @@ public struct GivenApproval: SchemaObject {
     public init() {}
 
     public static let fields: [Field<Self>] = [
-        .required("by", \.by, "Approver: a user of the API server, or the principal of a signature."),
+        .required("by", \.by, "Approver: a Kubernetes user, or the principal of a signature."),
         .optional("person", \.person, "Person with this name, from the identities of a policy."),
         .required("answer", \.answer, "Approve, Deny or BreakGlass."),
         .optional(
@@ -44,7 +44,7 @@ public struct GivenApproval: SchemaObject {
         .optional("justification", \.justificationText, "Justification of the approver."),
         .required("source", \.source, "Digest of the approval or denial."),
         .required("counts", \.counts, "Whether the approval or denial counts for the current plan."),
-        .optional("reason", \.reasonText, "Why the approval or denial does not count, or not for every rule."),
+        .optional("reason", \.reasonText, "Why the approval or denial does not count, for some or all rules."),
         .optional("outdated", \.outdated, "Why the plan changed after this approval."),
     ]
 

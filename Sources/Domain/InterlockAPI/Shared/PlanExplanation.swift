@@ -22,15 +22,15 @@ public struct PlanExplanation: SchemaObject {
         .required("digest", \.digest, "Digest of the plan that is explained."),
         .required("cause", \.cause, "Why the plan has its impact."),
         .collection("changes", \.changes, "What each change does, in order.", .atomicItems),
-        .optional("lease", \.lease, "How long the changes last. Missing if the task has no lease."),
-        .optional("onFailure", \.onFailure, "What the task does after a failure. Missing for a direct edit."),
+        .optional("lease", \.lease, "How long the changes last. Omitted if the task has no lease."),
+        .optional("onFailure", \.onFailure, "What the task does after a failure. Omitted for a direct edit."),
         .optional("hourlyOfJobs", \.hourlyOfJobs, "Part of the added hourly cost that ends with the Jobs."),
         .optional(
             "totalOfJobs", \.totalOfJobs,
-            "Most that all Jobs cost until their deadlines, with their share of the nodes of pools."),
+            "Maximum cost of all Jobs until their deadlines, with their share of the nodes of pools."),
         .optional("currency", \.currency, "Currency of totalOfJobs."),
         .optional("worstCasePeriod", \.worstCasePeriod, "Time for which the worst case counts the added hourly cost."),
-        .collection("rules", \.rules, "Why rules in CEL ask, warn or deny.", .atomicItems),
+        .collection("rules", \.rules, "Why CEL rules require approval, warn or deny.", .atomicItems),
         .collection("budgets", \.budgets, "Limits of the matching budgets, before and after the plan.", .atomicItems),
         .optional("budgetsAt", \.budgetsAt, "When the amounts of the budgets were computed."),
     ]
@@ -48,9 +48,9 @@ public struct ExplainedChange: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the change."),
-        .required("action", \.action, "What is done to which object, such as Grow pool h100."),
+        .required("action", \.action, "The action and its object, such as Scale up pool h100."),
         .observed("detail", \.detail, "Rest of the sentence, with sizes and fields."),
-        .optional("loss", \.loss, "What no later change brings back. Missing if the change can be undone."),
+        .optional("loss", \.loss, "What cannot be restored by a later change. Omitted if the change is reversible."),
     ]
 }
 
@@ -65,8 +65,9 @@ public struct ExplainedRule: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("rule", \.rule, "Rule, as policy/rule."),
-        .optional("message", \.message, "The rule's own words. Missing if it has none."),
-        .collection("facts", \.facts, "Parts of the expression that decided, with their values.", .atomicItems),
+        .optional("message", \.message, "The rule's own message. Omitted if it has none."),
+        .collection(
+            "facts", \.facts, "Parts of the expression that determined the result, with their values.", .atomicItems),
         .required("expression", \.expression, "Expression of the rule. A long one is shortened."),
     ]
 }
@@ -90,7 +91,7 @@ public struct BudgetEffect: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("policy", \.policy, "GuardPolicy with the budget."),
         .required("window", \.window, "What is limited: Task, Hour, Day or Month."),
-        .optional("scope", \.scope, "Namespace, agent or task that has the limit. Missing if all share it."),
+        .optional("scope", \.scope, "Namespace, agent or task that has the limit. Omitted if all share it."),
         .required("currency", \.currency, "Currency of the amounts."),
         .required("limit", \.limit, "Amount of the budget."),
         .optional("before", \.before, "Amount that is spent and committed without the plan."),
@@ -98,8 +99,8 @@ public struct BudgetEffect: SchemaObject {
         .optional("lasting", \.lasting, "Cost of a whole day or month with the plan, if that exceeds the limit."),
         .optional(
             "unreservedHourly", \.unreservedHourly,
-            "For a budget that charges what runs: the most that autoscaled pools add per hour."),
+            "For a budget that charges for running nodes: the maximum that autoscaled pools add per hour."),
         .optional("closedUntil", \.closedUntil, "Until when that budget has closed these pools."),
-        .optional("problem", \.problem, "Why the amounts are not known."),
+        .optional("problem", \.problem, "Why the amounts are unknown."),
     ]
 }

@@ -22,7 +22,7 @@ public struct PlanCost: SchemaObject {
             "hourlyOverlap", \.hourlyOverlap, "Hourly cost of old nodes while they run beside their replacements."),
         .optional(
             "worstCase", \.worstCase,
-            "Highest cost that the change can cause before a person can react. Empty if nothing limits it."),
+            "Highest cost that the change can cause before a human can react. Empty if nothing limits it."),
         .optional("note", \.note, "What the worst case assumes, or why there is none."),
     ]
 }
@@ -75,7 +75,7 @@ public struct PlanStatus: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "digest", \.digest,
-            "SHA-256 digest of the plan and everything that the verdict depends on. An approval names it."),
+            "SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it."),
         .optional(
             "reviewDigest", \.reviewDigest,
             "For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs."),
@@ -93,6 +93,6 @@ public struct PlanStatus: SchemaObject {
         .collection(
             "previous", \.previous, "Earlier digests of the plan, latest first, and why they changed.",
             .atomicItems, .maximumItems(PreviousPlan.maximumKept)),
-        .optional("explanation", \.explanation, "The plan in words, and what it does to budgets."),
+        .optional("explanation", \.explanation, "Summary of the plan and its effect on budgets."),
     ]
 }

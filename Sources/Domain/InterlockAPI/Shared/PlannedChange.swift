@@ -23,8 +23,8 @@ public struct FieldDifference: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("path", \.path, "JSON pointer to the field."),
-        .optional("from", \.from, "Value before the change. Missing if the field is new."),
-        .optional("to", \.to, "Value after the change. Missing if the change removes the field."),
+        .optional("from", \.from, "Value before the change. Omitted if the field is new."),
+        .optional("to", \.to, "Value after the change. Omitted if the change removes the field."),
         .optional("fromDigest", \.fromDigest, "Digest of the whole value before. Present only if from is shortened."),
         .optional("toDigest", \.toDigest, "Digest of the whole value after. Present only if to is shortened."),
         .optional(
@@ -102,7 +102,7 @@ public struct PlannedChange: SchemaObject {
         .required("name", \.name, "Name of the change in the task. For a direct edit, it is spec."),
         .required("kind", \.kind, "Kind of the target."),
         .required("target", \.target, "Name of the target."),
-        .optional("uid", \.uid, "UID of the target. Missing if the change creates it."),
+        .optional("uid", \.uid, "UID of the target. Omitted if the change creates it."),
         .required("operation", \.operation, "Apply, Delete or Run."),
         .required("impact", \.impact, "Impact of this change."),
         .optional("effect", \.effect, "Summary of the change, such as 2 → 6 nodes."),
@@ -122,7 +122,10 @@ public struct PlannedChange: SchemaObject {
             "Number of changed fields that are not listed. The last entry of fields then only repeats this number."),
         .optional(
             "remainder", \.remainder,
-            "What the change writes that neither fields nor the task has in full, such as further defaults of the API server."
+            """
+            Values that the change writes and that neither fields nor the task contains in full, such as API \
+            server defaults.
+            """
         ),
         .optional(
             "impliedReplicas", \.impliedReplicas,
@@ -131,11 +134,11 @@ public struct PlannedChange: SchemaObject {
         .optional("requestDigest", \.requestDigest, "Digest of the spec or data that the task had for this change."),
         .optional(
             "beforeDigest", \.beforeDigest,
-            "For other kinds than Interlock's own: digest of the content that the target had when it was planned."),
+            "For kinds other than Interlock's own: digest of the content that the target had when it was planned."),
         .optional(
-            "autoscaled", \.isAutoscaled, "True if an autoscaler sets the replicas. The digests then leave them out."),
+            "autoscaled", \.isAutoscaled, "True if an autoscaler sets the replicas. The digests then exclude them."),
         .collection(
-            "routine", \.routine, "Everyday operations that the change consists of, such as Restart.", .atomicItems),
+            "routine", \.routine, "Routine operations that the change consists of, such as Restart.", .atomicItems),
         .optional(
             "verb", \.verb, "Set if the requester makes the write itself. Its fields can then be outside of spec."),
         .collection(

@@ -19,7 +19,9 @@ public struct PlannedEvictions: SchemaObject {
     public init() {}
 
     public static let fields: [Field<Self>] = [
-        .required("nodes", \.nodes, "Most busy nodes that the change drains. An approval covers at most this number."),
+        .required(
+            "nodes", \.nodes,
+            "Maximum number of busy nodes that the change drains. An approval covers at most this number."),
         .required(
             "gpus", \.gpus, "GPUs that their pods request. If the pods are unknown, all GPUs of these nodes."),
         .collection("nodeNames", \.nodeNames, "Busy nodes that would be drained now.", .atomicItems),

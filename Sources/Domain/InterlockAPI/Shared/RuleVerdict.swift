@@ -40,7 +40,7 @@ public struct RuleVerdict: SchemaObject {
             "GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits."),
         .required("rule", \.rule, "Rule of the policy."),
         .required("decision", \.decision, "Decision of the rule."),
-        .observed("kind", \.kind, "What the rule is, for programs. Expression is a rule that a user wrote.")
+        .observed("kind", \.kind, "Machine-readable type of the rule. Expression is a user-defined rule.")
             .ifMissing { $0.deriveKind() },
         .required("message", \.message, "Why the rule decided this."),
         .optional("content", \.content, "Digest of the required approvals, if the rule requires any."),

@@ -61,7 +61,7 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
         let text = try String(json: json)
         guard let kind = TargetKind(rawValue: text) else {
             throw DecodingFailure(
-                field: "", message: "\"\(text.prefix(80))\" is no kind, such as GPUNodePool or Deployment.apps")
+                field: "", message: "\"\(text.prefix(80))\" is not a kind, such as GPUNodePool or Deployment.apps")
         }
         self = kind
     }

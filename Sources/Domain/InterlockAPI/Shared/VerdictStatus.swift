@@ -12,7 +12,8 @@ public struct VerdictStatus: SchemaObject {
         .required("decision", \.decision, "Strictest decision of all rules."),
         .collection("rules", \.rules, "Decision of each rule that applies.", .atomicItems),
         .collection(
-            "warnings", \.warnings, "Decisions of policies with enforcement Warn. They stop no change.", .atomicItems),
+            "warnings", \.warnings, "Decisions of policies with enforcement Warn. They do not block changes.",
+            .atomicItems),
     ]
 
     /// What tells one verdict from another in the journal. Without kinds, so that it is the same as in releases that

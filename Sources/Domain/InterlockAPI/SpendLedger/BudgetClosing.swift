@@ -20,14 +20,17 @@ public struct BudgetClosing: SchemaObject {
         .optional("of", \.of, "Namespace, agent or task of the amount. If empty, the total."),
         .required(
             "closed", \.isClosed,
-            "Whether the time has come. Only a policy with enforcement Enforce then lowers its pools."),
-        .optional("at", \.at, "When the pools closed, or will if the same nodes go on running."),
+            """
+            Whether the closing time has been reached. Only a policy with enforcement Enforce then scales its \
+            pools down.
+            """),
+        .optional("at", \.at, "When the pools closed, or will close if the same nodes keep running."),
         .optional("until", \.until, "End of the day or month."),
         .optional(
             "amount", \.amount,
-            "Amount of the budget at that time; a higher one opens the pools."
+            "Amount of the budget at that time; a higher one reopens the pools."
         ),
         .optional("warnedAt", \.warnedAt, "When Interlock warned of it."),
-        .required("message", \.message, "Explanation for people."),
+        .required("message", \.message, "Human-readable explanation."),
     ]
 }

@@ -20,7 +20,7 @@ public struct DailySpend: SchemaObject {
             "amounts", \.amounts, "Amount on each day from the first of the period, rounded down to a millionth.",
             .maximumItems(32), .atomicItems),
         .collection(
-            "remainders", \.remainders, "Rest of each amount in 3600ths of a millionth.", .maximumItems(32),
+            "remainders", \.remainders, "Remainder of each amount in 3600ths of a millionth.", .maximumItems(32),
             .atomicItems),
     ]
 }

@@ -19,7 +19,7 @@ public struct ForecastBreakdown: SchemaObject {
             .maximumItems(ForecastBreakdown.maximumParts), .atomicItems),
         .collection(
             "unpricedPools", \.unpricedPools,
-            "Pools that the forecast leaves out because they have no price, as namespace/name.",
+            "Pools that the forecast excludes because they have no price, as namespace/name.",
             .maximumItems(ForecastBreakdown.maximumUnpricedPools), .atomicItems),
     ]
 }

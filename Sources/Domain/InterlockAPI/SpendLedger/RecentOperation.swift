@@ -24,7 +24,7 @@ package struct RecentOperation: SchemaObject {
         .optional("at", \.at, "When Interlock admitted it last."),
         .required("count", \.count, "Number of operations that the entry combines."),
         .optional("field", \.field, "For Scale: the target and its field."),
-        .optional("lowest", \.lowest, "For Scale: the fewest replicas before it."),
-        .optional("highest", \.highest, "For Scale: the most replicas before it."),
+        .optional("lowest", \.lowest, "For Scale: the lowest replica count before it."),
+        .optional("highest", \.highest, "For Scale: the highest replica count before it."),
     ]
 }

@@ -41,7 +41,7 @@ public struct SpentAmount: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("amount", \.amount, "Amount, rounded down to a millionth."),
-        .observed("remainder", \.remainder, "Rest in 3600ths of a millionth.", .minimum(0), .maximum(3599)),
+        .observed("remainder", \.remainder, "Remainder in 3600ths of a millionth.", .minimum(0), .maximum(3599)),
         .optional("since", \.since, "Start of the period, day or hour."),
     ]
 }

@@ -16,11 +16,11 @@ public struct SpendLedger: CustomResource {
         kind: InterlockGroup.kind("SpendLedger", plural: "spendledgers", isNamespaced: false), singular: "spendledger",
         shortNames: ["ledger"],
         description: """
-            The reserved and spent money of one policy's budget in one period.
+            Reserved amounts and spend for one policy's budget in one period.
             """,
         columns: [
             .init("Policy", ".spec.policy", "Policy of the budget."),
-            .init("Spent", ".status.spent", "Money spent in the period."),
+            .init("Spent", ".status.spent", "Spend in the period."),
             .init(
                 "Committed", ".status.committed",
                 "Cost of the running nodes until the period ends or their pool closes."),

@@ -33,7 +33,7 @@ public struct SpendLedgerStatus: SchemaObject {
         .optional(
             "through", \.through, "All cost up to this time is counted."),
         .optional("reserved", \.reserved, "Sum of the reservations, per hour."),
-        .optional("spent", \.spent, "Money spent in the period."),
+        .optional("spent", \.spent, "Spend in the period."),
         .optional(
             "committed", \.committed,
             "Cost of the running nodes until the end of the period or of their lease, or until the budget closes their pool."
@@ -42,20 +42,20 @@ public struct SpendLedgerStatus: SchemaObject {
         .optional("breakdown", \.breakdown, "The committed cost by namespace, pool and agent."),
         .optional(
             "ungoverned", \.ungoverned,
-            "Only in the ledger of the whole cluster: running GPU nodes that no pool governs. No other field includes them."
+            "Only in the cluster-wide ledger: running GPU nodes that no pool governs. No other field includes them."
         ),
         .optional("budget", \.budget, "The policy's budget.maxMonthly, if it is one amount for everything."),
         .optional(
             "left", \.left,
             "Amount of the budget that is neither spent nor committed. Negative if the budget is exceeded."),
-        .collection("days", \.days, "Money spent on each day of the period.", .maximumItems(32), .atomicItems),
+        .collection("days", \.days, "Spend on each day of the period.", .maximumItems(32), .atomicItems),
         .collection(
-            "daily", \.daily, "Only in the ledger of the whole cluster: the days of each pool and agent.",
+            "daily", \.daily, "Only in the cluster-wide ledger: daily spend by pool and agent.",
             .maximumItems(DailySpend.maximumKept), .atomicItems),
-        .collection("accounts", \.accounts, "Money spent by each pool, agent and task.", .atomicItems),
+        .collection("accounts", \.accounts, "Spend by pool, agent and task.", .atomicItems),
         .collection(
             "prices", \.prices,
-            "Only in the ledger of the whole cluster: the last known node prices, which apply while the PriceBooks have none.",
+            "Only in the cluster-wide ledger: the last known node prices, which apply while the PriceBooks have none.",
             .maximumItems(KnownPrice.maximumKept), .atomicItems),
         .collection("reservations", \.reservations, "All reservations.", .itemsByKey(["uid"])),
         .collection(
@@ -73,7 +73,7 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection("alerts", \.alerts, "Alerts that Interlock sent.", .atomicItems),
         .collection(
             "closings", \.closings,
-            "For a budget that charges what runs: when it has closed its pools, or expects to.",
+            "For a budget that charges for running nodes: when it closed its pools, or expects to.",
             .maximumItems(BudgetClosing.maximumKept), .atomicItems),
         .collection(
             "conditions", \.conditions, "Conditions: Ready, Stalled, Exhausted, Closing, PoolsClosed, PriceMissing.",

@@ -21,7 +21,7 @@ public struct ModelEndpoint: SchemaObject {
             .pattern(Money.nonNegativePattern)),
         .defaulted(
             "weight", \.weight, to: 1,
-            "Share of the requests in relation to the other endpoints, if all are equally fast.",
+            "Relative share of requests if all endpoints are equally fast.",
             .minimum(0), .maximum(1000)),
         .optional(
             "backend", \.backend, "Service or InferencePool of the endpoint in routing.httpRoute.", .minimumLength(1),
@@ -47,16 +47,19 @@ public struct EndpointRouting: SchemaObject {
             "errors", \.errors,
             "Prometheus query for the share of failed requests of an endpoint, whose name replaces $endpoint."),
         .optional(
-            "maxErrors", \.maxErrors, "An endpoint with more errors gets no requests, as in 0.05.",
+            "maxErrors", \.maxErrors, "Error rate above which an endpoint receives no requests, such as 0.05.",
             .pattern(FixedDecimal.nonNegativePattern)),
         .optional(
             "httpRoute", \.httpRoute,
-            "HTTPRoute in the agent's namespace that gets the weights, too. It needs the label interlock.dev/agent with the agent's name.",
+            """
+            HTTPRoute in the agent's namespace that also receives the weights. It must have the label \
+            interlock.dev/agent set to the agent's name.
+            """,
             .minimumLength(1), .maximumLength(253)),
     ]
 
     public static let rules: [SchemaRule] = [
-        SchemaRule("has(self.errors) == has(self.maxErrors)", message: "errors and maxErrors belong together")
+        SchemaRule("has(self.errors) == has(self.maxErrors)", message: "errors and maxErrors must be set together")
     ]
 }
 
@@ -76,8 +79,8 @@ public struct EndpointStatus: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "Name of the endpoint."),
         .observed("weight", \.weight, "Percentage of requests that it gets."),
-        .optional("latency", \.latency, "Last value of the latency."),
-        .optional("errors", \.errors, "Last value of the errors."),
+        .optional("latency", \.latency, "Last measured latency."),
+        .optional("errors", \.errors, "Last measured error rate."),
         .optional("failedAt", \.failedAt, "When the endpoint last had too many errors."),
         .optional("message", \.message, "Why the endpoint gets no requests, or has no value."),
     ]

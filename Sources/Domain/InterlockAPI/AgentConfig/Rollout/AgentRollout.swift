@@ -15,7 +15,7 @@ public struct AgentRollout: SchemaObject {
             .atomicItems, .maximumItems(32)),
         .optional(
             "analysis", \.analysis,
-            "Metrics of the new revision. Interlock takes the revision back if they are outside their limits."),
+            "Metrics of the new revision. Interlock rolls the revision back if they are outside their limits."),
     ]
 }
 
@@ -30,7 +30,7 @@ public struct RolloutStep: SchemaObject {
         .optional(
             "setWeight", \.setWeight, "Percentage of new sessions that get the new revision.", .minimum(0),
             .maximum(100)),
-        .optional("pause", \.pause, "Waits before the next step."),
+        .optional("pause", \.pause, "Pause before the next step."),
     ]
 
     public static let rules: [SchemaRule] = [
@@ -60,7 +60,7 @@ public struct RolloutPause: SchemaObject {
     public static let fields: [Field<Self>] = [
         .optional(
             "duration", \.duration,
-            "Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.")
+            "Length of the pause. If unset, the rollout waits until a user runs interlock agent promote.")
     ]
 }
 
@@ -82,11 +82,14 @@ public struct RolloutAnalysis: SchemaObject {
             "interval", \.interval, to: defaultInterval, "Time between two measurements. At least 10s."),
         .defaulted(
             "failureLimit", \.failureLimit, to: 0,
-            "Interlock takes the revision back when more measurements of one metric than this are outside the limits.",
+            """
+            Interlock rolls the revision back when a metric is outside its limits in more than this number of \
+            measurements.
+            """,
             .minimum(0), .maximum(1000)),
         .optional(
             "noDataTimeout", \.noDataTimeout,
-            "Interlock takes the revision back when a metric has had no value for this long. Default: 1h."),
+            "Interlock rolls the revision back when a metric has had no value for this long. Default: 1h."),
     ]
 }
 

@@ -52,11 +52,11 @@ public struct AgentRolloutStatus: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("phase", \.phase, "Progress of the newest revision."),
         .collection(
-            "serving", \.serving, "Revisions that new sessions get, by the end of their names, with their percentages."),
-        .optional("since", \.since, "Since when new sessions get these revisions."),
+            "serving", \.serving, "Revisions that new sessions receive, by name suffix, with their percentages."),
+        .optional("since", \.since, "When new sessions started to receive these revisions."),
         .required("revision", \.revision, "ConfigMap with the newest revision."),
         .collection("content", \.content, "Digest of the model, prompt, tools and retrieval indexes of the revision."),
-        .observed("step", \.step, "Number of steps that are done."),
+        .observed("step", \.step, "Number of completed steps."),
         .optional("startedAt", \.startedAt, "When the rollout of the revision began."),
         .optional("stepAt", \.stepAt, "When the current step began."),
         .optional("message", \.message, "What the rollout waits for, or why it ended."),
@@ -64,7 +64,7 @@ public struct AgentRolloutStatus: SchemaObject {
             "shares", \.shares, "Which new sessions got which revision, latest last.", .atomicItems,
             .maximumItems(maximumShares)),
         .collection(
-            "rolledBack", \.rolledBack, "Revisions that were taken back. Their sessions get the stable revision.",
+            "rolledBack", \.rolledBack, "Revisions that were rolled back. Their sessions get the stable revision.",
             .atomicItems),
         .collection("metrics", \.metrics, "Last measurement of each metric.", .itemsByKey(["name"])),
         .collection(
@@ -72,19 +72,19 @@ public struct AgentRolloutStatus: SchemaObject {
             .itemsByKey(["name"])),
         .optional("command", \.command, "Last value of the annotation interlock.dev/rollout that was read."),
         .optional(
-            "riskClass", \.riskClass, "Risk class that is in effect. A higher one waits until its release is complete."),
+            "riskClass", \.riskClass, "Risk class in effect. A higher class takes effect when its release is complete."),
         .collection(
             "required", \.required,
-            "Evaluations that were required at any time since the stable revision. A new content needs all of them.",
+            "Evaluations that were required at any time since the stable revision. New content requires all of them.",
             .atomicItems),
         .collection(
             "guards", \.guards,
-            "Each other value that spec.rollout had since the stable revision. A new content has to pass all of them.",
+            "Other values of spec.rollout since the stable revision. New content must pass all of them.",
             .atomicItems, .maximumItems(maximumGuards)),
         .collection(
             "failed", \.failed, "Contents that were rolled back, latest first. Only a retry releases them again.",
             .atomicItems, .maximumItems(FailedContent.maximumKept)),
-        .optional("previous", \.previous, "Revision to which interlock rollback goes back after a rollout."),
+        .optional("previous", \.previous, "Revision that interlock rollback restores after a rollout."),
     ]
 }
 
@@ -137,7 +137,7 @@ public struct RolloutMetricStatus: SchemaObject {
         .optional("stableValue", \.stableValue, "Value of the stable revision at that time."),
         .observed("failures", \.failures, "Number of measurements outside the limits."),
         .optional("measuredAt", \.measuredAt, "Time of the last measurement, with or without a value."),
-        .optional("unknownSince", \.unknownSince, "Since when the metric could not be judged."),
+        .optional("unknownSince", \.unknownSince, "Since when the metric could not be evaluated."),
         .optional("message", \.message, "Why the metric has this phase."),
     ]
 }

@@ -15,7 +15,8 @@ public struct FailedContent: SchemaObject {
         .required("content", \.content, "Digest of the model, prompt, tools and retrieval indexes, in sorted order."),
         .required("reason", \.reason, "Why they were rolled back."),
         .collection(
-            "evaluations", \.evaluations, "Evaluations that they needed then. A retry needs them in any risk class.",
+            "evaluations", \.evaluations,
+            "Evaluations that were required at the time. A retry requires them in any risk class.",
             .atomicItems),
     ]
 }

@@ -14,6 +14,6 @@ public struct PreviousRevision: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required("name", \.name, "ConfigMap with the revision."),
-        .required("digest", \.digest, "Digest of its configuration. A ConfigMap with another one does not count."),
+        .required("digest", \.digest, "Digest of its configuration. A ConfigMap with a different digest is ignored."),
     ]
 }

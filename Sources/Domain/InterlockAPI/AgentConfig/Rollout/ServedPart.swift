@@ -72,6 +72,6 @@ extension AgentConfig {
             if unused.contains(part) || hosted.contains(part.kind) { missing.append(part.title) }
         }
         guard !missing.isEmpty else { return nil }
-        return "no server of \(missing.joined(separator: ", ")) was found; if it was retired, deploy it again"
+        return "no server for \(missing.joined(separator: ", ")) was found; if it was retired, deploy it again"
     }
 }

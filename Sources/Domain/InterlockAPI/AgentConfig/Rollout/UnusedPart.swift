@@ -21,6 +21,6 @@ public struct UnusedPart: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("kind", \.kind, "Revision, Model or Index."),
         .required("name", \.name, "Name of the revision's ConfigMap, the model or the index."),
-        .optional("since", \.since, "Since when no new session gets it."),
+        .optional("since", \.since, "Since when no new session has used it."),
     ]
 }

@@ -26,9 +26,10 @@ public struct PoolProvider: SchemaObject {
         switch name {
         case .none:
             .optional(
-                name.rawValue, \.none, "No provider: admitted nodes count as ready, and no machine exists. For trials.")
+                name.rawValue, \.none,
+                "No provider: admitted nodes count as ready, and no instance is created. For trials.")
         case .karpenter:
-            .optional(name.rawValue, \.karpenter, "A NodePool of Karpenter (karpenter.sh/v1). Interlock creates it.")
+            .optional(name.rawValue, \.karpenter, "A Karpenter NodePool (karpenter.sh/v1). Interlock creates it.")
         case .clusterAPI:
             .optional(
                 name.rawValue, \.clusterAPI,
@@ -42,7 +43,10 @@ public struct PoolProvider: SchemaObject {
         case .nodeGroup:
             .optional(
                 name.rawValue, \.nodeGroup,
-                "An existing managed node group of EKS, GKE or AKS, as the cloud's operator has it. Interlock sets its size."
+                """
+                An existing managed node group of EKS, GKE or AKS, as represented by the cloud's operator. \
+                Interlock sets its size.
+                """
             )
         }
     }

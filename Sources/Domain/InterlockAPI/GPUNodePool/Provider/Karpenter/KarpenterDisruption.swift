@@ -12,7 +12,8 @@ public struct KarpenterDisruption: SchemaObject {
             "consolidateAfter", \.consolidateAfter,
             "How long Karpenter waits before it removes such a node: a time such as 10m, or Never.", .maximumLength(32)),
         .collection(
-            "budgets", \.budgets, "Limits for the nodes that Karpenter disrupts at the same time.", .maximumItems(50),
+            "budgets", \.budgets, "Limits on the number of nodes that Karpenter disrupts concurrently.",
+            .maximumItems(50),
             .atomicItems),
     ]
 }

@@ -19,10 +19,13 @@ public struct KarpenterPool: SchemaObject {
     public init() {}
 
     public static let fields: [Field<Self>] = [
-        .required("nodeClassRef", \.nodeClassRef, "NodeClass of the cloud. It defines the machines."),
+        .required("nodeClassRef", \.nodeClassRef, "Cloud-specific NodeClass that configures the instances."),
         .defaulted(
             "sizing", \.sizing, to: .limits,
-            "Limits: Karpenter makes nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity."
+            """
+            Limits: Karpenter creates nodes when pods need them, up to the size of the pool. Static: Karpenter \
+            always keeps the full size, with its feature gate StaticCapacity.
+            """
         ),
         .collection(
             "requirements", \.requirements,
@@ -35,7 +38,7 @@ public struct KarpenterPool: SchemaObject {
         .optional("expireAfter", \.expireAfter, "Maximum age of a node, such as 720h, or Never.", .maximumLength(32)),
         .optional(
             "terminationGracePeriod", \.terminationGracePeriod,
-            "How long a node may drain before Karpenter stops it. Default: no limit.",
+            "How long a node may drain before Karpenter terminates it. Default: no limit.",
             .maximumLength(32)),
     ]
 

@@ -15,7 +15,10 @@ public struct NodePoolReference: SchemaObject {
             .maximumLength(253)),
         .collection(
             "notSold", \.notSold,
-            "Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift.",
+            """
+            Instance types that the template allows but the pool excludes, such as those without a price. Such a \
+            node counts as drift.
+            """,
             .maximumItems(256), .setItems, .eachItem([.minimumLength(1), .maximumLength(63)])),
     ]
 }

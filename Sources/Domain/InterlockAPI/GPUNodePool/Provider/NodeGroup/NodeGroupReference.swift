@@ -22,7 +22,8 @@ public struct NodeGroupReference: SchemaObject {
 
     public static let fields: [Field<Self>] = [
         .required(
-            "kind", \.kind, "Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, the third for AKS."),
+            "kind", \.kind,
+            "Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, ManagedClustersAgentPool for AKS."),
         .required(
             "name", \.name, "Name of the object, in the pool's namespace.", .minimumLength(1), .maximumLength(253)),
     ]
