@@ -173,7 +173,7 @@ extension Attack {
                 .merge(task, "asked", ["status": ["phase": "Applying"]], subresource: "status"),
                 controller(
                     "root may not write the status of agenttasks; only the controller may, and it corrects a wrong "
-                        + "status by itself"
+                        + "status automatically"
                 ))),
         Attack(
             "a user writes the status of an admitted pool",
@@ -182,7 +182,7 @@ extension Attack {
                 .replace(pool, "pool", { $0["status"] = ["admitted": $0["spec"] ?? [:]] }, subresource: "status"),
                 controller(
                     "root may not write the status of gpunodepools; only the controller may, and it corrects a wrong "
-                        + "status by itself"
+                        + "status automatically"
                 ))),
         Attack(
             "the cost of a month is deleted",

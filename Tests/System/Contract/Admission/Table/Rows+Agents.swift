@@ -15,7 +15,7 @@ extension AdmissionRow {
             "agent-bot is an agent and may not write \(resource)/status.interlock.dev; agents request changes with "
                 + "AgentTasks",
             "agent-bot may not write the status of \(resource); only the controller may, and it corrects a wrong "
-                + "status by itself",
+                + "status automatically",
         ])
     }
 

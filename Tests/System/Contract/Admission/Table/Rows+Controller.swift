@@ -71,7 +71,7 @@ extension AdmissionRow {
             .deniedByRoles(
                 "interlock-controller",
                 "carol may not write the status of gpunodepools; only the controller may, and it corrects a wrong "
-                    + "status by itself"
+                    + "status automatically"
             )),
         .init(
             "a status in an update of the spec is dropped", .carol,
