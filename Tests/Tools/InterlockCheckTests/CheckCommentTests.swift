@@ -31,7 +31,7 @@ struct CheckCommentTests {
         for part in ["from 2 to 6 nodes", "platform-approvers", "```diff\n", "\n-   replicas: 2\n+   replicas: 6\n"] {
             #expect(text.contains(part), "\(part) is not in \(text)")
         }
-        #expect(!text.contains("is truncated") && !text.contains("no approval can count"))
+        #expect(!text.contains("is truncated") && !text.contains("approval is blocked"))
     }
 
     @Test("what is not known is not shown as zero")

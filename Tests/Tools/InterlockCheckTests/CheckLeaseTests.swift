@@ -26,7 +26,7 @@ struct CheckLeaseTests {
         ("{name: c, target: {kind: AgentConfig, name: bot}, spec: {model: m2}}", replicas),
         (
             "{name: c, target: {kind: GPUNodePool, name: pool}, spec: {replicas: 2}}",
-            "GPUNodePool pool has 2 nodes without a lease, and a lease only adds to them; ask for more, or remove spec.lease to lower them permanently"
+            "GPUNodePool pool has 2 nodes without a lease, and a lease can only scale up; request more, or remove spec.lease to scale down permanently"
         ),
     ]
 

@@ -132,6 +132,6 @@ struct CheckTaskTests {
             """)
         let report = CheckFixture.report(Self.agent + CheckFixture.pool(replicas: 2) + "---\n" + task)
         #expect(report.exitCode == .denied, "\(report.findings)")
-        #expect(report.findings.contains { $0.message.contains("wait for each other") })
+        #expect(report.findings.contains { $0.message.contains("depend on each other") })
     }
 }

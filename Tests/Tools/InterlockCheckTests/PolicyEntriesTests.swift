@@ -121,6 +121,7 @@ struct PolicyEntriesTests {
         set.add([CheckFixture.text(policy)], for: .policies)
         let lines = set.policies.compactMap(PolicySummary.init).flatMap(\.lines)
         #expect(lines.contains("  HAS ENTRIES THAT DO NOTHING"))
-        #expect(lines.last?.hasPrefix("  - spec.approvals[0].from.groups[1]: \"ops;sre\" can match nothing") == true)
+        #expect(
+            lines.last?.hasPrefix("  - spec.approvals[0].from.groups[1]: \"ops;sre\" cannot match anything") == true)
     }
 }

@@ -151,7 +151,7 @@ struct PolicyPlanTests {
                 "{idleness: {retireAfter: 1h}, budget: {currency: USD, maxMonthly: '1000', onExhausted: ScaleToFloor}}"
             let preview = try await plan(spec, in: session)
             #expect(preview.actions.map(\.kind) == [.scaleToFloor, .idleness])
-            #expect(preview.actions.allSatisfy { !$0.isDue && $0.message.contains("6 nodes to its floor of 1") })
+            #expect(preview.actions.allSatisfy { !$0.isDue && $0.message.contains("6 nodes to its minimum size of 1") })
             #expect(preview.budgets.map(\.isExceeded) == [true])
             let roomy = try await plan("{budget: {currency: USD, maxMonthly: '900000'}}", in: session)
             #expect(roomy.budgets.map(\.problem) == [nil])
