@@ -31,7 +31,7 @@ struct AdmittedObjectTests {
             ])
         #expect(
             Self.violations(Self.policy { $0.maxNodesPerPool = 8 }) == [
-                "9 nodes in GPUNodePool h100 exceed the limit of 8 set by maxNodesPerPool of policy guard"
+                "9 nodes in GPUNodePool h100 are more than the 8 of maxNodesPerPool of policy guard"
             ])
         #expect(Self.violations(Self.policy { $0.maxNodesPerPool = 9 }).isEmpty)
         #expect(

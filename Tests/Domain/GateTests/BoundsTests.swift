@@ -88,7 +88,7 @@ struct BoundsTests {
         Case(
             "an index that is not encrypted", retrieval(encrypted: false), { $0.requireEncryptionAtRest = true },
             denied:
-                "retrieval index docs of AgentConfig helper is not encrypted at rest, which requireEncryptionAtRest of policy guard requires"
+                "retrieval index docs of AgentConfig helper is not encrypted at rest, as requireEncryptionAtRest of policy guard requires"
         ),
         Case("an index that is encrypted", retrieval(encrypted: true), { $0.requireEncryptionAtRest = true }),
         Case(
@@ -117,7 +117,7 @@ struct BoundsTests {
         Case(
             "a pool's lease that is too long", Fixture.change(to: Fixture.pool { $0.lease = .hours(25) }),
             { $0.maxLease = .hours(24) },
-            denied: "a lease of 25h on GPUNodePool h100 exceeds the limit of 24h set by maxLease of policy guard"),
+            denied: "a lease of 25h of GPUNodePool h100 is longer than the 24h of maxLease of policy guard"),
         .scale("coming down with a class that is denied", 4, 2, { $0.gpuClasses = NameBounds(deny: ["nvidia-*"]) }),
         Case(
             "coming down and moving to another region",
@@ -134,7 +134,7 @@ struct BoundsTests {
         .scale("at the nodes of a pool", 2, 16, { $0.maxNodesPerPool = 16 }),
         .scale(
             "above the nodes of a pool", 2, 17, { $0.maxNodesPerPool = 16 },
-            denied: "17 nodes in GPUNodePool h100 exceed the limit of 16 set by maxNodesPerPool of policy guard"),
+            denied: "17 nodes in GPUNodePool h100 are more than the 16 of maxNodesPerPool of policy guard"),
         .scale("coming down while above the nodes of a pool", 30, 20, { $0.maxNodesPerPool = 16 }),
         .scale("at the step", 0, 4, { $0.maxScaleStep = 4 }),
         .scale(

@@ -94,7 +94,7 @@ struct PlanSizeTests {
         #expect(assessment.verdict.rules.count == 10)
         #expect(
             assessment.messages(of: "guard/tools").last
-                == "tools of policy guard has 12792 more denials that are not listed"
+                == "tools of policy guard denies 12792 more that are not listed"
         )
         let size = assessment.plan.json.canonicalBytes().count + assessment.verdict.json.canonicalBytes().count
         #expect(size < 500_000)

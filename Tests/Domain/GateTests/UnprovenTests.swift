@@ -150,7 +150,7 @@ struct UnprovenTests {
         let open = assess(from: nil, to: resource(false)) { $0.requireEncryptionAtRest = true }
         #expect(
             open.verdict.rules.map(\.message) == [
-                "Database aws_db_instance.db is not encrypted at rest, which requireEncryptionAtRest of policy guard requires"
+                "Database aws_db_instance.db is not encrypted at rest, as requireEncryptionAtRest of policy guard requires"
             ])
         #expect(assess(from: nil, to: resource(true)) { $0.requireEncryptionAtRest = true }.verdict.decision == .allow)
         let far = assess(from: nil, to: resource(true, region: "us-east-1")) {

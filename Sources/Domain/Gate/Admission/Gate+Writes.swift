@@ -1,19 +1,22 @@
 import InterlockAPI
 import JSON
 
-/// Why the controller writes for a task. It decides which rules can stop the write; a halt stops all.
+/// Why the controller writes on behalf of a task. The purpose decides which rules can stop the write; a halt stops
+/// every write.
 public enum WritePurpose: Sendable, Hashable {
-    /// An admitted change. Everything that would deny it now holds it.
+    /// Applies an admitted change. Any rule that would deny the change now holds it instead.
     ///
     /// - Parameter past: policies whose freezes a break-glass overrides.
     case change(past: Set<String>)
     /// The sandbox of an admitted task.
     case sandbox(past: Set<String>)
-    /// The earlier values. They were in effect before, so freezes and the pace of growth do not count.
+    /// Restores the previous values. They were already in effect once, so freezes and scale-up rate limits do not
+    /// apply.
     ///
     /// - Parameter tolerated: from `Gate.toleratedViolations`, at the admission.
     case rollback(tolerated: [String])
-    /// What changes no target: the end of a Job or sandbox, the owners of fields, the tasks of a schedule.
+    /// Housekeeping that changes no target: ending a Job or sandbox, returning field ownership, or creating scheduled
+    /// tasks.
     case upkeep
 }
 
@@ -36,11 +39,11 @@ extension WritePurpose {
     }
 }
 
-/// Why a write does not happen.
+/// Why a write is not made.
 public enum WriteObjection: Sendable, Hashable {
-    /// It may happen later.
+    /// The write is delayed and can be retried later.
     case held(String)
-    /// A person has to decide.
+    /// The write is refused, and a human has to decide what happens next.
     case refused(String)
 
     public var message: String {
@@ -51,7 +54,7 @@ public enum WriteObjection: Sendable, Hashable {
 }
 
 extension Gate {
-    /// What speaks against a write now; nil if it may happen. It does not ask for approvals again.
+    /// Why a write must not be made now; nil if it can be. Approvals are not checked again.
     public static func objection(to request: ChangeRequest, for purpose: WritePurpose, in context: GateContext)
         -> WriteObjection?
     {
@@ -64,12 +67,13 @@ extension Gate {
         return newer.isEmpty ? nil : .refused(newer.map(\.message).joined(separator: "; "))
     }
 
-    /// The bounds that the targets violate before the request. A rollback may return to that, because it is no new risk.
+    /// The bounds that the targets already violate before the request. A rollback may return to that state, because
+    /// doing so adds no new risk. See `docs/decisions/0030`.
     public static func toleratedViolations(before request: ChangeRequest, in context: GateContext) -> [String] {
         violations(of: request, \.before, in: context).map(digest)
     }
 
-    /// The rules that deny what the targets are on one side of the request.
+    /// The rules that deny the state of the targets either before or after the request.
     private static func violations(
         of request: ChangeRequest, _ side: KeyPath<TargetChange, JSONValue?>, in context: GateContext
     ) -> [RuleVerdict] {
@@ -87,6 +91,8 @@ extension Gate {
             .compactMap { PolicyScope($0, of: input) }.flatMap { PolicyReview(ofAdmitted: $0, input).rules }
     }
 
+    /// Admissions store this digest, and it covers the message. Rewording a message of `PolicyReview(ofAdmitted:)`, such
+    /// as that of a `.target` or `.size` check, would block the rollback of tasks that an earlier release admitted.
     private static func digest(of verdict: RuleVerdict) -> String {
         let parts: JSONValue = [.string(verdict.policy), .string(verdict.rule), .string(verdict.message)]
         return String(ContentDigest.sha256(parts).suffix(16))

@@ -99,7 +99,7 @@ extension PolicyBound {
     @Sendable
     private static func withoutDigest(_ change: DecodedChange, _ bound: String) -> [TargetDenial] {
         (change.pods?.images ?? []).filter { !$0.contains("@sha256:") }.map {
-            "image \($0) of \(change.title) has no digest, which \(bound) requires; specify it as \($0)@sha256:…"
+            "image \($0) of \(change.title) has no digest, as \(bound) requires; write it as \($0)@sha256:…"
         }
     }
 }

@@ -27,7 +27,7 @@ extension PolicyBound {
                     },
                     .target { change, bound in
                         guard let lease = change.pool?.lease, lease > limit else { return [] }
-                        return ["a lease of \(lease) on \(change.title) exceeds the limit of \(limit) set by \(bound)"]
+                        return ["a lease of \(lease) of \(change.title) is longer than the \(limit) of \(bound)"]
                     },
                 ])
         },
@@ -52,7 +52,7 @@ extension PolicyBound {
                                 return "\(title) must set its price, because \(bound) limits it"
                             }
                             return price > limit
-                                ? "\(title) costs \(price) per million tokens, which exceeds the limit of \(limit) set by \(bound)"
+                                ? "\(title) costs \(price) for a million tokens, more than the \(limit) of \(bound)"
                                 : nil
                         }
                     }
@@ -75,13 +75,13 @@ extension PolicyBound {
             return agent.retrieval.filter { !$0.encryptedAtRest }.map {
                 TargetDenial(
                     message:
-                        "retrieval index \($0.index) of \(change.title) is not encrypted at rest, which \(bound) requires",
+                        "retrieval index \($0.index) of \(change.title) is not encrypted at rest, as \(bound) requires",
                     value: $0.index)
             }
         case .cloudResource(_, let resource?):
             return resource.stores.filter { $0.isEncryptedAtRest == false }.map { store in
                 let part = store.part.map { " (\($0))" } ?? ""
-                return "\(store.kind) \(change.change.target)\(part) is not encrypted at rest, which \(bound) requires"
+                return "\(store.kind) \(change.change.target)\(part) is not encrypted at rest, as \(bound) requires"
             }
         case .pool, .agent, .cloudResource, .object, .unreadable: return []
         }

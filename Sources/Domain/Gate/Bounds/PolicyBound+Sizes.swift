@@ -11,7 +11,7 @@ extension PolicyBound {
                     .size { pool, bound in
                         let nodes = pool.inNodes
                         guard nodes.grows, nodes.after > limit else { return nil }
-                        return "\(nodes.after) nodes in \(pool.title) exceed the limit of \(limit) set by \(bound)"
+                        return "\(nodes.after) nodes in \(pool.title) are more than the \(limit) of \(bound)"
                             + pool.conversion
                     }
                 ])
@@ -60,7 +60,7 @@ extension PolicyBound {
                 cannot be checked; try again after a period without changes
                 """
         }
-        // Every factor is infinite for a pool that had no nodes; maxScaleStep limits it.
+        // A scale factor is meaningless for a pool that had no nodes, so only `maxScaleStep` limits it.
         guard let fewest = window.fewestRunning else { return nil }
         let (nodes, scale) = (Int128(pool.after) * Int128(FixedDecimal.scale), Int128(factor.millionths))
         guard nodes > Int128(fewest) * scale else { return nil }

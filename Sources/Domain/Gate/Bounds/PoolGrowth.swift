@@ -11,9 +11,9 @@ struct PoolGrowth: Sendable {
     /// Earlier changes of its size.
     private(set) var records: [ScaleRecord]
     let now: Timestamp
-    /// For people.
+    /// Display text.
     let unit: String
-    /// Nil where the size counts nodes.
+    /// Nil if the size counts nodes.
     private let machines: MachineChange?
 
     /// Nil for a target that is no pool.
@@ -28,7 +28,8 @@ struct PoolGrowth: Sendable {
         machines = pool.countsGPUs ? change.machines : nil
     }
 
-    /// The same in the most nodes that each size can be. A smaller instance type adds nodes to the same GPUs.
+    /// The same growth in nodes, using the largest node count that each size allows. With a smaller instance type, the
+    /// same GPUs take more nodes.
     var inNodes: PoolGrowth {
         guard let old = machines?.before ?? machines?.after, let new = machines?.after else { return self }
         var nodes = self
@@ -43,11 +44,11 @@ struct PoolGrowth: Sendable {
 
     var grows: Bool { after > before }
 
-    /// What a message about its nodes adds, where the size counts GPUs.
+    /// The suffix that explains the node count in a message, for a pool that is sized in GPUs.
     var conversion: String {
         guard let choices = machines?.after else { return "" }
         guard let smallest = choices.smallest, let type = smallest.instanceType else {
-            return "; each GPU counts as a node because the instance types are unknown"
+            return "; each GPU counts as a node while the machines are not known"
         }
         return "; its \(after) GPUs can be \(inNodes.after) nodes of \(type.shown)"
     }

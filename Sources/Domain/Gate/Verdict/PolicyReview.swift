@@ -19,7 +19,7 @@ struct PolicyReview {
     private(set) var requirements: [ApprovalRequirement] = []
     /// A digest of each approval rule's content, by `policy/rule`.
     private(set) var contents: [String: String] = [:]
-    /// The machines of changes for which an approval rule of the policy decides who approves.
+    /// The subjects for which one of the policy's approval rules decides who approves.
     private(set) var answered: Set<RuleEvaluator.Subject> = []
     /// Rules that deny only because the spend ledger is not up to date.
     var uncounted: Set<PolicyRule> = []
@@ -59,7 +59,8 @@ struct PolicyReview {
         rules.filter { $0.decision == .deny && uncounted.contains(PolicyRule(name: $0.rule, kind: $0.kind)) }
     }
 
-    /// What a break-glass may pass; nil where the policy has no break-glass, or neither approvals nor freezes.
+    /// What a break-glass can override; nil if the policy does not allow break-glass, or has neither approvals nor
+    /// freezes.
     var offer: BreakGlassOffer? {
         guard let terms = policy.spec?.breakGlass else { return nil }
         let frozen = rules.filter { $0.kind == .freeze }
@@ -96,7 +97,7 @@ struct PolicyReview {
         if unlisted.isEmpty { return }
         let sorted = unlisted.sorted { ($0.key.name, $0.key.kind.rawValue) < ($1.key.name, $1.key.kind.rawValue) }
         for (rule, more) in sorted {
-            let message = "\(rule.name) of \(title) has \(more.count) more denials that are not listed"
+            let message = "\(rule.name) of \(title) denies \(more.count) more that are not listed"
             rules.append(verdict(of: rule, .deny, message, at: more.place))
         }
     }

@@ -42,7 +42,7 @@ struct MixedBoundsTests {
         #expect(Self.denials(to: Mixed.pool(16, ["l4.4", "l4.8"])) { $0.maxNodesPerPool = 4 } == [])
         #expect(
             Self.denials(to: Mixed.pool(20, ["l4.4", "l4.8"])) { $0.maxNodesPerPool = 4 } == [
-                "5 nodes in GPUNodePool gpu exceed the limit of 4 set by maxNodesPerPool of policy guard; its 20 GPUs can be 5 nodes of l4.4"
+                "5 nodes in GPUNodePool gpu are more than the 4 of maxNodesPerPool of policy guard; its 20 GPUs can be 5 nodes of l4.4"
             ])
         let before = Mixed.pool(16, ["l4.4", "l4.8"])
         #expect(Self.denials(from: before, to: Mixed.pool(24, ["l4.4", "l4.8"])) { $0.maxScaleStep = 2 } == [])

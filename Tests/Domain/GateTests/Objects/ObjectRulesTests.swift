@@ -65,7 +65,7 @@ struct ObjectRulesTests {
         },
         Case(
             "an image by its tag", job(pods(image: "example.com/eval:latest")),
-            "image example.com/eval:latest of Job eval has no digest, which requireImageDigests of policy guard requires; specify it as example.com/eval:latest@sha256:…"
+            "image example.com/eval:latest of Job eval has no digest, as requireImageDigests of policy guard requires; write it as example.com/eval:latest@sha256:…"
         ) { $0.requireImageDigests = true },
         Case(
             "another image in an init container",
