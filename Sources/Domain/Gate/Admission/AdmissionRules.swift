@@ -8,7 +8,7 @@ struct AdmissionRules {
     private let status: ApprovalStatus
     private let records: [BreakGlassRecord]
     private let missing: [(requirement: ApprovalRequirement, phrase: String)]
-    /// The denials that no break-glass passes.
+    /// The denials that no break-glass overrides.
     private let denials: [RuleVerdict]
 
     init(_ assessment: Assessment, _ count: ApprovalCount) {
@@ -23,7 +23,7 @@ struct AdmissionRules {
 
     var decision: GateDecision {
         if let denial = denials.first { return denied(denial.name.description, denial.message) }
-        // A denial without a rule cannot be passed by a break-glass.
+        // A break-glass cannot override a denial that names no rule.
         if assessment.verdict.decision == .deny, !assessment.verdict.rules.contains(where: { $0.decision == .deny }) {
             return denied(RuleName.baseline, "the plan is denied")
         }
@@ -43,7 +43,7 @@ struct AdmissionRules {
         return GateDecision(admission: .admitted(status), breakGlass: records)
     }
 
-    /// The approvals and freezes that each break-glass passes.
+    /// The approvals and freezes that each break-glass overrides.
     private static func records(
         _ assessment: Assessment, _ count: ApprovalCount,
         _ missing: [(requirement: ApprovalRequirement, phrase: String)]
@@ -67,7 +67,7 @@ struct AdmissionRules {
         }
     }
 
-    /// A break-glass that passes nothing does not count, so it can be used later.
+    /// A break-glass that overrides nothing is not counted, so it remains available for later use.
     private static func status(_ count: ApprovalCount, _ records: [BreakGlassRecord]) -> ApprovalStatus {
         var status = count.status
         for (index, given) in status.given.enumerated() where given.answer == .breakGlass && given.counts {

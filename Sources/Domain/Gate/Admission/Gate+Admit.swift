@@ -2,16 +2,16 @@ import InterlockAPI
 import KubeCore
 
 extension Gate {
-    /// Whether the plan of `assessment` may happen now, with the approvals on its object.
+    /// Decides whether the plan of `assessment` is admitted now, given the approvals on its object.
     ///
-    /// A denied verdict is never admitted, and a plan that needs no approval always is. An approval counts for one
-    /// digest, once, and once for each person and rule. It expires after the rule's `validFor`, from when it was first
-    /// seen or signed. A denial by an approver stops the plan as long as its annotation exists. A break-glass replaces
-    /// the approvals and passes the freezes of the policies that allow it to its author. The order of annotations does
-    /// not matter.
+    /// A denied verdict is never admitted, and a plan that requires no approval always is. An approval is valid for one
+    /// digest, can be used once, and counts once per person and rule. It expires after the rule's `validFor`, measured
+    /// from when it was first seen or signed. A denial by an approver stops the plan as long as its annotation exists.
+    /// A break-glass overrides the approvals and freezes of the policies that allow its author to use it. The order of
+    /// annotations does not matter. See `docs/decisions/0021`.
     ///
     /// - Parameters:
-    ///   - requester: nil where the requester is unknown; a rule with separation of duties then accepts no approval.
+    ///   - requester: nil if the requester is unknown; a rule with separation of duties then accepts no approval.
     ///   - earlier: approvals from the object's status. One that has not changed keeps its time.
     ///   - used: marks of approvals that admitted a change already (see `UsedApproval`).
     ///   - signers: the files that policies name as `allowedSigners`.
@@ -25,7 +25,7 @@ extension Gate {
         return AdmissionRules(assessment, count).decision
     }
 
-    /// The same, without the records of a break-glass.
+    /// Like `decide`, but without the break-glass records.
     public static func admit(
         _ assessment: Assessment, requester: String?, notes: [ApprovalAnnotation], earlier: [GivenApproval],
         used: Set<String> = [], trust: ApprovalTrust, signers: SignerFiles = .none, now: Timestamp
@@ -36,7 +36,7 @@ extension Gate {
         ).admission
     }
 
-    /// When the first approval that counts expires, and the caller has to check again; nil where none does.
+    /// When the first approval that counts expires, and the caller has to check again; nil if none does.
     ///
     /// - Parameter now: approvals that have expired before are skipped.
     public static func nextExpiry(
@@ -47,8 +47,8 @@ extension Gate {
             .min()
     }
 
-    /// When the first signed approval with a later time begins to count, and the caller has to check again; nil where
-    /// there is none. Only for proven authors.
+    /// When the earliest future-dated signed approval becomes valid, so that the caller can check again; nil if there
+    /// is none. Only approvals with a verified author are considered.
     public static func nextBeginning(of status: ApprovalStatus, after now: Timestamp) -> Timestamp? {
         status.given.filter { !$0.counts && $0.answer == .approve && $0.method == .signature }.compactMap(\.at)
             .map { $0 + (.zero - SignedStatement.maximumClockSkew) }
@@ -60,7 +60,7 @@ extension Gate {
 /// An admission, with the records of a break-glass.
 public struct GateDecision: Sendable, Hashable {
     public var admission: Admission
-    /// For each policy whose approvals or freezes a break-glass passed.
+    /// One record for each policy whose approvals or freezes a break-glass overrode.
     public var breakGlass: [BreakGlassRecord]
 
     public init(admission: Admission, breakGlass: [BreakGlassRecord] = []) {

@@ -1,15 +1,15 @@
 import InterlockAPI
 import KubeCore
 
-/// A plan that waits on an object, as any reader of the object can see it.
+/// A plan that is pending approval, limited to what any reader of its object can see.
 public struct PendingPlan: Sendable {
     public var plan: PlanStatus
     public var verdict: VerdictStatus?
-    /// The object's.
+    /// The UID of the object that has the plan.
     public var uid: String
-    /// The rules and seats that need approvals; to approve, only those that are not satisfied.
+    /// The rules and seats that require approvals. For an approval, only those that are not yet satisfied.
     public var needs: [ApprovalNeed] = []
-    /// Nil where the requester is unknown.
+    /// Nil if the requester is unknown.
     public var requester: String?
     /// See `ChangeRequest.isRequesterUnknowable`.
     public var isRequesterUnknowable = false
@@ -27,20 +27,21 @@ public struct PendingPlan: Sendable {
 
 /// Whether an approval or denial would count.
 public enum AnswerOutlook: Sendable, Hashable {
-    /// For these rules.
+    /// It would count for these rules.
     case counts([String])
-    /// With the reason.
+    /// It would not count, for this reason.
     case no(String)
-    /// With the reason why it is not known.
+    /// The outcome cannot be determined, for this reason.
     case unknown(String)
 }
 
 extension Gate {
-    /// Whether an approval or denial would count if it were on the object.
+    /// Whether an approval or denial would count if it were added to the object.
     ///
-    /// It goes through the same count as existing approvals, so that the user reads the same before and after.
+    /// It uses the same counting code as existing approvals, so the user gets the same explanation before and after
+    /// submitting it.
     ///
-    /// - Parameter policies: by name; nil where the user may not read them.
+    /// - Parameter policies: by name; nil if the user may not read them.
     public static func outlook(
         of annotation: ApprovalAnnotation, to pending: PendingPlan, policies: [String: GuardPolicySpec]?, now: Timestamp
     ) -> AnswerOutlook {
@@ -82,7 +83,8 @@ extension Gate {
         return zip(requirements, count.approvers).filter { !$0.1.isEmpty }.map(\.0.rule)
     }
 
-    /// A rule of a GuardPolicy can have the name of the baseline approval, so the verdict says which of them apply.
+    /// A GuardPolicy rule can have the same name as the baseline approval, so the verdict decides which of the two
+    /// applies.
     private static func requirements(
         named rule: String, _ pending: PendingPlan, _ policies: [String: GuardPolicySpec]
     ) -> [ApprovalRequirement] {
@@ -94,7 +96,7 @@ extension Gate {
         return kinds.contains(.highImpact) ? own + [baseline] : own
     }
 
-    /// The requirement of a policy's rule, with the seats that are needed; nil where no policy has the rule.
+    /// The requirement of a policy's rule, with the seats that are needed; nil if no policy has the rule.
     private static func requirement(
         _ rule: String, _ needs: [ApprovalNeed], _ policies: [String: GuardPolicySpec]
     ) -> ApprovalRequirement? {
@@ -109,7 +111,7 @@ extension Gate {
         return ApprovalRequirement(rule, approval)
     }
 
-    /// What a break-glass may pass, by the policies that need approvals or freeze the plan.
+    /// What a break-glass can override, for each policy that requires approval or freezes the plan.
     private static func offers(_ pending: PendingPlan, _ policies: [String: GuardPolicySpec]) -> [BreakGlassOffer] {
         let freezes = (pending.verdict?.rules ?? []).filter { $0.kind == .freeze }
         let asking = pending.needs.map(\.rule).filter { rule in

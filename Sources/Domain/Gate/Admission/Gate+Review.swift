@@ -2,11 +2,11 @@ import InterlockAPI
 import KubeCore
 
 extension Gate {
-    /// Whether an approval reviews a break-glass.
+    /// Whether an approval counts as the review of a break-glass.
     ///
-    /// A review is a later approval of the admitted plan by a proven approver of the policy. The approver is not the
-    /// requester, did not use a break-glass, and takes no part in the change. Where the policy names no approvers, or was
-    /// deleted, every person who may approve can review.
+    /// A review is a later approval of the admitted plan by a verified approver of the policy. The approver must not be
+    /// the requester, must not have used break-glass, and must not be involved in the change. If the policy lists no
+    /// approvers or was deleted, anyone with permission to approve can review.
     ///
     /// - Parameters:
     ///   - uid: of the object with the approvals.

@@ -1,9 +1,10 @@
 import InterlockAPI
 import KubeCore
 
-/// A denial that ends by itself, or by an edit of something other than the request. The request is held until then.
+/// A denial that ends automatically, or when something other than the request is edited. The request is held until
+/// then.
 public struct TemporaryDenial: Sendable, Hashable {
-    /// When it ends by itself; nil where an edit has to end it, or the end is not known.
+    /// When the denial ends automatically; nil if an edit has to end it, or if the end is unknown.
     public var until: Timestamp?
 
     public init(until: Timestamp?) {
@@ -13,12 +14,11 @@ public struct TemporaryDenial: Sendable, Hashable {
     /// The beginning of a held task's message.
     package var beginning: String { "held" + (until.map { " until \($0)" } ?? "") }
 
-    /// Nil where a rule denies the request itself.
+    /// Nil if a rule denies the request itself.
     ///
-    /// A freeze, a halt, a policy that has to be corrected, another workload of unknown size, and a missing price of the
-    /// existing pool are temporary.
-    /// Bounds and budgets are not, even if the budget renews: a request from last month must not spend the money of
-    /// this month by itself.
+    /// These causes are temporary: a freeze, a halt, an invalid policy, another workload of unknown size, and a missing
+    /// price for the existing pool. Bounds and budgets are permanent, even though a budget renews: a request from last
+    /// month must not automatically spend this month's budget.
     public init?(_ assessment: Assessment, of request: ChangeRequest, in context: GateContext) {
         let denials = assessment.verdict.rules.filter { $0.decision == .deny }
         let isUnpriced = Self.isUnpricedAnyway(request, context)

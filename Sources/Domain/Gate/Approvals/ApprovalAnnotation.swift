@@ -14,14 +14,14 @@ public struct ApprovalAnnotation: Sendable, Hashable {
         case signature
     }
 
-    /// Whether the author is proven, and may approve this object by the API server's answer.
+    /// Whether the author is verified and, according to the API server, has permission to approve this object.
     public enum AuthorCheck: Sendable, Hashable {
         case allowed
-        /// Any user may have written it. With the reason.
+        /// The author is not verified, so any user could have written the annotation. The value is the reason.
         case unproven(String)
-        /// The author has no right to approve. With the reason.
+        /// The author does not have permission to approve. The value is the reason.
         case refused(String)
-        /// The API server did not answer, and is asked again. With the reason.
+        /// The API server did not respond, and the check is retried. The value is the reason.
         case unknown(String)
     }
 
@@ -30,9 +30,9 @@ public struct ApprovalAnnotation: Sendable, Hashable {
     /// `approve <digest or at least 12 of its hex digits> <justification>`, or `deny …`, or `breakglass …`.
     public var text: String
     public var form: Form
-    /// The full name of the user who owns the key; nil where no user does.
+    /// The full name of the user who owns the key; nil if no user does.
     public var author: String?
-    /// The author's groups when the annotation was written; nil where the API server did not record them.
+    /// The author's groups when the annotation was written; nil if the API server did not record them.
     public var groups: [String]?
     /// Whether the author is proven and may approve.
     public var authorCheck: AuthorCheck

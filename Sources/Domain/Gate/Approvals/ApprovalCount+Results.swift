@@ -3,7 +3,8 @@ import Text
 
 extension ApprovalCount {
     private static let maximumListed = 128
-    /// For annotations in their authors' own keys. There are no more of them than users who may approve.
+    /// The limit for annotations under their authors' own keys. There are never more of them than users who can
+    /// approve.
     private static let maximumProven = 512
 
     /// For each requirement, how many places of each seat are taken.
@@ -23,8 +24,8 @@ extension ApprovalCount {
     /// Approvals that count, and as many others as fit into a status.
     private var listed: [GivenApproval] {
         let all = approvals.map(\.given)
-        // The status keeps when an approval was first seen, and without that it would get new time. So proven ones come
-        // before signatures, which any user can add.
+        // The status records when each approval was first seen. An approval that is dropped from the status would
+        // restart its expiry, so verified approvals take priority over signatures, which any user can add.
         var proven = Self.maximumProven
         var room = Self.maximumListed - all.count(where: \.counts)
         return all.filter { given in
@@ -78,7 +79,7 @@ extension ApprovalCount {
         return count
     }
 
-    /// Why no approval can fill a seat now; nil where one can.
+    /// Why no approval can fill a seat now; nil if one can.
     private func reasonAgainstAll(_ requirement: ApprovalRequirement, _ seat: ApprovalRequirement.Seat) -> String? {
         if case .none(let reason) = trust, !seat.from.hasSigners { return reason }
         if let reason = requirement.reasonAgainstAll(requester: requester) { return reason }

@@ -16,15 +16,16 @@ struct ApprovalCount {
     private(set) var approvers: [[IdentityMap.ID: Set<Int>]]
     /// For each requirement, the approvals that it accepts, by their place in `approvals`.
     private var counted: [[(index: Int, person: IdentityMap.ID)]]
-    /// By the place of a requirement: why two of its approvals count as one.
+    /// For each requirement index, why two of its approvals count as one.
     private(set) var repetitions: [Int: String] = [:]
-    /// For each offer, the first valid break-glass by name.
+    /// For each offer, the first valid break-glass in order of author name.
     private(set) var breakGlass: [GivenApproval?]
     /// The first denial that counts, by its author's name.
     private(set) var denial: GivenApproval?
     /// The first denial by any proven author: it stops a break-glass.
     private(set) var anyDenial: GivenApproval?
-    /// The first denial that may count, and why that is not known. The plan waits for it.
+    /// Why it is unknown whether a denial counts, for the first such denial. The plan is not admitted until that is
+    /// known.
     private(set) var undecidedDenial: String?
     /// The same for denials that would only stop a break-glass.
     private(set) var anyUndecidedDenial: String?
@@ -69,7 +70,8 @@ struct ApprovalCount {
         for index in requirements.indices { noteRepetitions(for: index) }
     }
 
-    /// Leaves out the shared logins of people who approved under another name, and says which approvals add nobody.
+    /// Excludes the shared logins of people who also approved under another name, and notes which approvals come from a
+    /// person who is already counted.
     private mutating func noteRepetitions(for requirement: Int) {
         let counted = counted[requirement]
         let kept = Set(people.distinct(counted.map(\.person).withoutRepetition))
@@ -81,7 +83,8 @@ struct ApprovalCount {
             else { continue }
             let other = approvals[first.index].given.by
             let doubt = people.doubt(person, first.person)
-            // Where identities or keys join two names, their owner knows it.
+            // No note is needed if a policy's identities or a shared key link the two names, because their owner
+            // already knows.
             guard name != other, doubt != nil || UserName(name) == UserName(other) else { continue }
             let note =
                 "\(name.shown) and \(other.shown) count as one approver" + ": " + (doubt ?? "they are the same person")
@@ -114,7 +117,7 @@ struct ApprovalCount {
         }
     }
 
-    /// Each approver can deny, also one whom separation of duties does not let approve.
+    /// Any approver can deny, including one who cannot approve because of separation of duties.
     private mutating func countDenial(_ approval: inout ParsedApproval) {
         anyDenial = anyDenial ?? approval.given
         if requirements.isEmpty { return approval.given.reason = Self.noneNeeded }
@@ -147,7 +150,7 @@ struct ApprovalCount {
         approval.given.reason = Self.list(reasons)
     }
 
-    /// Why an approval by the right person does not count for a requirement; nil where it does.
+    /// Why an approval by the right person does not count for a requirement; nil if it does.
     private func reason(against approval: ParsedApproval, for requirement: ApprovalRequirement) -> String? {
         if let reason = requirement.reasonAgainstAll(requester: requester) { return reason }
         if let reason = requirement.missingSecondFactor(of: approval.author) { return reason }

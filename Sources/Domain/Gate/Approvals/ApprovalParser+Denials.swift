@@ -1,10 +1,11 @@
 import InterlockAPI
 
-/// Denials whose author is not proven now. A plan waits while it is not known whether such a denial counts.
+/// Handles denials whose author cannot be verified at present. A plan is not admitted while it is unknown whether such
+/// a denial counts.
 extension ApprovalParser {
-    /// Lets a denial of this plan count on if it counted before.
+    /// Keeps counting a denial of this plan that has counted before.
     ///
-    /// - Parameter undecided: why it is not known whether any other denial counts; nil where it does not count.
+    /// - Parameter undecided: why it is not known whether any other denial counts; nil if it does not count.
     func keepDenial(_ approval: inout ParsedApproval, undecided: String?) {
         guard approval.given.answer == .deny else { return }
         let given = approval.given
@@ -19,9 +20,9 @@ extension ApprovalParser {
         approval.hasCounted = true
     }
 
-    /// The same for a signature by a key that no rule names.
+    /// Like `keepDenial`, for a signature from a key that no rule lists.
     ///
-    /// Any user can make one, so it only delays the plan while a file of allowed signers is missing.
+    /// Any user can create such a signature, so it delays the plan only while an allowed signers file is missing.
     func keepDenialOfUnknownSigner(_ approval: inout ParsedApproval) {
         guard approval.given.digest == DigestDigits.whole(digest) else { return }
         let missing = signerFiles.missing(among: files)

@@ -17,7 +17,7 @@ struct ApprovalParser {
     let signers: [Signer]
     let files: [AllowedSignersReference]
     let signerFiles: SignerFiles
-    /// Nil where no signature from a pull request can count.
+    /// Nil if no signature from a pull request can count.
     var reviewDigest: String?
 
     func parse(_ annotation: ApprovalAnnotation) -> ParsedApproval {
@@ -28,7 +28,8 @@ struct ApprovalParser {
         return approval
     }
 
-    /// Comes before the author's right: the API server is not asked about approvals that were used.
+    /// Runs before the author's permission is checked, because the API server is not queried for approvals that were
+    /// already used.
     private func checkUse(_ approval: inout ParsedApproval) {
         guard approval.isValid, approval.given.answer != .deny, used.contains(UsedApproval.mark(of: approval.given))
         else { return }
@@ -50,7 +51,7 @@ struct ApprovalParser {
             $0.by.utf8.elementsEqual(approval.given.by.utf8) && $0.source == approval.given.source
         }
         approval.given.at = before.compactMap(\.at).min().map { min($0, now) } ?? now
-        // Two plans can begin with the same digits. The approval is for the one that it was parsed for first.
+        // Two digests can share a prefix. An approval stays bound to the plan that it was first matched to.
         let whole = before.lazy.map(\.digest).first { $0.utf8.count == DigestDigits.whole(digest).utf8.count }
         approval.given.digest = whole ?? statement.digits
         approval.reason =
@@ -74,15 +75,17 @@ struct ApprovalParser {
             approval.reason = reason
             keepDenial(&approval, undecided: "it \(reason)")
         case (.apiServer, .refused(let reason)), (.apiServer, .unknown(let reason)):
-            // The author had the right to deny. To take that right away later does not undo the denial.
+            // The author had permission when writing the denial. Revoking that permission later does not undo the
+            // denial.
             if approval.given.answer != .deny { approval.reason = reason }
         }
     }
 
-    /// Whether it is for this plan. The status then keeps the whole digest.
+    /// Checks that the approval is for this plan. If it is, the status stores the full digest.
     private func checkDigest(_ approval: inout ParsedApproval) {
         guard DigestDigits.begin(digest, approval.given.digest) else { return markOutdated(&approval) }
-        // An attacker can make plans that share their first digits. A denial of such digits stops this plan, too.
+        // An attacker can craft plans whose digests share a prefix. An ambiguous prefix never approves, but it does
+        // deny this plan.
         let isAmbiguous = previous.contains {
             !$0.digest.utf8.elementsEqual(digest.utf8) && DigestDigits.begin($0.digest, approval.given.digest)
         }
@@ -99,7 +102,7 @@ struct ApprovalParser {
             return
         }
         let why = previous[...index].reversed().map(\.reason).joined(separator: "; then ")
-        // With its whole digest it cannot match a later plan with the same first digits.
+        // Storing the full digest prevents a match with a later plan that has the same prefix.
         approval.given.digest = DigestDigits.whole(previous[index].digest)
         approval.given.outdated = why
         approval.reason += ": \(why)"

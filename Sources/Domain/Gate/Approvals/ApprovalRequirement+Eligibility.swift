@@ -2,12 +2,12 @@ import InterlockAPI
 import KubeCore
 
 extension ApprovalRequirement {
-    /// The approvers for a seat, for people.
+    /// The approvers for a seat, as display text.
     func approvers(of seat: Seat) -> String {
         separationOfDuties && seat.from == ApproverSet() ? "anybody but the requester" : seat.from.title
     }
 
-    /// For people: `2 approvals of group owners and the approval of user bob`.
+    /// Display text: `2 approvals of group owners and the approval of user bob`.
     package var title: String {
         seats.map { seat in
             let what = seat.quorum == 1 ? "the approval" : "\(seat.quorum) approvals"
@@ -15,7 +15,7 @@ extension ApprovalRequirement {
         }.joined(separator: " and ")
     }
 
-    /// Why the author of an approval is no approver for this rule.
+    /// Why the author of an approval is not an approver for this rule.
     func reasonNotApprover(_ approval: ParsedApproval, _ files: SignerFiles, now: Timestamp) -> String {
         if approval.isByServiceAccount, seats.contains(where: { $0.from == ApproverSet() }) {
             return """
@@ -32,7 +32,7 @@ extension ApprovalRequirement {
         return reason.map { "\(rule) does not accept it: \($0)" } ?? message
     }
 
-    /// Why no approval can count for this rule, and what to do; nil where one can.
+    /// Why no approval can count for this rule, and what to do; nil if one can.
     func reasonAgainstAll(requester: String?) -> String? {
         if separationOfDuties, requester == nil, !hasOneForRequester {
             return "the requester is unknown, so an approver could be the requester; request the change again"
@@ -43,7 +43,7 @@ extension ApprovalRequirement {
         return nil
     }
 
-    /// What an approval lacks where the rule needs a second factor; nil where it lacks nothing.
+    /// What an approval lacks where the rule needs a second factor; nil if it lacks nothing.
     func missingSecondFactor(of author: ParsedApproval.Author) -> String? {
         let statement: VerifiedStatement? = if case .signer(let statement) = author { statement } else { nil }
         switch secondFactor {

@@ -12,7 +12,7 @@ struct ApprovalStatement: Sendable, Hashable {
     /// Hex digits of the digest, or its beginning, without `sha256:`.
     var digits = ""
     var justification = ""
-    /// Why the text cannot be used; empty where it can.
+    /// Why the text cannot be used; empty if it can.
     var problem = ""
 
     init(_ text: String) {

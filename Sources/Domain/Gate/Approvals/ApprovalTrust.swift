@@ -1,6 +1,6 @@
 /// Whether approvals on an object can be trusted.
 public enum ApprovalTrust: Sendable, Hashable {
-    /// No approval counts. The reason names what to do.
+    /// No approval counts. The reason explains how to fix that.
     case none(reason: String)
     /// Every approval counts as if its author were proven and a member of every group. For experiments only: each user who
     /// can write an annotation can approve.

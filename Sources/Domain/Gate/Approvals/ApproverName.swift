@@ -10,7 +10,7 @@ public enum ApproverName {
     static let maximumLength = 63
     private static let marker = Array("0__".utf8)
 
-    /// The name part of the annotation key of `user`; nil where the name is empty, too long for one, or has characters
+    /// The name part of the annotation key of `user`; nil if the name is empty, too long for one, or has characters
     /// other than printable ASCII.
     public static func annotationKey(for user: String) -> String? {
         let bytes = Array(user.utf8)
@@ -30,7 +30,7 @@ public enum ApproverName {
         return key.count <= maximumLength ? String(decoding: key, as: UTF8.self) : nil
     }
 
-    /// The user who owns the key; nil where no user does. Every user has exactly one key.
+    /// The user who owns the key; nil if no user does. Every user has exactly one key.
     public static func user(fromKey key: String) -> String? {
         var rest = Array(key.utf8)[...]
         guard rest.count <= maximumLength else { return nil }

@@ -14,7 +14,7 @@ struct ParsedApproval: Sendable {
     var author = Author.unproven
     /// For the object's status.
     var given = GivenApproval()
-    /// Why it counts for no rule; empty where it may count.
+    /// Why it counts for no rule; empty if it may count.
     var reason = ""
     /// Why it is not known whether a denial counts. The plan waits until it is known.
     var undecided: String?

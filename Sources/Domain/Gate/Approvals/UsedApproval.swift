@@ -14,10 +14,10 @@ public enum UsedApproval {
         "\(annotation.author ?? annotation.key) \(ContentDigest.sha256(.string(annotation.text)))"
     }
 
-    /// The marks that have to be stored.
+    /// The marks that must stay in the status to prevent reuse.
     ///
-    /// Only its author can write a removed annotation again, so its mark is removed with it. Any user who has a copy
-    /// can add a signature again, so its mark stays until the statement expires.
+    /// Only the author can rewrite a removed annotation, so its mark is removed with it. Anyone who has a copy of a
+    /// signature can add it again, so its mark stays until the statement expires.
     public static func kept(_ used: [String], notes: [ApprovalAnnotation], now: Timestamp) -> [String] {
         let existing = Set(notes.filter { $0.form == .annotation }.map { mark(of: $0) })
         return Array(Set(used.filter { existing.contains($0) || SignatureSource.isRunning($0, at: now) })).sorted()
@@ -30,7 +30,8 @@ enum SignatureSource {
         ContentDigest.sha256(.string(statement.text)) + " until \(statement.expires)"
     }
 
-    /// Whether a mark is of a statement that may still count. One with an expiry that cannot be parsed may.
+    /// Whether a mark belongs to a statement that has not expired. An expiry that cannot be parsed counts as not
+    /// expired.
     static func isRunning(_ mark: String, at now: Timestamp) -> Bool {
         let words = mark.split(separator: " ")
         guard words.count > 2, words[words.count - 2] == "until" else { return false }

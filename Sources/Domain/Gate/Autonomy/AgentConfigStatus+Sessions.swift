@@ -66,7 +66,7 @@ extension AgentConfigStatus {
         let kept = terms.values.reduce(.seconds(3_600)) { max($0, $1.window.duration) }
         func isOver(_ time: Timestamp?, _ kept: Duration) -> Bool { time.map { $0 + kept <= now } ?? false }
         sessions.removeAll { entry in
-            // The task of a run without an end may have been deleted.
+            // A run that never ended may belong to a deleted task, so it is dropped one day later.
             entry.endedAt == nil
                 ? isOver(entry.admittedAt, kept + .seconds(86_400))
                 : isOver(entry.admittedAt, kept) && isOver(entry.endedAt, kept)

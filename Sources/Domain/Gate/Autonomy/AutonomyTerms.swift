@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 import Text
 
-/// The limits of one policy on what an agent does by itself.
+/// The limits that one policy sets on an agent's autonomy.
 public struct AutonomyTerms: Sendable, Hashable {
     public let policy: String
     public let limits: Autonomy
@@ -11,20 +11,20 @@ public struct AutonomyTerms: Sendable, Hashable {
         (self.policy, self.limits) = (policy, limits)
     }
 
-    /// Whether it counts earlier runs. They have to be stored longer than their tasks.
+    /// Whether a limit counts earlier runs, which then have to be stored after their tasks are deleted.
     public var countsEarlierRuns: Bool { limits.maxTasksPerHour != nil || limits.circuitBreaker != nil }
 }
 
 /// The tasks that an agent has in progress, and its recent runs.
 public struct AgentActivity: Sendable, Hashable {
     public let agent: String
-    /// Admitted tasks that have not ended, without the one that asks.
+    /// The number of admitted tasks that have not ended, excluding the task that is being checked.
     public let inProgress: Int
-    /// Without the one that asks.
+    /// The recent runs, excluding the one that is being checked.
     public let sessions: [AgentSession]
     public let breakers: [OpenBreaker]
 
-    /// - Parameter session: the run that asks.
+    /// - Parameter session: the run that is being checked.
     public init(of agent: AgentConfig, inProgress: Int, besides session: String) {
         (self.agent, self.inProgress) = (agent.metadata.name, inProgress)
         sessions = agent.status.sessions.filter { $0.session != session }
@@ -35,12 +35,12 @@ public struct AgentActivity: Sendable, Hashable {
 /// Why an admitted task has to wait.
 public struct AutonomyHold: Sendable, Hashable {
     public let message: String
-    /// When the wait ends; nil where another task has to end first.
+    /// When the wait ends; nil if another task has to end first.
     public let until: Timestamp?
 }
 
 extension AutonomyTerms {
-    /// Why an admitted task has to wait; nil where it can begin.
+    /// Why an admitted task has to wait; nil if it can begin.
     public func hold(on activity: AgentActivity, at now: Timestamp) -> AutonomyHold? {
         let agent = "agent \(activity.agent)"
         if limits.circuitBreaker != nil, let open = activity.breakers.first(where: { $0.policy == policy && $0.isOpen })

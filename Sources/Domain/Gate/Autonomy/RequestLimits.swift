@@ -2,11 +2,12 @@ import InterlockAPI
 import KubeCore
 import Text
 
-/// The limits on how much one requester may ask for as one agent.
+/// The request limits for one requester acting as one agent.
 ///
-/// They are checked before a task is planned, so a policy applies by the namespace, the agent and the requester alone.
+/// They are checked before a task is planned, so a policy matches only by namespace, agent and requester. See
+/// `docs/decisions/0043`.
 package struct RequestLimits: Sendable {
-    /// One number for one account.
+    /// One limit for one account.
     struct Term: Sendable {
         let limit: RequestLimit
         let account: RequestAccount
@@ -25,7 +26,8 @@ package struct RequestLimits: Sendable {
 
     private var terms: [Term] = []
 
-    /// - Parameter request: only who asks counts. It has an agent only if the requester may act as that agent.
+    /// - Parameter request: only its requester and agent are used. It has an agent only if the requester may act as
+    ///   that agent.
     package init(for request: ChangeRequest, under policies: PolicySet) {
         let accounts = RequestAccount.all(
             in: request.namespace, requester: request.requester, agent: request.agent?.name)
@@ -59,7 +61,7 @@ package struct RequestLimits: Sendable {
 
     private static func settings(of limit: RequestLimit, for request: ChangeRequest, in set: PolicySet) -> [Setting] {
         set.policies.compactMap { policy in
-            // A number below 1 is an error of the policy, which holds the tasks instead of ending them.
+            // A limit below 1 makes the policy invalid, which holds the tasks instead of ending them.
             guard let most = policy.spec?.autonomy?[limit], most >= 1,
                 let answer = policy.spec?.match.answer(for: request), answer != .no
             else { return nil }
@@ -67,10 +69,11 @@ package struct RequestLimits: Sendable {
         }
     }
 
-    /// The lowest number of the policies. One that only may match cannot raise the built-in number.
+    /// The lowest limit among the policies. A policy that is not certain to match cannot raise the built-in limit.
     private static func strictest(of limit: RequestLimit, for account: RequestAccount, among all: [Setting]) -> Term {
         let own = all.filter { $0.policy.limits(account) }
-        // What is allowed for the agent must not fail at the built-in number for its user, and the other way round.
+        // A limit that a policy raises for the agent also replaces the built-in limit for its user, and vice versa.
+        // Otherwise the built-in limit would still reject the request.
         let raised = all.filter { $0.isSure && $0.most > limit.builtIn }.min { $0.most < $1.most }
         let candidates = own.contains(where: \.isSure) ? own : own + (raised.map { [$0] } ?? [])
         guard let lowest = candidates.min(by: { $0.most < $1.most }),

@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// Whose tasks count together. Each namespace counts by itself.
+/// The agent or requester whose tasks are counted together. Each namespace is counted separately.
 package struct RequestAccount: Sendable, Hashable {
     package enum Holder: Sendable, Hashable {
         /// The tasks of all users who may act as this agent.
@@ -45,7 +45,8 @@ package struct RequestTally: Sendable {
 
     package func openTasks(of account: RequestAccount) -> Int { open[account] ?? 0 }
 
-    /// Records that a task is open for other accounts than before; for none if it is new, or has ended.
+    /// Moves an open task from its old accounts to its new ones. `old` is empty for a new task, and `new` is empty for
+    /// one that has ended.
     package mutating func move(from old: [RequestAccount], to new: [RequestAccount]) {
         for account in new { open[account, default: 0] += 1 }
         for account in old { open[account] = openTasks(of: account) > 1 ? openTasks(of: account) - 1 : nil }
@@ -58,7 +59,8 @@ package struct RequestTally: Sendable {
             var known = recent.removeValue(forKey: account) ?? Recent()
             if second > known.latest {
                 known.latest = second
-                // Twice the window, because the requests of several users are not judged in the order of their times.
+                // Keeps twice the window, because requests from different users are not evaluated in chronological
+                // order.
                 known.requests = known.requests.filter { $0.key > second - 2 * Self.window }
             }
             known.requests[second, default: []].insert(id)

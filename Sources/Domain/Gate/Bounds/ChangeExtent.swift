@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// What a change leaves, and whether it grows: this decides which bounds are asked.
+/// The state that a change leaves behind and whether it scales up, which together decide which bounds are checked.
 struct ChangeExtent: Sendable {
     /// Whether the target exists after the change, and can be read.
     private(set) var leavesTarget: Bool = false
@@ -26,7 +26,8 @@ struct ChangeExtent: Sendable {
         }
     }
 
-    /// Other fields that are not known were not known before, either, so they are no reason to keep the nodes.
+    /// Whether the change only scales the pool down. Any other unknown field was also unknown before the change, so it
+    /// is no reason to block the scale-down.
     private static func onlyRemovesNodes(
         _ change: DecodedChange, from before: GPUNodePoolSpec, to after: GPUNodePoolSpec
     ) -> Bool {

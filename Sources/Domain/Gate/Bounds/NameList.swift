@@ -14,13 +14,13 @@ struct NameList: Sendable {
     let allow: [String]
     let deny: [String]
     let comparison: Comparison
-    /// How entries are written; nil where the schema lists all that there are.
+    /// The syntax of entries; nil if the schema enumerates all valid values.
     let syntax: NameSyntax?
 
-    /// Why a name is denied; nil where it is allowed.
+    /// Why a name is denied; nil if it is allowed.
     func denial(of name: String, by bound: String) -> String? {
         if matches(deny, name) { return "\(name) is denied by \(bound)" }
-        // The usual case needs no other name of a GPU class.
+        // Fast path: the common case does not need to look up the aliases of a GPU class.
         if deny.isEmpty, allow.isEmpty || matches(allow, name) { return nil }
         let aliases = comparison == .gpuClass ? GPUClassNames.all(of: name).dropFirst() : []
         if let alias = aliases.first(where: deny.matchesName) {

@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 extension PolicyBound {
-    /// The amounts of a budget. A change that costs nothing more is never denied by them.
+    /// The budget limits. They never deny a change that adds no cost.
     static let amounts: [PolicyBound] = [
         PolicyBound(budget: "maxPerTask", \.maxPerTask, kind: .hourlyBudget) { limit, budget in
             limited(
@@ -64,7 +64,7 @@ extension PolicyBound {
     private static func rateFindings(
         _ limit: Money, _ budget: Budget, _ total: PolicyTotal, _ bound: String
     ) -> [TotalCheck.Finding] {
-        // Beneath a lease, the permanent cost can rise while the total does not.
+        // While a lease is active, the permanent cost can rise even though the total does not.
         let lasting = (total.costBefore.lasting, total.costAfter.lasting)
         guard total.raise > 0 || lasting.1 > lasting.0 else { return [] }
         if let problem = total.problem { return [unknownCost(problem, of: total, bound)] }
@@ -79,7 +79,8 @@ extension PolicyBound {
         ]
     }
 
-    /// What is admitted alone counts for the policy as a whole: a task that waits for its nodes costs nothing yet.
+    /// For the policy as a whole, only admitted sizes count here, because a task that is still waiting for its nodes
+    /// costs nothing yet.
     private static func rateOverrun(_ limit: Money, _ budget: Budget, _ ledger: PolicyLedger) -> String? {
         var (cost, place) = (ledger.hourlyAdmitted, "")
         if budget.division != .policy {
@@ -119,7 +120,7 @@ extension PolicyBound {
             ? " (an autoscaled pool counts at its minimum size, and at its full size while it is being closed)" : ""
         var findings: [TotalCheck.Finding] = []
         if !check.fits, let spent = check.spent, let left = check.left {
-            // What is left is rounded down, because what is needed is rounded up.
+            // The remainder is rounded down because the required amount is rounded up.
             let rest = max(.zero, left.money.roundedDown)
             findings.append(
                 .denied(
@@ -146,6 +147,6 @@ extension PolicyBound {
 }
 
 extension ExactAmount {
-    /// For people: rounded up to a hundredth.
+    /// Display text: rounded up to a hundredth.
     fileprivate var shown: String { money.text }
 }

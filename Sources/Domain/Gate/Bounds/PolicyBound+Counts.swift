@@ -40,7 +40,7 @@ extension PolicyBound {
 }
 
 extension BudgetDivision {
-    /// The pools that are added up, for people.
+    /// The pools that are added up, for display.
     var pools: String {
         switch self {
         case .policy: "all matching pools"

@@ -15,7 +15,8 @@ extension PolicyBound {
             "instanceTypes", \.instanceTypes, of: "pools of instance type", .instanceType, by: .cloud,
             limits: [.pool("instanceType"), .pool("instanceTypes")], mustBeSet: true
         ) { change in
-            // Only the author of the pool says that the cloud does not sell these.
+            // `notSold` is checked too, because only the pool's author claims that the cloud does not offer those
+            // instance types.
             change.pool.map { $0.allInstanceTypes + ($0.provider.nodePool?.notSold ?? []) }
         },
         list(
@@ -42,9 +43,9 @@ extension PolicyBound {
     ]
 
     /// - Parameters:
-    ///   - subject: what the names are of, for people.
+    ///   - subject: what the names are of, for display.
     ///   - mustBeSet: whether a target has to name one itself. A provider could choose any.
-    ///   - names: those of a target; nil where its kind has none.
+    ///   - names: those of a target; nil if its kind has none.
     private static func list(
         _ name: String, _ bounds: @escaping @Sendable (PolicyBounds) -> NameBounds?, of subject: String,
         _ syntax: NameSyntax?, by comparison: NameList.Comparison, limits fields: [LimitedField],

@@ -13,7 +13,7 @@ public struct PolicyBound: Sendable {
     public let fields: [LimitedField]
     /// The policy's field below `spec`: `bounds.maxGPUs`.
     let path: String
-    /// Nil where the policy does not set the bound.
+    /// Nil if the policy does not set the bound.
     let limit: @Sendable (GuardPolicySpec) -> BoundLimit?
 
     /// In the order in which the gate checks them.
@@ -50,7 +50,7 @@ public struct PolicyBound: Sendable {
         }
     }
 
-    /// What a policy denies because of this bound, a phrase each; empty where the policy does not set it.
+    /// What a policy denies because of this bound, a phrase each; empty if the policy does not set it.
     public func denials(by spec: GuardPolicySpec) -> [String] { limit(spec)?.denies ?? [] }
 
     /// Whether it is a field of `spec.bounds`, and no amount of the budget.

@@ -1,10 +1,10 @@
 import InterlockAPI
 import KubeCore
 
-/// What the pools and workloads of one scope come to together, of those that a policy matches, before and after a request.
+/// The total over the pools and workloads of one scope that a policy matches, before and after a request.
 ///
-/// For each pool the most counts of what is admitted, what is reserved and what runs. Pools that the request does not
-/// change are known by their sum. 128 bits hold every sum of 64-bit numbers.
+/// Each pool counts with the largest of its admitted, reserved and running amounts. Pools that the request does not
+/// change are read from a precomputed sum. 128-bit integers keep sums of 64-bit values from overflowing.
 struct PolicyTotal {
     let policy: CompiledPolicy
     let scope: SpendScope
@@ -12,20 +12,20 @@ struct PolicyTotal {
     /// With the prices that are known for later dates.
     private(set) var forecastBefore = CostForecast([], from: [])
     private(set) var forecastAfter = CostForecast([], from: [])
-    /// The first date from which a price in `forecastAfter` is missing, and a message about it; nil where none is.
+    /// The first date from which a price in `forecastAfter` is missing, and a message about it; nil if none is.
     private(set) var ending: (from: Timestamp, message: String)?
     /// What the request adds to admitted pools, without reservations.
     private(set) var increase: Int128 = 0
-    /// The first price that is missing now; nil where none is.
+    /// The first price that is missing now; nil if none is.
     private(set) var problem: String?
 
-    /// Why it is not known what the request adds; nil where it is.
+    /// Why it is not known what the request adds; nil if it is.
     private(set) var unknownIncrease: ChangeProblem?
     private var hasWorkloads = false
     /// Why the amount of a workload that the request does not change is not known.
     private var otherWorkloadProblem: String?
     let measure: Measure
-    /// What the days and months of a budget that charges what runs count; nil for any other total.
+    /// For a budget with `charge: Running`, the cost that its daily and monthly limits count; nil for any other total.
     private var running: (before: ChargedCost, after: ChargedCost)?
 
     init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, input: GateInput) {
@@ -52,7 +52,7 @@ struct PolicyTotal {
             unpriced > 0 ? addUpperBounds(of: context.commitments.unpriced(without: changed, ledger), to: &others) : nil
         forecastBefore.add(others)
         forecastAfter.add(others)
-        // Closing lowers only pools.
+        // Closing a budget scales down only pools, so workloads do not count toward these measures.
         if measure == .closable || measure == .closing { return }
         if !input.workloads.isEmpty { add(WorkloadTotal(of: policy, measure, for: scope, input: input)) }
         guard measure == .cost else { return }
@@ -116,14 +116,15 @@ struct PolicyTotal {
         if ending.map({ date < $0.from }) ?? true { ending = (date, message) }
     }
 
-    /// The finding for a total with a `problem`. A request cannot mend another workload, so it waits for that.
+    /// The finding for a total that has a `problem`. A request cannot fix another workload, so in that case it is held
+    /// instead of denied.
     func unknownFinding(_ message: String) -> TotalCheck.Finding {
         problem == otherWorkloadProblem ? .held(message) : .denied(message)
     }
 
-    /// The pools that are added up, for people.
+    /// The pools that are added up, for display.
     var title: String { scope.title ?? (hasWorkloads ? "all matching pools and workloads" : "all matching pools") }
-    /// What days and months count.
+    /// The cost that daily and monthly limits count.
     var chargedBefore: ChargedCost { running?.before ?? ChargedCost(forecastBefore) }
     var chargedAfter: ChargedCost { running?.after ?? ChargedCost(forecastAfter) }
     var costBefore: HourlyCost { forecastBefore.now }

@@ -1,9 +1,9 @@
 import InterlockAPI
 import KubeCore
 
-/// How many nodes a pool had within the window in which a policy counts its growth.
+/// The sizes that a pool had within the window over which a policy measures scale-ups.
 ///
-/// Admitted nodes count, even if the provider never started them. A record without a time counts as one of now.
+/// Admitted nodes count even if the provider never started them. A record without a timestamp is treated as current.
 struct ScaleWindow: Sendable {
     let length: DurationString
     private let before: Int
@@ -14,13 +14,13 @@ struct ScaleWindow: Sendable {
         let length = length ?? PolicyBounds.defaultScaleWindow
         self.length = length
         before = pool.before
-        // A window can be longer than the time since the first timestamp that exists.
+        // Subtracting a very long window from the current time can overflow.
         let reach = pool.now.microseconds.subtractingReportingOverflow(length.microseconds)
         let start = Timestamp(microseconds: reach.overflow ? .min : reach.partialValue)
         let isWindow = length.milliseconds > 0
         records = isWindow ? pool.records.filter { $0.at.map { $0 > start } ?? true } : []
-        // A full history has merged its oldest records into one that keeps the fewest nodes. If that is zero, it hides the
-        // fewest nodes above zero.
+        // A full history merges its oldest records into one that keeps the smallest size. If that size is zero, the
+        // smallest nonzero size is lost.
         isFewestRunningUnknown =
             records.count >= [ScaleRecord].longestScaleHistory && records.contains { $0.from <= 0 }
     }
@@ -28,14 +28,15 @@ struct ScaleWindow: Sendable {
     /// The fewest nodes: `maxScaleStep` counts from here.
     var fewest: Int { counts.reduce(before, min) }
 
-    /// The fewest nodes above zero: `maxScaleFactor` counts from here, because every factor of zero is infinite. A pool
-    /// that had no nodes for a moment must not grow faster. Nil where it never had any.
+    /// The smallest nonzero size, which is the starting point for `maxScaleFactor`. Zero is skipped so that briefly
+    /// scaling a pool to zero does not lift the limit. Nil if the pool never had nodes.
     var fewestRunning: Int? { ([before] + counts).filter { $0 > 0 }.min() }
 
     /// Whether the history may be too short to know `fewestRunning`.
     let isFewestRunningUnknown: Bool
 
-    /// What a denial adds where growth counts from an earlier size: which one, and when the new size is allowed.
+    /// The suffix of a denial that measures from an earlier size. It states that size and when the new size will be
+    /// allowed.
     ///
     /// - Parameters:
     ///   - room: the earlier size from which the growth would be allowed.
@@ -46,7 +47,8 @@ struct ScaleWindow: Sendable {
         return "; it had \(fewest) within the last \(length)\(end)"
     }
 
-    /// When the window has no size below `count` any more, if nothing changes until then; nil where the size is below now.
+    /// When the last size below `count` leaves the window, assuming no further changes; nil if the current size is
+    /// below `count`.
     private func end(ofFewerThan count: Int, orNone isRunning: Bool) -> Timestamp? {
         guard before >= count else { return nil }
         let fewer = records.filter { record in

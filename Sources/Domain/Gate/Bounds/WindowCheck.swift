@@ -1,30 +1,30 @@
 import InterlockAPI
 import KubeCore
 
-/// A request against the amount that a budget has for a day or a month.
+/// Checks a request against the daily or monthly limit of a budget.
 struct WindowCheck {
     let kind: BudgetWindow.Kind
     let window: BudgetWindow
     let limit: ExactAmount
-    /// What was spent in the window; nil where `unknown` has the reason why that is not known.
+    /// What was spent in the window; nil if `unknown` has the reason why that is not known.
     private(set) var spent: ExactAmount?
     private(set) var unknown: String?
-    /// Whether the ledger will know it soon.
+    /// Whether the next update of the ledger will provide the missing amount.
     private(set) var isUncounted = false
     /// What admitted, reserved and running nodes cost until the window ends, without the request.
     let committed: ExactAmount
-    /// What the request adds to that; negative where it lowers the cost.
+    /// The cost that the request adds to `committed`; negative if it lowers the cost.
     let need: Balance
     /// The committed cost of the most expensive future window that the request adds to, without the request and with it.
     let lastingBefore: ExactAmount
     let lastingAfter: ExactAmount
-    /// For a budget that charges what runs: the most that open pools cost per hour above their floors, without the
-    /// request and with it. `committed` and `need` have of that only the time that closing takes.
+    /// For a budget with `charge: Running`, the highest hourly cost of open pools above their minimum sizes, before and
+    /// after the request. `committed` and `need` include this cost only for the time that closing the pools takes.
     let closable: (before: HourlyRate, after: HourlyRate)
     /// Nil while the budget has not closed the pools of the scope.
     let closing: BudgetClosing?
 
-    /// Nil where the policy has no budget, or its time zone does not exist.
+    /// Nil if the policy has no budget, or its time zone does not exist.
     init?(_ kind: BudgetWindow.Kind, limit: Money, of total: PolicyTotal) {
         guard let budget = total.policy.spec?.budget, let zone = total.policy.budgetZone else { return nil }
         let (context, before, after) = (total.context, total.chargedBefore, total.chargedAfter)
@@ -43,9 +43,10 @@ struct WindowCheck {
         case .known(let amount, let counted): (spent, through) = (amount, counted)
         case .unknown(let message): (unknown, isUncounted) = (message, true)
         }
-        // A future window may use an expired price, because its own decisions come later. This window may not.
+        // A future window may use an expired price, because it is checked again when it begins. The current window may
+        // not.
         if unknown == nil, let ending = total.ending, ending.from < window.end { unknown = ending.message }
-        // The ledger has not counted yet what ran since `through`.
+        // Starts at `through`, because the ledger has not yet recorded the usage since then.
         committed = ExactAmount(before.amount(from: through, until: window.end, closingAt: instant))
         need =
             after.amount(from: instant, until: window.end, closingAt: instant)
@@ -60,7 +61,8 @@ struct WindowCheck {
         from start: Timestamp, lasting length: Duration, _ before: ChargedCost, _ after: ChargedCost,
         at now: Timestamp
     ) -> (before: Balance, after: Balance) {
-        // The cost of a moving window is highest where the window begins or ends as a price changes: leases only end.
+        // Leases can only end, so the cost of a sliding window peaks where its start or end coincides with a price
+        // change.
         let changes = after.kept.pieces.dropFirst().map(\.from).filter { $0 > start }
         let begins = Set([start] + changes + changes.map { max(start, $0 + (.zero - length)) })
         let windows = begins.sorted().map { begin in
@@ -82,7 +84,7 @@ struct WindowCheck {
     /// Whether the request fits into the rest of this window.
     var fits: Bool { need <= .zero || left.map { need <= $0 } == true }
 
-    /// Whether the request needs money or room that closed pools do not have.
+    /// Whether the scope's pools are closed and the request would increase their cost or size.
     var isShutOut: Bool { closing != nil && (closable.after > closable.before || !fits) }
 
     /// Whether its permanent cost fits into every future window.

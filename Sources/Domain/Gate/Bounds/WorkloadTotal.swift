@@ -17,7 +17,7 @@ struct WorkloadTotal {
         func amount(gpus: Int, hourly: Money) -> Int128 { measure == .cost ? Int128(hourly.millionths) : Int128(gpus) }
         for other in input.workloads.others(of: policy, in: input.context) {
             let entry = other.entry
-            // Objects that cannot be read may be in any namespace, but no agent or task has raised them.
+            // Unreadable objects could be in any namespace, so they count toward this one. No agent or task owns them.
             let namespace = entry.namespace.isEmpty ? request.namespace : entry.namespace
             guard scope.counts(namespace: namespace, agent: entry.agent, task: entry.task) else { continue }
             let cost = HourlyCost(mostOf: [(amount: amount(gpus: entry.gpus, hourly: entry.hourly), until: entry.until)]
@@ -40,21 +40,22 @@ struct WorkloadTotal {
                 )
             }
             var (old, new) = amounts(workload.most)
-            // A missing price is no saving.
+            // A missing price must not look like a saving.
             if measure == .cost, workload.most.after.problem != nil { new = old }
-            // A higher minimum is an increase, too. The maximum has counted before, so the total stays.
+            // Raising an autoscaler's minimum is also an increase. The maximum was already counted, so the previous
+            // amount is lowered and the new total stays the same.
             let least = amounts(workload.least)
             if least.new > least.old { old = max(0, min(old, new - (least.new - least.old))) }
-            // What was unknown before was no less.
+            // The change adds nothing, so a previous amount that was unknown is at least the new one.
             if !workload.raises { old = max(old, new) }
-            // Its owner counts with what it was before.
+            // The owner already counts with this object's previous size, so only the increase is added.
             if input.context.policies.countedOwners(for: policy).contains(
                 change.state.owner, hasLabel: change.labels.keys.contains)
             {
                 (old, new) = (0, max(0, new - old))
             }
             increase += new - old
-            // Whoever raises a workload pays for all of it from then on, as for a pool.
+            // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0039`.
             let wasOwn = scope.counts(
                 namespace: request.namespace, agent: workload.counted?.agent, task: workload.counted?.task)
             let isOwn =
@@ -86,7 +87,7 @@ extension CompiledPolicy {
         return kinds.isEmpty || kinds.contains(kind)
     }
 
-    /// The workloads of the ledger that count to this policy now.
+    /// The workloads of the ledger that count toward this policy now.
     func workloads(in commitments: Commitments) -> [CountedWorkload] {
         commitments.workloads.filter {
             $0.endedAt == nil

@@ -1,26 +1,27 @@
 import InterlockAPI
 import KubeCore
 
-/// What closing a pool would save: all of its cost above the floor.
+/// The cost that closing a pool would save, which is all of its cost above the minimum size. See `docs/decisions/0042`.
 struct ClosableAmounts: Sendable {
     private let whole: PoolAmounts
     private let floor: PoolAmounts
-    /// How long the pool can go on costing after the last count that left it open.
+    /// How long the pool can keep incurring cost after the last ledger update that left it open.
     private let seconds: Int64
 
-    /// Nil for a pool that reserves its size in every budget.
+    /// Nil for a pool that cannot be closed, whose full size every budget reserves.
     init?(of pool: Commitments.Pool, _ whole: PoolAmounts, value: (GPUNodePoolSpec) -> Int128) {
         if pool.admitted?.isClosable(autoscaled: pool.autoscaled) == false { return nil }
         var specs = [pool.admitted, pool.base, pool.reserved].compactMap(\.self) + pool.claims.map(\.spec)
-        // The nodes of a pool that is being deleted go as they would have gone before.
+        // A pool that is being deleted removes its nodes according to its last admitted spec.
         if specs.isEmpty, let last = pool.followed { specs = [last] }
         guard specs.allSatisfy({ $0.isClosable(autoscaled: pool.autoscaled) }),
             let removal = specs.compactMap(\.removalTime).max()
         else { return nil }
         self.whole = whole
         floor = PoolAmounts(of: pool.atFloor, value: value)
-        // No window is longer, and sums of pools stay in range.
-        seconds = BudgetClosings.reactionSeconds + min(removal.milliseconds / 1_000, 32 * 86_400)
+        // The cap is longer than any budget window, and keeps sums over pools from overflowing.
+        let longestRemovalSeconds: Int64 = 32 * 86_400
+        seconds = BudgetClosings.reactionSeconds + min(removal.milliseconds / 1_000, longestRemovalSeconds)
     }
 
     func hourly(of scope: SpendScope) -> HourlyCost {
@@ -29,14 +30,14 @@ struct ClosableAmounts: Sendable {
         return hourly
     }
 
-    /// What that costs while the pool closes, in 3600ths of a millionth.
+    /// The cost that accrues while the pool is being closed, in the unit of `ExactAmount` (1/3600 of a millionth).
     func closing(of scope: SpendScope) -> HourlyCost {
         HourlyCost(mostOf: [(amount: hourly(of: scope).peak * Int128(seconds), until: nil)])
     }
 }
 
 extension Commitments.Pool {
-    /// The pool when it is closed, and its other nodes are gone.
+    /// The pool after it has been closed and the nodes above its minimum size have been removed.
     fileprivate var atFloor: Commitments.Pool {
         func lowered(_ spec: GPUNodePoolSpec) -> GPUNodePoolSpec {
             var spec = spec

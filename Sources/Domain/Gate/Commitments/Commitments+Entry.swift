@@ -2,19 +2,20 @@ import InterlockAPI
 import KubeCore
 
 extension Commitments {
-    /// A pool with its amounts. A class, because it has kilobytes, and every policy reads it.
+    /// A pool with its computed amounts. This is a class because it is several kilobytes in size and every policy reads
+    /// it.
     final class Entry: Sendable {
         let pool: Pool
         /// With the prices that are in force.
         let cost: PoolCost
         /// With the prices of each later date.
         let laterCosts: [PoolCost]
-        /// The pool at an upper bound for its missing prices; nil if none is missing, or there is no bound. The totals leave
-        /// it out, because closings read them, and an assumed price must not close a pool.
+        /// The pool priced at an upper bound where prices are missing; nil if none is missing or there is no bound. The
+        /// totals exclude it, because budget closing reads the totals and an assumed price must never close a pool.
         let assumed: Entry?
         /// When each of the prices begins.
         private let dates: [Timestamp]
-        /// Each with its forecast for all scopes together, which every policy adds up.
+        /// Each count with its forecast over all scopes, precomputed because every policy adds it up.
         private let counts: [(count: PoolCount, amounts: PoolAmounts, whole: CostForecast)]
         private let wholeCost: CostForecast
 
@@ -46,7 +47,7 @@ extension Commitments {
                     return forecast { _ in .nothing }
                 }
                 if scope == .all { return counts[place].whole }
-                // A number of things does not depend on prices.
+                // Counts, unlike costs, do not depend on prices.
                 return CostForecast([counts[place].amounts.hourly(of: scope)], from: dates)
             }
         }

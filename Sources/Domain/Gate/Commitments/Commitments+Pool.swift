@@ -2,31 +2,31 @@ import InterlockAPI
 import KubeCore
 
 extension Commitments {
-    /// One pool: what is admitted, what is reserved, and what runs. The most expensive of them counts at every time.
+    /// The admitted, reserved and running state of one pool. At any time, the most expensive of the three counts.
     public struct Pool: Sendable, Hashable {
         public var key: ObjectKey
         public var labels: [String: String]
         public var namespaceLabels: [String: String]?
-        /// The effective spec; nil where nothing was admitted yet.
+        /// The effective spec; nil if nothing was admitted yet.
         public var admitted: GPUNodePoolSpec?
         /// The spec after an admitted task is applied.
         public var reserved: GPUNodePoolSpec?
-        /// The admitted spec without leases and scale-downs; nil where that is the effective spec.
+        /// The admitted spec without leases and scale-downs; nil if that is the effective spec.
         public var base: GPUNodePoolSpec?
         /// Each counts until its end.
         public var activeLeases: [ActiveLease] = []
-        /// Each limits the base and the leases before it.
+        /// Each scale-down limits the base and the leases that were admitted before it.
         public var scaleDowns: [ScaleDown] = []
-        /// The agent and the task that brought the base.
+        /// The agent and task that last changed the base.
         public var agent: String?
         public var task: String?
         /// What admitted tasks will change.
         public var claims: [Claim] = []
         /// The nodes that exist, also those that drain or were never admitted.
         public var machines: [MachineGroup] = []
-        /// The admitted spec of the last status, which a request leaves as it is.
+        /// The admitted spec from the latest status. Evaluating a request does not change it.
         var followed: GPUNodePoolSpec?
-        /// The provider whose object has an autoscaler; nil where no status says so.
+        /// The provider whose object has an autoscaler; nil if no status says so.
         var autoscaled: PoolProvider?
 
         public init(
@@ -47,7 +47,7 @@ extension Commitments {
         public var spec: GPUNodePoolSpec
         /// The end of a lease; nil for a permanent change.
         public var until: Timestamp?
-        /// For a lease: the nodes that the pool had without it at its admission; nil where no record has them.
+        /// For a lease, the size of the pool without it at the time of admission; nil if that was not recorded.
         public var over: Int?
         public var agent: String?
         public var task: String?
@@ -85,9 +85,10 @@ extension Commitments.Pool {
         follow(pool.status)
     }
 
-    /// Takes what is admitted and what runs from a newer status. What is reserved stays.
+    /// Updates the admitted and running state from a newer status, and keeps the reservations.
     ///
-    /// A pool that a budget has closed counts as open: nobody may take the room that it opens into.
+    /// A pool that a budget has closed counts as open, so that no other request can take the capacity that it needs to
+    /// reopen.
     public mutating func follow(_ status: GPUNodePoolStatus) {
         (admitted, base) = (status.whenOpen, status.base)
         if base == admitted { base = nil }
@@ -98,7 +99,7 @@ extension Commitments.Pool {
         task = status.admittedBy?.task.map(PoolOwners.taskName)
     }
 
-    /// Reserves what a status needs in addition: the write of that status may have succeeded or failed.
+    /// Also reserves what a status requires, for use when it is unknown whether writing that status succeeded.
     public mutating func allow(for status: GPUNodePoolStatus) {
         activeLeases += status.activeLeases.filter { !activeLeases.contains($0) }
         guard let next = status.admittedBase, next != base ?? admitted || scaleDowns != status.lastingScaleDowns else {
@@ -119,12 +120,12 @@ extension Commitments.Pool {
 
     /// The fewest nodes that the pool will have without leases. A lease that is admitted now adds to them.
     public var nodesBeneathLeases: Int {
-        // Without leases no time matters.
+        // The time is arbitrary, because it only matters for leases.
         let own = (base ?? admitted)?.effectiveSpec(leases: [], scaleDowns: scaleDowns, at: Timestamp(seconds: 0))
         return ([own].compactMap { $0 } + lastingClaims.map(\.spec)).map { max(0, $0.desiredReplicas) }.min() ?? 0
     }
 
-    /// An admitted change that will replace the pool's nodes by other machines; nil where there is none.
+    /// An admitted change that will replace the pool's nodes by other machines; nil if there is none.
     public var rebuild: Commitments.Claim? {
         guard let own = base ?? admitted else { return nil }
         return lastingClaims.first { !$0.spec.hasSameNodes(as: own) }

@@ -2,12 +2,13 @@ import HashTreeCollections
 import InterlockAPI
 import KubeCore
 
-/// What costs money already: every pool as it is admitted, and what admitted tasks will still change.
+/// The cost that is already committed: every pool as admitted, plus the changes that admitted tasks have yet to apply.
 ///
-/// A value that is cheap to copy and to change by one pool. It keeps the totals of the policies that it is prepared for: a
-/// pool is priced when it is added, and not for each request.
+/// Copying the value and updating one pool are both cheap. It maintains the totals of the policies that it was prepared
+/// for, so a pool is priced once when it is added instead of forevery request.
 public struct Commitments: Sendable {
-    // Trees share what has not changed: each decision copies the commitments and changes one pool.
+    // A persistent tree shares unchanged entries, which matters because every decision copies the commitments to change
+    // one pool.
     private var entries: TreeDictionary<ObjectKey, Entry> = [:]
     /// Pools with a missing price.
     private var unpriced: SortedKeys = SortedKeys()
@@ -20,7 +21,7 @@ public struct Commitments: Sendable {
     private(set) var timeline: [PriceTable] = []
     /// When each of these prices begins.
     private(set) var dates: [Timestamp] = []
-    /// By the `totalsKey` of the policy.
+    /// The totals of each policy, by its `totalsKey`.
     private var ledgers: [String: PolicyLedger] = [:]
     /// How many pools were priced to make this value.
     private(set) var appraisals = 0
@@ -28,11 +29,12 @@ public struct Commitments: Sendable {
     public var workloads: [CountedWorkload] = []
     /// The workloads of the kinds that policies name, whoever created them.
     package var existing: WorkloadInventory = .empty
-    /// The recent increases that nobody approved.
+    /// The recent increases without approval.
     package var increases: [RecentIncrease] = []
-    /// The routine operations that nobody approved.
+    /// The routine operations without approval.
     package var operations: [RecentOperation] = []
-    /// Of the namespaces of these workloads. A policy that selects namespaces matches those that are missing.
+    /// The labels of these workloads' namespaces. A policy with a namespace selector matches any namespace that is
+    /// missing here.
     public var namespaceLabels: [String: [String: String]] = [:]
 
     public init(pools: [Pool] = []) {
@@ -65,10 +67,10 @@ public struct Commitments: Sendable {
 
     func entry(_ key: ObjectKey) -> Entry? { entries[key] }
 
-    /// These commitments with the totals of these policies at these prices.
+    /// These commitments, with totals for these policies at these prices.
     ///
-    /// Costs nothing if they are there. Otherwise it costs time in proportion to the pools: for each new policy, and once
-    /// for new prices.
+    /// This is free if the totals already exist. Otherwise it takes time linear in the number of pools, once for each
+    /// new policy and once for new prices.
     public func prepared(for policies: PolicySet, at prices: PriceTable) -> Commitments {
         if isPrepared(for: policies, at: prices) { return self }
         var next = self
@@ -105,7 +107,7 @@ public struct Commitments: Sendable {
         return sum
     }
 
-    /// The scopes that have a part in a pool without a price, of those that the ledger's policy matches.
+    /// The scopes that own part of an unpriced pool, among the pools that the ledger's policy matches.
     func unpricedScopes(_ per: BudgetDivision, _ ledger: PolicyLedger) -> [SpendScope] {
         unpriced.keys.compactMap { entries[$0] }.filter(ledger.counts).flatMap {
             $0.cost.amounts.scopes(per, ledger.teams)

@@ -4,7 +4,7 @@ import KubeCore
 extension CompiledPolicy {
     /// Whether the policy matches a namespace. Unknown labels match, and a policy that cannot be read matches all.
     ///
-    /// - Parameter labels: nil where they are not known.
+    /// - Parameter labels: nil if they are not known.
     public func covers(namespace: String, labels: [String: String]?) -> Bool {
         content.match.namespaceAnswer(namespace, labels: labels) != .no
     }
@@ -31,7 +31,7 @@ extension CompiledPolicy {
         content.match.answer(for: request) != .no
     }
 
-    /// The sums of the pools and workloads that the policy matches; nil where the commitments are not prepared for the policy.
+    /// The sums of the pools and workloads that the policy matches; nil if the commitments are not prepared for the policy.
     public func totals(in commitments: Commitments) -> CommittedTotals? {
         commitments.hasLedger(of: self)
             ? CommittedTotals(commitments.ledger(of: self), workloads(in: commitments), self) : nil
@@ -79,14 +79,15 @@ public struct CommittedTotals: Sendable, Hashable {
     public let pools: Int
     /// With reservations.
     public let gpus: Int
-    /// Without reservations; nil where a price is missing.
+    /// Without reservations; nil if a price is missing.
     public let hourlyAdmitted: Money?
     /// Sums that exceed a bound or the budget of the policy already, a message each. The policy may have changed, or match
     /// more pools than before. Empty for a policy that is not enforced.
     public let overruns: [String]
     /// For a budget that each team, namespace, agent or task has for itself: the highest of their hourly costs.
     package var hourlyOfLargestScope: Money?
-    /// Workloads whose size or price a limit needs and lacks, a message each. They hold all increases.
+    /// One message for each workload whose size or price a limit needs but is unknown. While there are any, all
+    /// increases are held.
     package var unknownWorkloads: [String] = []
     /// The kinds that the policy limits, and whose objects cannot be counted.
     package var undefinedKinds: [TargetKind] = []

@@ -1,7 +1,8 @@
 import InterlockAPI
 import KubeCore
 
-/// Existing workloads that are alike in everything that limits depend on. They count whoever created them.
+/// A group of existing workloads that are identical in everything that limits depend on. They count regardless of who
+/// created them.
 package struct ExistingWorkloads: Sendable, Hashable {
     /// Empty if the objects of all namespaces cannot be read.
     package let namespace: String
@@ -29,7 +30,7 @@ package struct ExistingWorkloads: Sendable, Hashable {
     ///
     /// - Parameter ranges: the replicas that autoscalers allow, by the name of the workload.
     package func split(by ranges: [String: ClosedRange<Int>]) -> [ExistingWorkloads] {
-        // An operator that makes its own autoscaler has the range in the workload's spec.
+        // An operator that creates its own autoscaler already has the replica range in the workload's spec.
         guard !ranges.isEmpty, shape.replicas != nil else { return [self] }
         var rest = self
         var scaled: [ExistingWorkloads] = []
@@ -51,7 +52,7 @@ package struct ExistingWorkloads: Sendable, Hashable {
 }
 
 extension PolicySet {
-    /// The kinds whose existing objects count to a limit, each with the policies that name it.
+    /// The kinds whose existing objects count toward a limit, each with the policies that name it.
     ///
     /// A policy that names no kinds limits those that the others name.
     package var countedKinds: [TargetKind: [CompiledPolicy]] {

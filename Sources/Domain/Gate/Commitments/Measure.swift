@@ -2,9 +2,9 @@
 enum Measure: Hashable, Sendable {
     /// In millionths of the prices' currency, per hour.
     case cost
-    /// The part of the cost that ends when the pools that an autoscaler fills are closed.
+    /// The part of the cost that ends when autoscaled pools are closed.
     case closable
-    /// That part, times the seconds that closing each pool takes.
+    /// The closable cost of each pool, multiplied by the seconds that closing the pool takes.
     case closing
     case count(PoolCount)
 }

@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// The sums of all pools that one policy matches, kept up to date while pools come, change and go.
+/// The totals over all pools that one policy matches, updated incrementally as pools are added, changed and removed.
 struct PolicyLedger: Sendable {
     private let policy: CompiledPolicy
     /// The sums that the policy's bounds need, and those that its status reports.
@@ -58,7 +58,7 @@ struct PolicyLedger: Sendable {
         if !entry.cost.problems.isEmpty { unpriced += sign }
     }
 
-    /// The sum for a scope; nil where the policy does not keep it.
+    /// The sum for a scope; nil if the policy does not keep it.
     func forecast(_ measure: Measure, of scope: SpendScope) -> CostForecast? {
         guard let place = place(of: measure, per: scope.per) else { return nil }
         return kept[place][scope] ?? CostForecast(dates.map { _ in .nothing }, from: dates)
@@ -76,6 +76,6 @@ struct PolicyLedger: Sendable {
         place(of: measure, per: per).flatMap { kept[$0].largest(above: limit) }
     }
 
-    /// The cost of admitted pools, without reservations; nil where a price is missing.
+    /// The cost of admitted pools, without reservations; nil if a price is missing.
     var hourlyAdmitted: Money? { unpricedAdmitted == 0 ? Money(clamping: admittedCost) : nil }
 }

@@ -1,15 +1,16 @@
 import InterlockAPI
 import KubeCore
 
-/// What one pool adds to a total, now and until its leases end.
+/// What one pool contributes to a total, now and until its leases end.
 ///
-/// Of what is admitted, what is reserved and what runs, the most counts at every time.
+/// At any time, the largest of the admitted, reserved and running amounts counts. See `docs/decisions/0026` for who
+/// pays.
 struct PoolAmounts: Sendable, Hashable {
     private struct Share: Sendable, Hashable {
         var amount: Int128
         /// The part of `amount` that the owner of the base pays.
         var beneath: Int128 = 0
-        /// For a lease: all that was asked for, even if a ceiling allows less.
+        /// For a lease, the full requested amount, even if the pool's maximum size allows less.
         var promised: Int128?
         var isBase = false
         var until: Timestamp?
@@ -22,7 +23,7 @@ struct PoolAmounts: Sendable, Hashable {
     private var base: Share
     /// What admissions and leases add.
     private var shares: [Share] = []
-    /// What is admitted or runs beyond all of that.
+    /// The admitted or running amount that exceeds the base and all shares.
     private var excess: Int128 = 0
 
     /// - Parameter value: the amount of one spec.
@@ -33,14 +34,14 @@ struct PoolAmounts: Sendable, Hashable {
         base = Share(amount: 0, isBase: true, agent: pool.agent, task: pool.task)
         let admitted = pool.admitted.map(value) ?? 0
         let ownAmount = pool.base.map(value) ?? admitted
-        // Without leases no time matters.
+        // The time is arbitrary, because it only matters for leases.
         let lastingAmount =
             pool.scaleDowns.isEmpty
             ? ownAmount
             : (pool.base ?? pool.admitted).map {
                 value($0.effectiveSpec(leases: [], scaleDowns: pool.scaleDowns, at: Timestamp(seconds: 0)))
             } ?? 0
-        // Nodes that a scale-down removes cost their owner until they are gone.
+        // Nodes that a scale-down removes are charged to their owner until they are terminated.
         base.amount = max(lastingAmount, min(ownAmount, running))
 
         let claims = pool.lastingClaims
@@ -50,7 +51,8 @@ struct PoolAmounts: Sendable, Hashable {
         excess = max(most, admitted, running) - most + machines.extra
     }
 
-    /// Each of the bases can be the one under a lease.
+    /// Adds each lease over the current base and over every pending one, because any of them can be in effect during
+    /// the lease.
     private mutating func addLeases(
         of pool: Commitments.Pool, over claims: [Commitments.Claim], _ value: (GPUNodePoolSpec) -> Int128
     ) {
@@ -66,8 +68,8 @@ struct PoolAmounts: Sendable, Hashable {
         }
     }
 
-    /// Adds a lease over one base. The lease pays for the nodes that it adds, and the base for those beneath. A lease pays
-    /// nothing for other nodes than it was admitted for.
+    /// Adds a lease over one base. The lease pays for the nodes that it adds, and the base pays for the rest. If the
+    /// base has a different node type than the lease was admitted for, the base pays for all nodes.
     private mutating func add(
         _ lease: Commitments.Lease, over base: Commitments.Claim, isAsAsked: Bool, _ value: (GPUNodePoolSpec) -> Int128
     ) {
@@ -87,11 +89,11 @@ struct PoolAmounts: Sendable, Hashable {
                 until: lease.until, agent: lease.agent, task: lease.task))
     }
 
-    /// The part that counts for a scope.
+    /// The part that counts toward a scope.
     ///
-    /// It is at least what `PoolOwners` can ever give the scope, whatever others change: a lease owns what it added, and the
-    /// owner of the base, now or after an admission, owns the rest. Of several leases of one scope, everything between the
-    /// lowest and the highest node counts.
+    /// This is an upper bound on what `PoolOwners` can attribute to the scope, regardless of what others change: a
+    /// lease owns the nodes that it added, and the current or future owner of the base owns the rest. If a scope has
+    /// several leases, every node between the lowest and the highest leased node counts.
     func hourly(of scope: SpendScope = .all) -> HourlyCost {
         var isOwner = false
         var beneath: Int128?
@@ -102,7 +104,8 @@ struct PoolAmounts: Sendable, Hashable {
             if share.isBase { isOwner = true } else { beneath = min(beneath ?? .max, share.beneath) }
         }
         let amounts = own.map { share -> (amount: Int128, until: Timestamp?) in
-            // An owner of the base pays for the whole of an own lease.
+            // An agent or task is charged for the full size that its lease requested, even above the pool's maximum
+            // size.
             let amount = scope.isOneOwner ? share.promised ?? share.amount : share.amount
             return (amount - (isOwner || share.isBase ? 0 : beneath ?? 0), share.until)
         }

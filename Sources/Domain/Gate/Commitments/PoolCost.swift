@@ -9,11 +9,11 @@ struct PoolCost: Sendable {
     /// Of the admitted spec alone; zero where its price is missing.
     let admitted: Int128
     let isAdmittedPriced: Bool
-    /// Prices that are missing. What they are for counts as zero, or at an upper bound if that was asked for.
+    /// The missing prices. The affected nodes count as zero, or at an upper bound if `assumesPrices` was set.
     let problems: [PriceProblem]
     /// Whether something counts as zero, so that a total with this pool is unknown.
     let isUnknown: Bool
-    /// For a later date: the price that ends before it, which counts on.
+    /// For a future date, the price that expires before it and is carried forward.
     let ending: PriceProblem?
 
     /// - Parameters:

@@ -4,7 +4,7 @@ import InterlockAPI
 enum PoolCount: Hashable, Sendable, CaseIterable {
     case gpus
 
-    /// For people.
+    /// Display text.
     var unit: String {
         switch self {
         case .gpus: "GPUs"
@@ -13,7 +13,7 @@ enum PoolCount: Hashable, Sendable, CaseIterable {
 
     func value(of spec: GPUNodePoolSpec) -> Int128 {
         let size = Int128(max(0, spec.desiredReplicas))
-        // The sum of all pools stays in range, even for counts that no cloud has.
+        // The cap keeps the sum over all pools from overflowing, even for unrealistic counts.
         return switch self {
         case .gpus: min(size * Int128(spec.gpusPerUnit), Int128(Int64.max))
         }

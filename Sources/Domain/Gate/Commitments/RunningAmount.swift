@@ -1,14 +1,15 @@
 import InterlockAPI
 
-/// What the existing nodes of a pool come to, each by its own type.
+/// The amount for the existing nodes of a pool, each valued by its own instance type.
 ///
-/// A node that stays takes the place of an admitted one, and adds what it costs more. A node that drains takes no place,
-/// because the provider replaces it meanwhile. In a pool with several kinds of machines, a place is a unit of its size.
+/// A node that is not draining occupies one of the admitted places, and adds only what it costs beyond an admitted
+/// node. A draining node occupies no place, because the provider can replace it in the meantime. In a mixed pool, a
+/// place is one unit of the pool's size.
 struct RunningAmount: Sendable {
-    /// All places that nodes take; zero where they are no more than the admitted ones. They count as nodes of the
-    /// admitted type, or at their own price where the pool has several.
+    /// The amount for all occupied places; zero unless they exceed the admitted size. They are valued as the admitted
+    /// instance type, or at their own prices in a mixed pool.
     private(set) var places: Int128 = 0
-    /// What comes on top of the places.
+    /// The amount beyond the places: draining nodes, and the surcharge for more expensive nodes.
     private(set) var extra: Int128 = 0
 
     /// - Parameter value: the amount of one spec.
@@ -32,7 +33,7 @@ struct RunningAmount: Sendable {
             inPlaces += placed
             staying = min(staying + size, Int(Int32.max))
         }
-        // Above its size a pool starts nothing, so a cheap mix cannot become the dearest one there.
+        // A pool above its admitted size starts no new nodes, so a cheap mix cannot turn into the most expensive one.
         if staying > admitted.desiredReplicas { places = admitted.isMixed ? inPlaces : asAdmitted(staying) }
     }
 }

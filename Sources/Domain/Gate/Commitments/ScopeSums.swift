@@ -7,11 +7,11 @@ import InterlockAPI
 struct ScopeSums: Sendable {
     let measure: Measure
     let per: BudgetDivision
-    /// The lowest limit that a policy reports when a sum exceeds it; nil where it reports none.
+    /// The lowest limit that a policy reports when a sum exceeds it; nil if it reports none.
     private let ceiling: Int128?
     /// Without those that are zero.
     private var sums: TreeDictionary<SpendScope, CostForecast> = [:]
-    /// The scopes whose sum is above `ceiling`. They are few, because the policy denies what leads there.
+    /// The scopes whose sum exceeds `ceiling`. There are few, because the policy denies requests that would exceed it.
     private var exceeding: TreeSet<SpendScope> = []
 
     init(of measure: Measure, per: BudgetDivision, ceiling: Int128?) {
@@ -20,7 +20,7 @@ struct ScopeSums: Sendable {
         self.ceiling = ceiling
     }
 
-    /// Nil where it is zero.
+    /// Nil if it is zero.
     subscript(scope: SpendScope) -> CostForecast? { sums[scope] }
 
     var scopes: Set<SpendScope> { Set(sums.keys) }

@@ -1,8 +1,8 @@
 import KubeCore
 
-/// A set of keys in the order of their names, so that the search for the first one ends early.
+/// A set of keys sorted by name, so that a search for the first match ends early.
 ///
-/// A key that comes or goes costs time in proportion to all; one that stays as it is, almost none.
+/// Adding or removing a key takes linear time. Setting a key to its current state is almost free.
 struct SortedKeys: Sendable {
     private(set) var keys: [ObjectKey] = []
 

@@ -1,9 +1,10 @@
 import InterlockAPI
 import Synchronization
 
-/// All existing workloads at one moment, by namespace and kind.
+/// A snapshot of all existing workloads, by namespace and kind.
 ///
-/// A class, because it remembers their sizes: every verdict adds up all of them, and a request concerns few.
+/// This is a class so that it can cache their sizes: every verdict adds up all workloads, but a request changes only a
+/// few.
 package final class WorkloadInventory: Sendable {
     /// The workloads of one kind in one namespace.
     final class Section: Sendable {

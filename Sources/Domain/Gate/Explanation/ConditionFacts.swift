@@ -1,8 +1,8 @@
 import CEL
 
-/// Finds the parts of a condition that gave it its value, and says them in words: `the impact is High`.
+/// Finds the subexpressions that determined a condition's value, and describes them in words: `the impact is High`.
 ///
-/// It evaluates parts one by one, a limited number of them. A part that it cannot take apart is quoted.
+/// It evaluates a limited number of subexpressions, one at a time, and quotes any that it cannot break down further.
 struct ConditionFacts {
     private let evaluate: (Expression) -> Value
     private let variables: [String: Expression]
@@ -51,11 +51,11 @@ struct ConditionFacts {
         }
     }
 
-    /// Of `&&` and `||`, the operands that have the value of the whole.
+    /// For `&&` and `||`, describes the operands whose value equals that of the whole expression.
     private mutating func junction(_ condition: Expression, being truth: Bool) -> [String]? {
         let deciding = condition.junctionOperands.filter { self.truth(of: $0) == truth }
         guard !deciding.isEmpty else { return nil }
-        // `has(a.b)` before a use of `a.b` only keeps the rule from failing.
+        // `has(a.b)` before a use of `a.b` only guards against an evaluation error, so it is left out.
         let telling = deciding.filter { !$0.isPresenceGuard(being: truth) }
         return (telling.isEmpty ? deciding : telling).flatMap { facts(of: $0, being: truth) }
     }

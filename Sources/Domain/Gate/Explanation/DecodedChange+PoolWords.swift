@@ -3,7 +3,7 @@ import Text
 
 /// What a change does to a pool, in words.
 extension DecodedChange {
-    /// A sentence that cannot name all fields names the first of these.
+    /// Fields in order of decreasing risk. A summary that cannot list all changed fields prefers the first of these.
     static let poolFieldsByHarm: [String] = [
         "encryption", "provider", "instanceType", "instanceTypes", "gpuClass", "gpuClasses", "gpusPerNode", "sizeIn",
         "region", "capacityType", "capacityTypes", "removal", "taints", "zones", "labels",
@@ -55,7 +55,7 @@ extension DecodedChange {
             return "\(pool) can be scaled up again, but pods on the removed nodes are terminated"
         }
         if replacement != nil { return "the fields can be restored, but pods on the replaced nodes are terminated" }
-        // The nodes of a referenced object stay whatever the pool says about them.
+        // The nodes of a referenced object keep running regardless of how the pool describes them.
         let reasons =
             before.isReference || before.desiredReplicas == 0 ? [] : ImpactTable.ratings(of: self).map(\.reason)
         return reasons.contains(.hardware) || reasons.contains(.eviction)

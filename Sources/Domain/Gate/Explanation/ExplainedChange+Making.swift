@@ -1,7 +1,7 @@
 import InterlockAPI
 import JSON
 
-/// The sentence of a change. It is made from the whole content, of which a status lists only a part.
+/// Builds the summary of a change from its full content, of which the status lists only a part.
 extension ExplainedChange {
     init(_ decoded: DecodedChange) {
         self.init()
@@ -91,14 +91,14 @@ extension DecodedChange {
     /// The fields of something new that are not known to be harmless.
     private var risks: String { FieldTopic.list(paths: unlisted, of: change.kind).map { "; it sets \($0)" } ?? "" }
 
-    /// The changed fields but for those that the sentence has already; empty if there are none.
+    /// The changed fields, except those that the summary already mentions; empty if there are none.
     func fields(after separator: String, but said: Set<String> = []) -> String {
         let rest = differences.filter { !said.contains($0.path) }
         let harmful = change.kind == .gpuNodePool ? Self.poolFieldsByHarm : unlisted
         return FieldTopic.list(rest, of: change.kind, first: harmful).map { separator + $0 } ?? ""
     }
 
-    /// What no later change brings back.
+    /// What the change destroys permanently; nil if a later change can revert it.
     fileprivate var loss: String? {
         guard hasChanges, change.through == nil else { return nil }
         if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }

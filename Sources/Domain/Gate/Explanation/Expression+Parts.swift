@@ -38,7 +38,7 @@ extension Expression {
         }
     }
 
-    /// An element of this list; nil where the list is computed, because each use would repeat that.
+    /// An element of this list; nil if the list is computed, because each use would repeat that.
     func element(at index: Int) -> Expression? {
         if case .list(let elements) = form, isConstant { return elements.dropFirst(index).first?.value }
         guard isSelection else { return nil }
@@ -57,7 +57,8 @@ extension Expression {
         }
     }
 
-    /// With `value` for each use of a loop's variable. The result is for an evaluation without a check: its ids repeat.
+    /// This expression with `value` substituted for a loop variable. The result has duplicate node IDs, so it must be
+    /// evaluated without type checking.
     func replacing(_ variable: String, with value: Expression) -> Expression {
         func replaced(_ part: Expression) -> Expression { part.replacing(variable, with: value) }
         let next: Form

@@ -1,12 +1,12 @@
 import InterlockAPI
 import JSON
 
-/// The fields of a change under the names that people use: `image (web:1 → web:2), env and volumes`.
+/// Describes the fields of a change with familiar names: `image (web:1 → web:2), env and volumes`.
 ///
-/// Agents write field names and values. One that could be read as words is left out.
+/// Agents control field names and values, so any that could be mistaken for part of the sentence is omitted.
 package enum FieldTopic {
     private static let maximumNamed: Int = 4
-    /// Those whose short values say more than their names.
+    /// The fields whose values are short enough to show next to their names.
     private static let withValues: Set<String> = [
         "image", "model", "riskClass", "enabled", "gpuClass", "instanceType", "gpusPerNode", "capacityType", "region",
         "floor", "ceiling", "lease", "retireAfterIdle", "replicas", "minReplicas", "maxReplicas", "serviceAccountName",

@@ -3,10 +3,11 @@ import JSON
 import KubeCore
 
 extension Gate {
-    /// The plan of an assessment in words: what it does, why it has its impact, which values made rules ask, and what it does
-    /// to budgets.
+    /// Explains the plan of an assessment: what it does, why it has its impact, which values triggered rules, and how
+    /// it affects budgets.
     ///
-    /// For people only. It takes about as long as the assessment did, so call it only for what is stored or shown.
+    /// The result is only for display. It takes about as long as the assessment, so call it only for plans that are
+    /// stored or shown.
     ///
     /// - Parameter assessment: of this request in this context.
     public static func explain(_ assessment: Assessment, of request: ChangeRequest, in context: GateContext)
@@ -55,8 +56,8 @@ extension PlanExplanation {
     /// The most rules, and the most limits of budgets, in one status.
     fileprivate static let maximumListed: Int = 24
 
-    /// Whether this says what `earlier` says, but for the money that was spent in between. That alone is no reason to write
-    /// the status of everything that waits.
+    /// Whether this explanation equals `earlier`, apart from spend that has accrued since. Accrued spend alone does not
+    /// justify rewriting the status of every pending object.
     public func isClose(to earlier: PlanExplanation) -> Bool {
         budgets.elementsEqual(earlier.budgets) { $0.isClose(to: $1) } && withoutDrift == earlier.withoutDrift
     }
@@ -74,7 +75,7 @@ extension PlanExplanation {
 }
 
 extension BudgetEffect {
-    /// An amount has moved when it differs by more than the limit divided by this.
+    /// An amount counts as changed when it differs by more than the limit divided by this number, which is 5%.
     private static let parts: Int64 = 20
 
     fileprivate init(_ outlook: BudgetOutlook) {
@@ -89,7 +90,7 @@ extension BudgetEffect {
         guard let left = outlook.left else { return }
         let used = (outlook.spent ?? .zero) + (outlook.committed ?? .zero)
         let sum = outlook.limit - left
-        // The parts are rounded one by one, which must not look like a change.
+        // Spent and committed amounts are rounded separately, and that rounding difference must not look like a change.
         before = (sum - used).millionths.magnitude <= 2 ? sum : used
         after = sum
         lasting = outlook.lasting

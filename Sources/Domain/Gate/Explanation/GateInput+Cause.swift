@@ -21,7 +21,7 @@ extension GateInput {
 }
 
 extension DecodedChange {
-    /// It follows `it`.
+    /// A verb phrase that completes a sentence starting with `it`.
     fileprivate func words(for reason: ImpactReason) -> String {
         switch reason {
         case .beyondRoutine: return routine?.excess.inWords ?? "exceeds a limit"

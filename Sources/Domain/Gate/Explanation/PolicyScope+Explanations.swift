@@ -25,7 +25,8 @@ extension PolicyScope {
             let rule = approval.rule
             guard own.contains(where: { $0.rule == rule.name && $0.decision == .requireApproval }) else { return nil }
             let found = findings(of: approval.when, being: .holds, by: evaluator, isOneChange: isOneChange)
-            // The message says what is so when the condition is true, which nobody knows without an answer.
+            // The rule's message assumes that the condition is true, so it is omitted if the condition could not be
+            // evaluated.
             return explained(
                 rule.name, message: found.facts.isEmpty ? nil : rule.message,
                 facts: found.facts + found.unanswered.compactMap(\.whyUnanswered), expression: rule.when)
@@ -54,7 +55,7 @@ extension PolicyScope {
         }
         let facts = found.flatMap { title, facts in
             facts.map { fact in
-                // What is true for several changes is about the plan.
+                // A fact that is true for several changes describes the whole plan, so it does not name a target.
                 isOneChange || found.count(where: { $0.facts.contains(fact) }) > 1 ? fact : "\(fact) (\(title))"
             }
         }

@@ -1,10 +1,10 @@
 import CEL
 
-/// What is so between the two operands of a comparison, once its value is known.
+/// The relation between the two operands of a comparison, given the comparison's result.
 enum Relation {
     case equal
     case unequal
-    /// With the words from the left operand to the right one, and back.
+    /// The wording from the left operand to the right one, and the wording for the reverse direction.
     case order(String, reversed: String)
     case member(Bool)
     /// `starts with`.
@@ -13,7 +13,7 @@ enum Relation {
     /// One operand, as people read it.
     struct Side {
         var name: String
-        /// Nil where it may be a secret, or is no short value.
+        /// Nil if it may be a secret, or is no short value.
         var value: String?
         /// Without rounding.
         var exactValue: String?
@@ -49,7 +49,7 @@ enum Relation {
         }
     }
 
-    /// `the added cost per hour is 393.28 USD, more than 50`.
+    /// For example, `the cumulative added cost per hour is 393.28 USD, more than 50`.
     func sentence(_ left: Side, _ right: Side) -> String {
         let isReversed = left.isConstant && !right.isConstant
         var (subject, other) = isReversed ? (right, left) : (left, right)

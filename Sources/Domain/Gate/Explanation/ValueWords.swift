@@ -2,9 +2,10 @@ import CEL
 import InterlockAPI
 import JSON
 
-/// The names and values in the expressions of one change, as people read them.
+/// Display text for the names and values in the expressions of one change.
 ///
-/// Whoever reads a task reads these words, and may have no right to read its target. So only listed values are shown.
+/// Anyone who can read a task can read this text, even without permission to read the target, so only allowlisted
+/// values are shown.
 struct ValueWords {
     let kind: TargetKind
     let currency: String?
@@ -74,7 +75,8 @@ struct ValueWords {
             return isOpen(definition, value: value, steps: &steps)
         }
         if let path = path(of: expression) {
-            // Kubernetes keeps secrets as text, except in the values of charts. A number that is computed from text is no path.
+            // Secrets are strings, except in Helm chart values, so other numbers and booleans are safe to show. A
+            // number that is computed from a string is not a plain path and does not reach this branch.
             switch value {
             case .int?, .double?, .bool?, .null?: return !path.contains("values")
             default: return isOpen(path)

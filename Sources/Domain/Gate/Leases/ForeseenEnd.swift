@@ -1,21 +1,21 @@
 import InterlockAPI
 import KubeCore
 
-/// A smaller size that a pool gets soon. The notice for its nodes runs before that time, so that they cost no longer than the
-/// plan or the budget allows.
+/// An upcoming scale-down of a pool. The notice period for its nodes runs before that time, so that the nodes incur
+/// cost no longer than the plan or the budget allows.
 package struct ForeseenEnd: Sendable, Hashable {
     package var at: Timestamp
     package var size: Int
     /// For a lease: when it started.
     package var leasedSince: Timestamp?
-    /// For a lease: the notice of the nodes that came with it.
+    /// For a lease, the notice period of the nodes that it added.
     package var notice: Duration = .zero
     /// What happens, and how to keep a node.
     package var cause: String
 }
 
 extension GPUNodePoolStatus {
-    /// The end of the leases that are in their last part; nil if none is.
+    /// The end of the leases that are in their warning period; nil if there are none.
     package func endOfLeases(at now: Timestamp) -> ForeseenEnd? {
         let ending = activeLeases.filter { $0.term?.isEnding(at: now) == true }
         var rest = self
@@ -39,7 +39,8 @@ extension GPUNodePoolStatus {
             notice: first.term.until - first.term.warning, cause: first.cause)
     }
 
-    /// The closing that a policy's ledger expects within the pool's notice; nil if it expects none that takes nodes.
+    /// The budget closing that a policy's ledger predicts within the pool's notice period; nil if it predicts none that
+    /// removes nodes.
     ///
     /// - Parameter policy: enforced, and matches the pool.
     package func end(

@@ -4,9 +4,9 @@ import KubeCore
 extension GPUNodePoolSpec {
     /// The effective spec: this admitted spec, plus active leases, minus scale-downs.
     ///
-    /// The largest of the spec's own nodes and those of each lease counts, between floor and ceiling. A scale-down
-    /// limits the spec, and the leases that were admitted before it. Only `NoCapacity` goes below the floor, and then
-    /// lowers the floor of the result, too.
+    /// The size is the largest of the spec's own size and that of each lease, clamped to the minimum and maximum size.
+    /// A scale-down limits the spec and the leases that were admitted before it. Only `NoCapacity` can go below the
+    /// minimum size, in which case it also lowers `floor` in the result. See `docs/decisions/0024`.
     public func effectiveSpec(
         leases: [ActiveLease], scaleDowns: [ScaleDown], at now: Timestamp
     ) -> GPUNodePoolSpec {
@@ -45,8 +45,8 @@ extension GPUNodePoolSpec {
 }
 
 extension ScaleDown {
-    /// Whether it limits a lease: one of the agent or task that it is for, admitted before it. A closure limits
-    /// later ones, too.
+    /// Whether this scale-down limits a lease. It limits leases of its agent or task that were admitted before it. A
+    /// budget closure also limits later leases.
     public func binds(_ activeLease: ActiveLease) -> Bool {
         guard concerns(agent: activeLease.agent, task: activeLease.task) else { return false }
         guard !isClosure, let at, let from = activeLease.from else { return true }

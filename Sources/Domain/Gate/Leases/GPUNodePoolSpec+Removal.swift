@@ -13,7 +13,7 @@ extension GPUNodePoolSpec {
         provider.karpenter?.terminationGracePeriod.flatMap(DurationString.init(parsing:))
     }
 
-    /// The notice before a drain that no approver has seen, unless the pool states its own.
+    /// The default notice period before a drain that no approver has seen.
     package static let defaultNotice: Duration = .seconds(900)
 
     /// How long after its notice a node with a pod that cannot be evicted is deleted anyway; nil if it never is.
@@ -25,8 +25,8 @@ extension GPUNodePoolSpec {
         return NodeReplacement(from: before, to: self, of: change) != nil
     }
 
-    /// How long a node costs after it is no longer admitted; nil if nothing limits that. The default notice is not part of it,
-    /// because it runs before the end of a lease or a budget.
+    /// How long a node incurs cost after it is no longer admitted; nil if that is unlimited. This excludes the default
+    /// notice period, which runs before the lease or budget ends.
     public var removalTime: DurationString? {
         guard hasMachines else { return .seconds(0) }
         if waitsForPods { return nil }

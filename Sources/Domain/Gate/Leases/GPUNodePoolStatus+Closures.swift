@@ -2,15 +2,17 @@ import InterlockAPI
 import KubeCore
 
 extension ScaleDown {
-    /// Whether a budget that charges what runs has closed the pool with it.
+    /// Whether this scale-down is a closure, which a budget with `charge: Running` uses to close the pool.
     ///
-    /// Unlike other scale-downs, a closure takes nothing from what is admitted: plans and totals do not see it, it
-    /// outlasts admissions, and it limits later leases, too. So the pool can open again without a new decision.
+    /// Unlike other scale-downs, a closure does not reduce what is admitted: plans and totals ignore it, it survives
+    /// admissions, and it also limits later leases. The pool can therefore reopen without a new decision. See
+    /// `docs/decisions/0042`.
     public var isClosure: Bool { until != nil }
 }
 
 extension GPUNodePoolSpec {
-    /// Whether pods decide how many nodes run, and Interlock can remove them in a known time.
+    /// Whether a budget can close the pool: an autoscaler decides how many nodes run, and Interlock can remove them
+    /// within a known time.
     ///
     /// - Parameter autoscaled: the provider whose object was found to have an autoscaler; nil if none was.
     func isClosable(autoscaled: PoolProvider?) -> Bool {
@@ -37,9 +39,11 @@ extension GPUNodePoolStatus {
 
     public func closure(by policy: String) -> ScaleDown? { scaleDowns.first { $0.isClosure && $0.policy == policy } }
 
-    /// This status with a closure at the floor, in place of an earlier one of its policy. It is the last scale-down.
+    /// This status with a closure at the minimum size as its last scale-down, replacing any earlier closure by the same
+    /// policy.
     ///
-    /// If it is for the agent or task that owns the base, their leases end, and those of others keep what they added.
+    /// If the closure is for the agent or task that owns the base, that owner's leases end, and other leases keep the
+    /// nodes that they added.
     public func closed(by closure: ScaleDown, at now: Timestamp) -> GPUNodePoolStatus {
         guard let base = admittedBase else { return self }
         var (next, closure) = (self, closure)
@@ -61,8 +65,8 @@ extension GPUNodePoolStatus {
         return next
     }
 
-    /// The closures that go on when `admittedBy` brings a new base. One for another owner does not concern it, and the
-    /// gate has reserved the whole size of a pool that cannot close.
+    /// The closures that remain when `admittedBy` sets a new base. Closures for a different owner are dropped. All are
+    /// dropped if the new spec is not closable, because the gate has then reserved its full size.
     func closures(over spec: GPUNodePoolSpec) -> [ScaleDown] {
         guard spec.isClosable(autoscaled: autoscaledProvider) else { return [] }
         return scaleDowns.filter { $0.isClosure && $0.concerns(agent: admittedBy?.agent, task: admittedBy?.task) }.map {
@@ -72,7 +76,8 @@ extension GPUNodePoolStatus {
         }
     }
 
-    /// Makes room for a closure. It cannot take over an older limit, as other scale-downs do, because it ends.
+    /// Merges the oldest scale-downs to make room for a closure. Unlike other scale-downs, a closure is temporary, so
+    /// it cannot absorb an older limit.
     private mutating func mergeOldestScaleDowns() {
         while scaleDowns.count >= Self.maximumScaleDowns {
             let oldest = scaleDowns.remove(at: scaleDowns.firstIndex { !$0.isClosure } ?? 0)

@@ -2,10 +2,10 @@ import InterlockAPI
 import KubeCore
 
 extension GPUNodePoolStatus {
-    /// The scale-down for an exhausted budget; nil where the scope has no nodes above the floor.
+    /// The scale-down for an exhausted budget; nil if the scope has no nodes above the minimum size.
     ///
-    /// An amount for one agent or task only removes nodes that it owns: its leases, and the base above the floor if it
-    /// owns that. Nodes that other leases added to the base stay.
+    /// A budget for one agent or task removes only the nodes of that owner: its leases and, if it owns the base, the
+    /// base above the minimum size. Nodes that other leases added remain.
     ///
     /// - Parameter namespace: of the pool.
     public func scaleDown(exhausted scope: SpendScope, in namespace: String) -> ScaleDown? {
@@ -30,8 +30,8 @@ extension GPUNodePoolStatus {
         return paid > kept ? scaleDown : nil
     }
 
-    /// Ends the leases that a scale-down limits. The nodes of other leases then follow directly on the rest of the
-    /// base.
+    /// Ends the leases that a scale-down limits. The nodes of the remaining leases are renumbered to follow the
+    /// remaining base.
     mutating func endLeases(by scaleDown: ScaleDown, at now: Timestamp) {
         guard scaleDown.isForOneOwner, let base = admittedBase, let before = withoutLeases else { return }
         activeLeases.removeAll { scaleDown.binds($0) }
@@ -41,7 +41,7 @@ extension GPUNodePoolStatus {
             let over = activeLease.over ?? before.desiredReplicas
             return (over, max(over, activeLease.replicas))
         }.sorted { ($0.over, $0.end) < ($1.over, $1.end) }
-        // The new place of a node after the nodes above `left` that no lease added are gone.
+        // The new position of a node after the unleased nodes above `left` are removed.
         func moved(_ place: Int) -> Int {
             var (kept, edge) = (min(place, left), left)
             for span in spans {

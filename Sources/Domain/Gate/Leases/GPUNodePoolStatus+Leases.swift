@@ -5,14 +5,14 @@ extension GPUNodePoolStatus {
     /// The admitted spec, without leases and scale-downs.
     public var admittedBase: GPUNodePoolSpec? { base ?? admitted }
 
-    /// The effective spec if no lease were active, and no budget had closed the pool. Plans begin here: a permanent
-    /// change must pay for nodes that a lease brought.
+    /// The effective spec without leases and budget closures. Plans start from this spec, so that a change that makes
+    /// leased nodes permanent pays for them. See `docs/decisions/0024`.
     public var withoutLeases: GPUNodePoolSpec? {
         admittedBase?.effectiveSpec(leases: [], scaleDowns: lastingScaleDowns, at: Self.always)
     }
 
-    /// The spec that a plan shows if `spec` is admitted: `spec` itself, unless active leases would then get more nodes
-    /// or other ones.
+    /// The spec that a plan shows if `spec` is admitted. This is `spec` itself, unless admitting it would give active
+    /// leases more nodes or different ones.
     public func plannedSpec(of spec: GPUNodePoolSpec) -> GPUNodePoolSpec {
         guard let admitted = whenOpen else { return spec }
         let effective = spec.effectiveSpec(leases: activeLeases, scaleDowns: [], at: Self.always)
@@ -31,7 +31,7 @@ extension GPUNodePoolStatus {
         scaleDowns = closures(over: spec)
         if let uid { activeLeases.removeAll { $0.taskUID == uid } }
         if let base = admittedBase, !spec.hasSameNodes(as: base) {
-            // The leases were not admitted for these machines, so the new base pays for them.
+            // The leases were not admitted for this node type, so the owner of the new base pays for their nodes.
             for index in activeLeases.indices { activeLeases[index].over = activeLeases[index].replicas }
         }
         setBase(spec, at: now)

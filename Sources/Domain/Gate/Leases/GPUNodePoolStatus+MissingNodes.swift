@@ -1,7 +1,7 @@
 import InterlockAPI
 
 extension GPUNodePoolStatus {
-    /// Why the pool has fewer nodes than were admitted; nil where it has as many.
+    /// Why the pool has fewer nodes than were admitted; nil if it has as many.
     public var missingNodes: String? {
         guard let base = admittedBase, let admitted, admitted.desiredReplicas < base.desiredReplicas,
             let scaleDown = scaleDowns.min(by: { $0.replicas < $1.replicas })

@@ -5,7 +5,7 @@ extension GPUNodePoolStatus {
     /// The schema's limit.
     static let maximumScaleDowns = 16
 
-    /// This status after a scale-down; nil where the scale-down removes no node.
+    /// This status after a scale-down; nil if the scale-down removes no node.
     ///
     /// - Parameter moment: leases that were admitted later are not limited; now by default.
     public func scaledDown(
@@ -15,9 +15,9 @@ extension GPUNodePoolStatus {
         var next = self
         var scaleDown = scaleDown
         scaleDown.replicas = max(0, scaleDown.replicas)
-        // A lease that was admitted by a clock that was ahead is limited, too.
+        // Also limits a lease whose admission time is in the future because of clock skew.
         scaleDown.at = moment ?? activeLeases.compactMap(\.from).reduce(now, max)
-        // A stricter scale-down stays: it limits the leases before it, and takes effect when later leases end.
+        // A stricter scale-down is kept, because it limits earlier leases and takes effect when later leases end.
         next.scaleDowns.removeAll {
             $0.reason == scaleDown.reason && $0.policy == scaleDown.policy && $0.agent == scaleDown.agent
                 && $0.task == scaleDown.task && $0.replicas >= scaleDown.replicas && !$0.isClosure
@@ -26,7 +26,7 @@ extension GPUNodePoolStatus {
             if let idle = next.scaleDowns.firstIndex(where: {
                 $0.isForOneOwner && !$0.isClosure && $0.replicas >= base.desiredReplicas
             }) {
-                // It ended leases, and limits nothing now.
+                // This scale-down only ended leases and no longer limits anything.
                 next.scaleDowns.remove(at: idle)
             } else {
                 let oldest = next.scaleDowns.remove(at: next.scaleDowns.firstIndex { !$0.isClosure } ?? 0)
@@ -39,13 +39,13 @@ extension GPUNodePoolStatus {
         next.setBase(base, at: now)
         guard let effective = next.whenOpen, effective.desiredReplicas <= admitted.desiredReplicas,
             effective.desiredReplicas < admitted.desiredReplicas || next.activeLeases != activeLeases
-                // A lease owns nodes again that the base had grown over.
+                // The size is unchanged, but a lease regains ownership of nodes that the base had taken over.
                 || scaleDown.isForOneOwner && next.withoutLeases != withoutLeases
         else { return nil }
         return next
     }
 
-    /// The lease in the pool's own spec; nil where there is none, or where a scale-down has ended it.
+    /// The lease in the pool's own spec; nil if there is none, or where a scale-down has ended it.
     public var ownLease: LeaseTerm? {
         guard let length = admittedBase?.lease, let from = admittedBy?.at,
             !scaleDowns.contains(where: { $0.reason == .leaseEnded })
@@ -53,7 +53,7 @@ extension GPUNodePoolStatus {
         return LeaseTerm(from: from, lasting: length)
     }
 
-    /// When a lease ends next, or its warning is due; nil where there is none.
+    /// When a lease ends next, or its warning is due; nil if there is none.
     public func nextLeaseEvent(after now: Timestamp) -> Timestamp? {
         (activeLeases.map(\.term) + [ownLease]).compactMap { $0?.nextEvent(after: now) }.min()
     }

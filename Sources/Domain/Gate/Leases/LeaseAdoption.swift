@@ -2,11 +2,11 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Whether a pool adopts the lease of an admitted task, without another decision.
+/// Decides whether a pool adopts the lease of an admitted task, without evaluating policies again.
 ///
-/// Only the controller may write the task's status, so everything is read from there. The admission must be for this
-/// pool with its current base, and for the task's current spec. The step must have begun and not be done. It may change
-/// nodes only, must not be over, and must not follow a scale-down.
+/// Everything is read from the task's status, which only the controller can write. The admission must be for this
+/// pool's current base and for the task's current spec, and the step must be in progress. The lease may change only the
+/// size, must not have expired, and must not follow a scale-down.
 public enum LeaseAdoption {
     /// The schema's limit.
     public static let maximumLeases = 64
@@ -62,7 +62,7 @@ public enum LeaseAdoption {
         return step.phase == .applying || step.phase == .waiting
     }
 
-    /// The admitted nodes; nil where the admission is for another base, or changes more than nodes.
+    /// The admitted nodes; nil if the admission is for another base, or changes more than nodes.
     private static func replicas(of target: AdmittedTarget, over status: GPUNodePoolStatus) -> Int? {
         guard let base = status.admittedBase, target.before == ContentDigest.sha256(base.json),
             let content = target.spec, ContentDigest.sha256(.object(content)) == target.after
@@ -80,8 +80,8 @@ public enum LeaseAdoption {
 }
 
 extension ActiveLease {
-    /// Whether its task ends it: the task is another one, is being deleted, has failed, or was admitted again without
-    /// this pool. A renewal that waits or was denied ends nothing.
+    /// Whether the lease ends because of its task: the task was replaced, is being deleted, has failed, or was admitted
+    /// again without this pool. A renewal that is pending or denied does not end the lease.
     ///
     /// - Parameter task: with the name that the lease has.
     public func isOver(by task: AgentTask, on pool: String) -> Bool {
@@ -94,7 +94,7 @@ extension ActiveLease {
 }
 
 extension AgentTaskStatus {
-    /// Whether the lease ends with the task: it brought the nodes for its Jobs.
+    /// Whether the lease ends with the task, because it added the nodes for the task's Jobs.
     public var endsLeaseItself: Bool { admission?.targets.contains { $0.operation == .run } ?? false }
 }
 
@@ -102,7 +102,7 @@ extension GPUNodePoolStatus {
     /// Since when an agent or a task has leased the pool without a break and without an approval; nil if it has no lease now.
     package func leasedSince(by agent: String, task uid: String, at now: Timestamp) -> Timestamp? {
         let running = activeLeases.filter { ($0.agent == agent || $0.taskUID == uid) && $0.isRunning(at: now) }
-        // The newest lease has the time of all that it continues, and an approval of it starts the count again.
+        // The newest lease carries the start time of all leases that it extends. Approving it resets that time.
         return running.max { $0.from ?? now < $1.from ?? now }.flatMap { $0.since ?? $0.from }
     }
 }

@@ -27,7 +27,7 @@ public struct LeasedChange: Sendable, Hashable {
     /// Ten years. A status cannot store much later times.
     static let longest = DurationString.hours(87_600)
 
-    /// Why a lease cannot have this length; nil where it can.
+    /// Why a lease cannot have this length; nil if it can.
     public static func problem(_ length: DurationString) -> String? {
         if length < .seconds(1) { return "spec.lease of \(length) is too short; it must be at least 1s" }
         guard length > longest else { return nil }

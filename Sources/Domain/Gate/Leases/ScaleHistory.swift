@@ -6,8 +6,8 @@ extension [ScaleRecord] {
     /// The most records that a status keeps.
     public static let longestScaleHistory = 64
 
-    /// Adds a change. If there are too many, the two oldest become one with the fewest nodes of both, so that a full
-    /// history never allows more growth.
+    /// Records a change. If the history is full, the two oldest records are merged into one with the smaller size, so
+    /// that truncating the history never allows a larger scale-up.
     public mutating func record(from before: Int, to after: Int, at now: Timestamp) {
         guard before != after else { return }
         var record = ScaleRecord()

@@ -3,7 +3,8 @@ import KubeCore
 
 /// An exact amount of money that can be negative, such as what is left of a budget.
 package struct Balance: Sendable, Hashable, Comparable, AdditiveArithmetic {
-    /// Amounts count in 3600ths of a millionth, so that an hourly price times any number of seconds is exact.
+    /// Amounts are stored in units of 1/3600 of a millionth, so that an hourly price multiplied by any number of
+    /// seconds is exact. See `docs/decisions/0008`.
     static let partsPerMillionth: Int128 = 3_600
 
     let parts: Int128

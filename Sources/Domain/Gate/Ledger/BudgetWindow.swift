@@ -51,18 +51,19 @@ public struct BudgetWindow: Sendable, Hashable {
         case .day: length = 86_400
         case .month: length = 31 * 86_400
         }
-        // No zone changes its clocks back within a week.
+        // Weekly samples over a year find every offset, because no zone changes its clocks and changes them back within
+        // a week.
         let offsets = (0..<54).map { zone.offset(at: instant.second + $0 * 7 * 86_400) }
         return length + (offsets.max() ?? 0) - (offsets.min() ?? 0)
     }
 
-    /// The window of a date or of a neighbour. Where clocks go back over midnight, the date on the clock can be the day
-    /// before the one that has begun.
+    /// The calendar window that contains an instant. If clocks are set back across midnight, the local date can be the
+    /// day before the window that has already begun, so neighboring windows are checked too.
     private static func calendar(_ kind: Kind, of second: Int64, in zone: any TimeZoneRules) -> BudgetWindow {
         let days = (second + zone.offset(at: second)).floorDivided(by: 86_400)
         let date = CivilDate(daysSinceEpoch: days)
         let begin = { (count: Int64) in
-            // When clocks show 00:00 of the date first, or skip it.
+            // The first instant at which clocks show 00:00 on that date, or skip past it.
             let local = date.advanced(by: count, kind).daysSinceEpoch * 86_400
             return zone.instants(ofLocal: local).first ?? local
         }
@@ -90,7 +91,7 @@ public struct BudgetWindow: Sendable, Hashable {
         return BudgetWindow(.hour, start, end)
     }
 
-    /// The first instant with another offset than at `earlier`. `later` has another one.
+    /// The first instant whose UTC offset differs from that at `earlier`. The offset at `later` must differ.
     private static func change(after earlier: Int64, until later: Int64, in zone: any TimeZoneRules) -> Int64 {
         let before = zone.offset(at: earlier)
         var (earlier, later) = (earlier, later)

@@ -1,9 +1,10 @@
 import InterlockAPI
 
-/// How the owners of a pool with several kinds of machines share what its nodes cost.
+/// Splits the cost of a mixed pool's nodes among the pool's owners.
 ///
-/// Such a node has no place of its own: it can lie partly in the base and partly in a lease. So each owner pays of every
-/// node, in proportion to what its part of the size adds to the dearest mix. Nobody then pays more than was reserved.
+/// A node in a mixed pool can belong partly to the base and partly to a lease. Each owner therefore pays a share of
+/// every node, in proportion to what its part of the size adds to the most expensive mix. No owner pays more than was
+/// reserved for it.
 public struct CostSplit: Sendable {
     private var shares: [(owner: PoolOwners.Share, weight: Int128)] = []
 
@@ -19,7 +20,7 @@ public struct CostSplit: Sendable {
                 beneath = cost
             }
         }
-        // The nodes can have a price although the dearest mix has none.
+        // The nodes can have a price even if the most expensive mix has none.
         if shares.allSatisfy({ $0.weight == 0 }) { shares = owners.map { ($0, Int128(max(1, $0.nodes))) } }
     }
 

@@ -51,8 +51,8 @@ struct DailySpending {
         }
     }
 
-    /// The earliest get a place, and of those that begin together the dearest. So the result does not depend on how often
-    /// the ledger is updated.
+    /// Allocates entries to the earliest usage first and, among equals, to the most expensive. This keeps the result
+    /// independent of how often the ledger is updated.
     private mutating func makeRoom(for running: [(key: Key, nodes: NodeCostInterval)], from: Timestamp) {
         guard days.count < DailySpend.maximumKept else { return }
         let new = running.filter { days[$0.key] == nil }.map {

@@ -1,7 +1,8 @@
 import InterlockAPI
 import KubeCore
 
-/// Money in 3600ths of a millionth: the smallest part that an hourly price times seconds can have.
+/// An amount in units of 1/3600 of a millionth, the smallest fraction that an hourly price multiplied by seconds can
+/// produce. See `docs/decisions/0008`.
 public struct ExactAmount: Sendable, Hashable, Comparable {
     /// Never negative.
     public private(set) var parts: Int128

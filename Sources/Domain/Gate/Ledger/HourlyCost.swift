@@ -1,19 +1,20 @@
 import InterlockAPI
 import KubeCore
 
-/// What something costs per hour: a permanent part, and parts that end by themselves. It never rises.
+/// An hourly cost, made of a permanent amount and temporary amounts that expire. It never increases over time.
 ///
-/// In millionths of the prices' currency. For a total that counts GPUs, it is their number.
+/// The unit is millionths of the prices' currency. In a total that counts GPUs, it is the number of GPUs.
 struct HourlyCost: Sendable, Hashable {
     private(set) var lasting: Int128 = 0
-    /// The parts that end, by their end.
+    /// The temporary amounts, by expiry time.
     private(set) var ending: [Timestamp: Int128] = [:]
 
     static let nothing = HourlyCost()
 
     init() {}
 
-    /// At every time the largest of amounts that each count until their end, or always.
+    /// At any time, the cost is the largest of the amounts that have not expired. An amount without an expiry is
+    /// permanent.
     init(mostOf amounts: some Sequence<(amount: Int128, until: Timestamp?)>) {
         var endings: [(amount: Int128, until: Timestamp)] = []
         for (amount, until) in amounts {
@@ -40,7 +41,7 @@ struct HourlyCost: Sendable, Hashable {
 
     var isNothing: Bool { lasting == 0 && ending.isEmpty }
 
-    /// The cost now, with parts that are past their end and still there.
+    /// The current cost, including amounts that have expired but have not been removed yet.
     var peak: Int128 { ending.values.reduce(lasting, +) }
 
     /// The sum between two instants.

@@ -86,10 +86,10 @@ struct LedgerAccounts {
         accounts[key, default: Amounts()] += added
     }
 
-    /// For the status, sorted by name.
+    /// The accounts for the status, sorted by name.
     ///
-    /// If there are too many, some are merged, inactive ones first. Sums over a namespace stay the same, and no agent
-    /// or task has less than before.
+    /// If there are too many, some are merged, starting with inactive ones. Merging preserves the total of each
+    /// namespace and never lowers the spend of an agent or task.
     ///
     /// - Parameter per: the owners that stay separate as long as possible.
     func compacted(keeping usage: [PoolUsage], per: BudgetDivision) -> [SpendAccount] {
@@ -108,10 +108,10 @@ struct LedgerAccounts {
         return pile.accounts.sorted { $0.key < $1.key }.map { account($0.key, $0.value) }
     }
 
-    /// The account into which another one is merged; nil where it stays.
+    /// The account into which another one is merged; nil if it stays.
     private typealias Stage = @Sendable (Key) -> Key?
 
-    /// First the accounts of tasks become those of their agents, then those of pools become one without a pool.
+    /// Merges task accounts into their agents' accounts first, then merges the accounts of different pools.
     private static let keepingAgents: [Stage] = [
         { $0.task == nil ? nil : Key(namespace: $0.namespace, pool: $0.pool, agent: $0.agent) },
         { $0.pool.isEmpty ? nil : Key(namespace: $0.namespace, pool: "", agent: $0.agent) },
@@ -124,8 +124,8 @@ struct LedgerAccounts {
         }
     ]
 
-    /// First the accounts of pools become one, then those of agents. Tasks share an account with the few whose hashes
-    /// begin alike: a task that asks for a lease again much later must not get its whole amount again.
+    /// Merges the accounts of different pools first, then those of different agents. Tasks are grouped only with the
+    /// few that share a hash prefix, so that a task that requests another lease much later does not get a fresh budget.
     private static let keepingTasks: [Stage] = [
         { $0.pool.isEmpty ? nil : Key(namespace: $0.namespace, pool: "", agent: $0.agent, task: $0.task) },
         { key in

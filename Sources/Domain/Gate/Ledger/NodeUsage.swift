@@ -5,16 +5,16 @@ import KubeCore
 ///
 /// If the price changes while they run, there is one usage before the change and one after it.
 public struct NodeCostInterval: Sendable, Hashable {
-    /// For people only.
+    /// For display only.
     public var name: String
     public var count: Int
     /// Of one node.
     public var hourly: Money
     /// In whole seconds, as in a status.
     public var from: Timestamp
-    /// Nil where no end is known. The end of a lease is in the future.
+    /// Nil if no end is known. The end of a lease is in the future.
     public var until: Timestamp?
-    /// The owners; nil where no agent or task brought them.
+    /// The owners; nil if no agent or task brought them.
     public var agent: String?
     public var task: String?
     /// Whether the nodes were not observed, or their price is an upper bound. Such spend never removes nodes.

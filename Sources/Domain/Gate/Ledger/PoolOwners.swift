@@ -3,9 +3,10 @@ import KubeCore
 
 /// The owner of each node of a pool: the agent and task that pay for it.
 ///
-/// A lease owns the nodes that it added at its admission, minus those that the base has grown to include since. If several
-/// leases added a node, the oldest owns it. All other nodes belong to the base, and so to whoever changed it last: a change
-/// never makes anybody else pay. Nodes beyond base and leases have no owner: they are being deleted, or were never admitted.
+/// A lease owns the nodes that it added at its admission, except those that the base has since grown to include. If
+/// several leases added a node, the oldest lease owns it. All other nodes belong to whoever last changed the base, so a
+/// change never charges anyone else. Nodes beyond the base and the leases have no owner: they are being removed or were
+/// never admitted. See `docs/decisions/0026`.
 public struct PoolOwners: Sendable, Hashable {
     public struct Share: Sendable, Hashable {
         /// In the unit of the pool's size.
@@ -17,7 +18,7 @@ public struct PoolOwners: Sendable, Hashable {
     }
 
     private struct Lease: Sendable, Hashable {
-        /// How many nodes are beneath it.
+        /// The size of the pool without this lease.
         var over: Int
         var share: Share
     }
@@ -66,7 +67,7 @@ public struct PoolOwners: Sendable, Hashable {
         return shares
     }
 
-    /// The owner of one node, the oldest at place 0; nil where it has none.
+    /// The owner of one node, the oldest at place 0; nil if it has none.
     public func owner(ofPlace place: Int) -> Share? {
         var share = owner(from: place, to: place + 1)
         share.nodes = 1
@@ -82,7 +83,7 @@ public struct PoolOwners: Sendable, Hashable {
         if let lease = leases.first(where: { $0.over <= from && edge <= $0.share.nodes }) { return lease.share }
         guard edge <= covered else { return Share(nodes: 0) }
         var share = base
-        // Nodes beneath leases stay until the last of these leases ends.
+        // Nodes below the leased range keep running until the last of those leases ends.
         share.until = leases.filter { edge <= $0.share.nodes }.compactMap(\.share.until).max()
         return share
     }

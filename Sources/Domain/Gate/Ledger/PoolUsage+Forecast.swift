@@ -5,7 +5,7 @@ extension PoolUsage {
     /// The usage of a pool between two instants if nothing changes: the base of every forecast.
     ///
     /// Nodes that run count, each at its own price; where the provider does not report them, admitted nodes. Each node of a lease counts until the
-    /// lease ends, unless its drain is blocked. Nil where a price is missing.
+    /// lease ends, unless its drain is blocked. Nil if a price is missing.
     ///
     /// - Parameter prices: those of the first instant.
     public init?(
@@ -97,7 +97,7 @@ extension GPUNodePoolStatus {
         return Int(clamping: Int128(forecastSize) * Int128(blocked) / Int128(nodes))
     }
 
-    /// The owners of `forecastSize`. The newest nodes stand for the blocked ones, which outlast their lease.
+    /// The owners of `forecastSize`. The newest nodes are assumed to be the blocked ones, which outlast their lease.
     fileprivate var forecastShares: [PoolOwners.Share] {
         var removable = forecastSize - blockedSize
         var shares: [PoolOwners.Share] = []

@@ -11,7 +11,7 @@ public struct SpendBook: Sendable {
         case unknown(String)
     }
 
-    /// A ledger with an older count is not used.
+    /// A ledger whose last update is older than this is not used.
     public static let freshness: Duration = .seconds(600)
 
     private var ledgers: [String: [SpendLedger]]
@@ -47,7 +47,7 @@ public struct SpendBook: Sendable {
         return book
     }()
 
-    /// The time for a budget: the clock, or the last count of its ledger if that is later.
+    /// The time to use for a budget: the clock, or the ledger's last update if that is later.
     public func instant(of policy: String, _ budget: Budget, at now: Timestamp) -> Timestamp {
         let counted = matching(policy, budget).compactMap(\.status.through).filter { $0 <= now + Self.freshness }
         return max(now, counted.max() ?? now)
@@ -88,8 +88,8 @@ public struct SpendBook: Sendable {
         }
     }
 
-    /// At the beginning of a month its ledger does not exist yet. Nothing was spent if the ledger before has a fresh
-    /// count.
+    /// At the start of a month, its ledger does not exist yet. Nothing has been spent if the previous month's ledger is
+    /// up to date.
     private func unbegun(
         _ policy: String, _ known: [SpendLedger], month: BudgetWindow, window: BudgetWindow, at now: Timestamp
     ) -> Answer {
@@ -118,7 +118,7 @@ public struct SpendBook: Sendable {
         return nil
     }
 
-    /// The ledgers with the currency and the months of the budget: a budget with others has other ledgers.
+    /// The ledgers that match the budget's currency and month boundaries. Changing either gives the budget new ledgers.
     func matching(_ policy: String, _ budget: Budget) -> [SpendLedger] {
         (ledgers[policy] ?? []).filter {
             $0.spec.currency == budget.currency && ($0.spec.timeZone ?? "UTC") == (budget.timeZone ?? "UTC")

@@ -56,7 +56,8 @@ extension SpendForecast {
             var target = name
             if kept.count >= Self.mostNamed || bytes > Self.mostNamedBytes {
                 target = Name(namespace: name.namespace, pool: "", agent: name.agent == nil ? nil : SpendScope.several)
-                // Two parts have no namespace: one for agents, and one for no agent.
+                // Leaves room for two entries without a namespace: one for all agents, and one for spend without an
+                // agent.
                 if kept[target] == nil, kept.count >= ForecastBreakdown.maximumParts - 2 { target.namespace = "" }
             }
             kept[target, default: 0] += amount

@@ -51,7 +51,7 @@ package struct SpendForecast: Sendable {
             for (payer, part) in closableParts(of: pool, at: prices) { closable[payer] = part }
         }
         var scopes: [SpendScope: [Payer]] = [:]
-        // The order decides who gets a rounding difference, so it must be the same in every count.
+        // The order decides who absorbs a rounding difference, so it must be the same in every update.
         for pool in payers.keys.sorted(by: { ($0.namespace, $0.name) < ($1.namespace, $1.name) }) {
             for payer in payers[pool] ?? [] {
                 let scope = SpendScope(

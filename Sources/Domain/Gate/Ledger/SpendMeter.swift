@@ -1,10 +1,11 @@
 import InterlockAPI
 import KubeCore
 
-/// Adds usage to a spend ledger, exactly.
+/// Adds usage to a spend ledger with exact arithmetic.
 ///
-/// The ledger has the integral of the usage from the beginning of its period until `through`. It does not depend on how
-/// often or how regularly it is updated. Usage before `through` is never counted again, also if a clock goes back.
+/// The ledger contains the integral of the usage from the start of its period until `through`, regardless of how often
+/// or how regularly it is updated. Usage before `through` is never counted again, even if a clock is set back. See
+/// `docs/decisions/0023`.
 public enum SpendMeter {
     /// The status with the usage from `through` until `now`.
     ///

@@ -6,13 +6,12 @@ public enum SpendScope: Sendable, Hashable, Comparable {
     case all
     case team(Team)
     case namespace(String)
-    /// Nil: what no agent brought.
+    /// A nil name stands for spend that no agent requested.
     case agent(namespace: String, name: String?)
-    /// Nil: what no task brought.
+    /// A nil name stands for spend that no task requested.
     case task(namespace: String, name: String?)
 
-    /// The agent or task of an account that several share. All names of shared accounts begin with it, and no object's name
-    /// does.
+    /// The agent or task name of a shared account. All shared account names start with it, and no object name can.
     public static let several = "*"
 
     /// The task of the shared account to which a task of this name belongs.
@@ -44,8 +43,8 @@ public enum SpendScope: Sendable, Hashable, Comparable {
         }
     }
 
-    /// Whether it can have an amount of a budget. Changes that no agent or task brought have no amount of their
-    /// own, and neither have shared accounts.
+    /// Whether a budget limit applies to this scope. Changes without an agent or task have no limit of their own, and
+    /// neither do shared accounts.
     var hasOwner: Bool {
         switch self {
         case .all, .team, .namespace: true
@@ -53,7 +52,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
         }
     }
 
-    /// Whether it counts what an agent's task brought in a namespace.
+    /// Whether this scope counts the spend of an agent's task in a namespace.
     public func counts(namespace: String, agent: String?, task: String?) -> Bool {
         switch self {
         case .all: true
@@ -78,7 +77,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
         }
     }
 
-    /// A shared account does not record who spent how much of it, so all of it counts for each.
+    /// A shared account does not record who spent how much, so its full amount counts toward each member.
     private static func counts(_ account: String?, for name: String?, _ group: (String) -> String) -> Bool {
         if account == name { return true }
         guard let account, let name, account.hasPrefix(several) else { return false }
@@ -111,7 +110,7 @@ public enum SpendScope: Sendable, Hashable, Comparable {
 }
 
 extension SpendLedgerStatus {
-    /// The scope that an account counts to. The ledger remembers teams, so that deleting a namespace refunds nothing.
+    /// The scope that an account counts toward. The ledger remembers teams, so that deleting a namespace refunds nothing.
     package func scope(of account: SpendAccount, per: BudgetDivision) -> SpendScope {
         SpendScope(per, Teams(teams), namespace: account.namespace, agent: account.agent, task: account.task)
     }

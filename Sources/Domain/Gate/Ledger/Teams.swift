@@ -8,7 +8,8 @@ package struct Teams: Sendable, Hashable {
     func team(of namespace: String) -> Team { Team(name: names[namespace] ?? "", all: self) }
 }
 
-/// Namespaces that share the amounts of a budget. Those without a team share one amount, so that a missing label gains nothing.
+/// Namespaces that share the limits of a budget. All namespaces without a team share one limit, so omitting the label
+/// gains nothing.
 public struct Team: Sendable, Hashable {
     /// Empty for the namespaces without a team.
     let name: String

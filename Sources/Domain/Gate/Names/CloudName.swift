@@ -17,7 +17,8 @@ enum CloudName {
         return String(plain).lowercased()
     }
 
-    /// An entry of a policy. An entry with an error keeps it: it matched nothing before, and must not begin to deny.
+    /// Normalizes a policy entry. An invalid entry is left invalid, because an entry that has never matched must not
+    /// start to deny requests.
     static func pattern(_ entry: String) -> String {
         if isPlain(entry) { return entry }
         let isWrong = entry.hasPrefix(" ") || entry.hasSuffix(" ")

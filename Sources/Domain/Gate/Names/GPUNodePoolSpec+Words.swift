@@ -10,7 +10,7 @@ extension GPUNodePoolSpec {
             ?? provider.nodeGroup.map { "\($0.kind.rawValue) \($0.name.shown)" }
     }
 
-    /// Nil where its machines have several.
+    /// Nil if its machines have several.
     public var onlyGPUClass: String? { allGPUClasses.count == 1 ? allGPUClasses[0] : nil }
 
     /// Whether its size is a limit, below which Karpenter starts nodes for pods.
@@ -18,7 +18,7 @@ extension GPUNodePoolSpec {
 }
 
 extension GPUNodePoolStatus {
-    /// What the existing nodes come to, in the unit of the pool's size; nil where they were not counted.
+    /// What the existing nodes come to, in the unit of the pool's size; nil if they were not counted.
     public var existingSize: Int? {
         guard let admitted, admitted.countsGPUs, nodes != nil else { return nodes }
         return Int(clamping: machines.reduce(Int128(0)) { $0 + Int128(admitted.size(of: $1)) })

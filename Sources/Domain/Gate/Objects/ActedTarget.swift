@@ -2,10 +2,11 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// An object on which another one acts, as the Deployment of an autoscaler. A change of the actor counts as one of this target.
+/// An object that another object acts on, such as the Deployment of an autoscaler. A change to the actor counts as a
+/// change to this target.
 public struct ActedTarget: Sendable, Hashable {
     public let target: ChangeTarget
-    /// The replicas that the actor may give it, before and after the change; nil where it does not scale it.
+    /// The replicas that the actor may give it, before and after the change; nil if it does not scale it.
     private var limitBefore: ClosedRange<Int>?
     private var limitAfter: ClosedRange<Int>?
 
@@ -29,10 +30,11 @@ public struct ActedTarget: Sendable, Hashable {
 
     /// The change that the gate judges.
     ///
-    /// - Parameter live: the target; nil where it is not known.
+    /// - Parameter live: the target; nil if it is not known.
     public func change(by actor: TargetChange, live: JSONValue?) -> TargetChange {
         var before = live?[target.kind.contentField] ?? [:]
-        // Not the replicas of this moment: the autoscaler moves them, and each move would void the approvals.
+        // Uses the autoscaler's limit instead of the current replicas, because every autoscaling step would otherwise
+        // invalidate the approvals.
         if let limit = limitBefore { before["replicas"] = limit.upperBound.json }
         var after = before
         if let limit = limitAfter { after["replicas"] = limit.upperBound.json }
@@ -50,7 +52,8 @@ public struct ActedTarget: Sendable, Hashable {
         return change
     }
 
-    /// Operators share no type for this, only a habit in names: `scaleTargetRef`, `targetRefs`, `workloadRef`.
+    /// Operators have no common type for such references, only a naming convention: `scaleTargetRef`, `targetRefs`,
+    /// `workloadRef`.
     private static func references(in value: JSONValue) -> [(target: ChangeTarget, limit: ClosedRange<Int>?)] {
         var found = (value.arrayValue ?? []).flatMap(references)
         for (key, member) in value.objectValue ?? [:] {
@@ -73,7 +76,8 @@ public struct ActedTarget: Sendable, Hashable {
     private static func replicas(in spec: JSONValue) -> ClosedRange<Int> {
         func count(_ field: String) -> Int? { spec[field]?.integerValue.map { max(0, Int(clamping: $0)) } }
         let least = count("minReplicas") ?? count("minReplicaCount") ?? (spec["maxReplicas"] == nil ? 0 : 1)
-        return least...max(least, count("maxReplicas") ?? count("maxReplicaCount") ?? 100)
+        let kedaDefaultMaximum: Int = 100
+        return least...max(least, count("maxReplicas") ?? count("maxReplicaCount") ?? kedaDefaultMaximum)
     }
 
     private static func target(of reference: JSONValue, orKind usual: String?) -> ChangeTarget? {
@@ -85,7 +89,7 @@ public struct ActedTarget: Sendable, Hashable {
 }
 
 extension ActedTarget {
-    /// Why no task may act on this target, whatever policies say; nil where they decide.
+    /// Why no task may act on this target, whatever policies say; nil if they decide.
     public func protection(from actor: TargetChange) -> String? {
         let kind = target.kind
         let reason =

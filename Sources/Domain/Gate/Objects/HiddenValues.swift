@@ -7,7 +7,7 @@ import JSON
 /// the `OpenFields`, and what the task itself contains.
 package struct HiddenValues: Sendable {
     package static let placeholder = "(hidden)"
-    /// Shorter texts occur in messages by chance.
+    /// Shorter strings are not redacted, because they can appear in messages by coincidence.
     private static let shortestText: Int = 4
 
     private let kind: TargetKind
@@ -38,7 +38,8 @@ package struct HiddenValues: Sendable {
     /// A message without the hidden texts. Rules and the API server can quote them.
     package func redacting(_ message: String) -> String {
         let known = requested.compactMap(\.stringValue)
-        // What the task contains stays. Otherwise a requester could test guesses by looking for the placeholder.
+        // Values that the task itself contains are not redacted. Otherwise a requester could test guesses by looking
+        // for the placeholder.
         let texts = closed.compactMap(\.stringValue).flatMap {
             [$0] + $0.split(whereSeparator: \.isNewline).map(String.init)
         }
@@ -69,8 +70,9 @@ package struct HiddenValues: Sendable {
         return field
     }
 
-    /// Approvers must see what is written, including the defaults of the API server. So a new value is hidden only if it
-    /// does not come from the task, and a webhook has put it where secrets are, or it has moved within a list.
+    /// Approvers must see what is written, including API server defaults. A new value is therefore hidden only if it
+    /// does not come from the task, and either a webhook put it in a field that can contain secrets or it moved within
+    /// a list.
     func hides(new value: JSONValue, at path: [String]) -> Bool {
         Self.leaves(of: value, at: path).contains { path, value in
             guard !requested.contains(value), !OpenFields.contain(path, of: kind) else { return false }

@@ -9,7 +9,7 @@ struct ObjectPods: Sendable, Hashable {
     /// Without the namespace's default.
     private(set) var serviceAccounts: [String] = []
 
-    /// Members of these are named by users.
+    /// The keys of these maps are user-defined, so they are not searched for field names.
     private static let maps: Set<String> = ["metadata", "matchLabels", "nodeSelector", "selector", "volumeAttributes"]
 
     /// Nil for no object, and for one whose content is only data.

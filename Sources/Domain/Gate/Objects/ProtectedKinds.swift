@@ -11,7 +11,7 @@ public enum ProtectedKinds {
         "Binding", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume", "ResourceQuota", "Secret",
         "ServiceAccount",
     ]
-    /// Pools have a price; their provider's objects have none.
+    /// Agents must change pools instead of provider objects, because only pools are priced.
     private static let providers = [
         "karpenter", "cluster.x-k8s.io", "machine.openshift.io", "autoscaling.openshift.io", "machine.sapcloud.io",
     ]
@@ -25,7 +25,7 @@ public enum ProtectedKinds {
     /// Users write these labels, to say which model or index an object serves.
     private static let usersLabels: Set<String> = ["interlock.dev/model", "interlock.dev/index"]
 
-    /// Whether objects of this kind are machines, or ask for them.
+    /// Whether objects of this kind are nodes or provision nodes.
     static func providesNodes(_ kind: TargetKind) -> Bool {
         kind == .gpuNodePool || providers.contains(where: kind.group.contains)
             || ["NodePool", "NodeClaim"].contains(kind.name) || nodeGroups[kind.group]?.contains(kind.name) == true
@@ -43,7 +43,7 @@ public enum ProtectedKinds {
         return last == "agent" || (last.count == 10 && last.allSatisfy(\.isHexDigit))
     }
 
-    /// Why no task can change this kind; nil where policies and roles decide.
+    /// Why no task can change this kind; nil if policies and roles decide.
     public static func reason(_ kind: TargetKind) -> String? {
         if kind.isOwn { return nil }
         let group = kind.group
@@ -58,9 +58,9 @@ public enum ProtectedKinds {
             : nil
     }
 
-    /// Why no task can change an object with these labels, in this namespace; nil where policies and roles decide.
+    /// Why no task can change an object with these labels, in this namespace; nil if policies and roles decide.
     ///
-    /// - Parameter controllerNamespace: empty where it is not known.
+    /// - Parameter controllerNamespace: empty if it is not known.
     public static func reason(
         _ kind: TargetKind, labels: [String: String], namespace: String, controllerNamespace: String
     ) -> String? {

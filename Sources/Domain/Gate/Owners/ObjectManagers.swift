@@ -54,9 +54,11 @@ package struct ObjectManagers: Sendable, Hashable {
         managers.filter { $0.owns(path, in: object) }
     }
 
-    /// For fields that are already written: those that somebody edited past the object's sync tool, with that tool.
+    /// For fields that are already written, the ones that someone edited directly, bypassing the object's sync tool,
+    /// together with that tool.
     ///
-    /// The edit has taken the fields, so only a last-applied manifest still shows whether the tool sets them.
+    /// The edit took over ownership of the fields, so only a last-applied manifest still shows whether the tool sets
+    /// them.
     package func bypassedOwners(of paths: [String], in object: JSONValue) -> [FieldOwner] {
         guard let tool = active.first(where: { $0.restores == .onSync }) else { return [] }
         let edited = paths.filter { path in

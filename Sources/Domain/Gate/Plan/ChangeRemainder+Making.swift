@@ -5,8 +5,9 @@ extension ChangeRemainder {
     /// For all changes of a plan together. In bytes.
     private static let maximumBytes = 256 * 1024
 
-    /// What the API server, its webhooks and Interlock add to a task's content, as far as the listed fields do not have it.
-    /// An approver can neither read the target nor ask for a dry run, so only the status can say it. Nil if there is nothing.
+    /// The values that the API server, its webhooks and Interlock add to a task's content, beyond the listed fields;
+    /// nil if there are none. An approver may be unable to read the target or run a dry run, so the status has to
+    /// contain them.
     ///
     /// - Parameters:
     ///   - listed: the first of the change's fields, as the status has them.
@@ -34,8 +35,8 @@ extension ChangeRemainder {
         }
     }
 
-    /// A plan lists new elements by their names, but init containers run and variables expand in the order of their list.
-    /// So this has the order of each list whose new elements do not simply follow the old ones by name.
+    /// A plan lists new elements by name, but order matters for init containers and variable expansion. This returns
+    /// the order of each list whose new elements are not simply appended in name order.
     private static func orders(from before: JSONValue?, to after: JSONValue?, at path: String) -> [FieldDifference] {
         func step(_ token: String) -> String { path + JSONPointer([token]).description }
         guard let elements = after?.arrayValue else {

@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// A pool that a request changes, as it counts before and after. It is made once for all policies that add it to a total.
+/// A pool that a request changes, with its amounts before and after. It is computed once and shared by all policies.
 final class ChangedPool: Sendable {
     let key: ObjectKey
     let change: DecodedChange
@@ -77,7 +77,7 @@ extension Commitments.Pool {
             pool.activeLeases.removeAll { $0.taskUID == uid }
         }
         if let lease = request.lease {
-            // Nodes that a shorter or smaller lease gives up would count as permanent ones.
+            // Otherwise, the nodes that a shorter or smaller lease gives up would be counted as permanent.
             pool.machines = pool.machines.withoutPlaces(of: activeLeases, like: spec)
             pool.claims.append(
                 Commitments.Claim(
@@ -97,7 +97,8 @@ extension Commitments.Pool {
 }
 
 extension [MachineGroup] {
-    /// Without the nodes of the pool's own types, if the leases have room for all nodes that stay.
+    /// These groups without the nodes of the pool's own types, provided that the leases cover all nodes that are not
+    /// draining.
     fileprivate func withoutPlaces(of leases: [ActiveLease], like spec: GPUNodePoolSpec) -> [MachineGroup] {
         let staying = reduce(Int128(0)) { $0 + ($1.isDraining ? 0 : Int128(spec.size(of: $1))) }
         guard leases.contains(where: { staying <= Int128($0.replicas) }) else { return self }

@@ -15,7 +15,7 @@ struct CostEstimate: Sendable {
     /// What Jobs cost per hour, and until their deadlines.
     private var jobs: (hourly: Int128, total: ExactAmount) = (0, .zero)
     private var assumption: String?
-    /// What the costs of pools stand for, a phrase each.
+    /// One phrase for each assumption behind a pool's cost.
     private var remarks: [String] = []
     /// What the request adds per hour, from each date on which a price changes.
     private var deltas: [(from: Timestamp, delta: Int128)] = []
@@ -27,7 +27,7 @@ struct CostEstimate: Sendable {
     var earlier: Money = .zero
 
     /// - Parameters:
-    ///   - isSum: whether workloads count from their size before the recent steps that nobody approved.
+    ///   - isSum: whether workloads count from their size before the recent steps without approval.
     ///   - now: the time of the prices by default.
     init(
         of changes: [DecodedChange], isLease: Bool = false, isSum: Bool = false, prices: PriceTable,
@@ -68,7 +68,8 @@ struct CostEstimate: Sendable {
         guard workload.isPriced else { return }
         hasCosts = true
         assumption = assumption ?? workload.after.assumption.map { "\(workload.title): \($0)" }
-        // A lower maximum may save nothing of what runs, so only what the minimum saves can pay for an increase.
+        // Lowering an autoscaler's maximum may not stop any running pod, so only savings from its minimum can offset an
+        // increase.
         let usesLeast = workload.isAboutLeast || (besideIncrease && workload.least.growth > workload.most.growth)
         let sizes = usesLeast ? workload.least : workload.most
         let start = (isSum && usesLeast == workload.isAboutLeast ? workload.start?.hourly : nil) ?? sizes.before.hourly
@@ -131,16 +132,17 @@ struct CostEstimate: Sendable {
     /// Why the cost is not known; nil if it is.
     var unknown: String? { problems.first?.message ?? unproven.first?.message ?? uncountable.first }
 
-    /// Why the worst case has no limit; nil where it has one.
+    /// Why the worst case has no limit; nil if it has one.
     var unlimited: String? { removal.unlimited }
 
-    /// The cost of the increase over `window`, with nodes that go late; nil where nothing limits it.
+    /// The cost of the increase over `window`, including nodes that are removed late; nil if it is unlimited.
     func worstCase(over window: DurationString) -> Money? {
         guard unlimited == nil else { return nil }
         return increase(over: window) + (removal.afterLease + jobs.total).money
     }
 
-    /// A decrease costs nothing. Old nodes may run beside their replacements all the time.
+    /// The cost of the increase over `window`. A decrease counts as zero, and old nodes are assumed to run alongside
+    /// their replacements for the whole window.
     private func increase(over window: DurationString) -> Money {
         let end = now + window.duration
         guard deltas.dropFirst().contains(where: { now < $0.from && $0.from < end }) else {
@@ -156,7 +158,7 @@ struct CostEstimate: Sendable {
         return sum.money
     }
 
-    /// For the plan; nil where no target has a price, or one is missing.
+    /// For the plan; nil if no target has a price, or one is missing.
     func planCost(over window: DurationString) -> PlanCost? {
         guard hasCosts, isKnown, let currency else { return nil }
         var cost = PlanCost()

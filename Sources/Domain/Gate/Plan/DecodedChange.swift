@@ -4,7 +4,7 @@ import KubeCore
 
 /// A change with decoded specs, or the reason why they cannot be decoded.
 ///
-/// A class, because it is large and every policy reads it. `@unchecked`: only its initialisers and that of `GateInput` set its properties.
+/// A class, because it is large and every policy reads it. `@unchecked`: only its initializers and that of `GateInput` set its properties.
 final class DecodedChange: @unchecked Sendable {
     /// Indirect, because specs are large.
     indirect enum Content: Sendable {
@@ -41,7 +41,7 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var hasChanges: Bool
     /// For messages: `GPUNodePool h100-inference`.
     let title: String
-    /// What bounds ask about, which is the same for all policies.
+    /// The facts that bounds check, computed once for all policies.
     private(set) var extent: ChangeExtent = ChangeExtent()
 
     init(_ change: TargetChange) {
@@ -61,7 +61,7 @@ final class DecodedChange: @unchecked Sendable {
             ? change.targetUID != nil || change.before != nil : !differences.isEmpty || !change.unproven.isEmpty
     }
 
-    /// With what depends on the cluster: the cost of a Job, the impact, and earlier steps.
+    /// Also computes the values that depend on the cluster: the cost of a Job, the impact, and earlier steps.
     convenience init(at place: Int, of request: ChangeRequest, _ workloads: WorkloadSurvey, in context: GateContext) {
         self.init(request.changes[place])
         // A manifest is applied by the tool that manages its fields.
@@ -88,7 +88,7 @@ final class DecodedChange: @unchecked Sendable {
     /// The changed fields of `spec`, or of a ConfigMap's `data`.
     var contentDifferences: [FieldDifference] { differences.dropLast(change.direct?.otherFields.count ?? 0) }
 
-    /// Why one of these fields is not known after the change; nil where all are.
+    /// Why one of these fields is not known after the change; nil if all are.
     func unproven(_ fields: String...) -> String? {
         change.unproven.first { fields.contains($0.field) }?.reason
     }
@@ -167,7 +167,7 @@ final class DecodedChange: @unchecked Sendable {
         return try Spec(json: json)
     }
 
-    /// Counts that the schema does not allow. Negative ones would lower the sum of all costs.
+    /// Rejects counts that the schema does not allow. A negative count would lower the total cost.
     private static func countProblem(of spec: GPUNodePoolSpec) -> String? {
         let most = Int(Int32.max)
         if spec.gpusPerNode > most { return "spec.gpusPerNode of \(spec.gpusPerNode) is too large" }

@@ -54,7 +54,7 @@ package enum FieldSummary {
         ContentDigest.sha256(.array([before, after].map { digested($0, isAutoscaled: planned.isAutoscaled == true) }))
     }
 
-    /// The content of a target without what its autoscaler moves.
+    /// The content of a target without the replica count that its autoscaler controls.
     static func digested(_ content: JSONValue?, isAutoscaled: Bool) -> JSONValue {
         guard isAutoscaled, var members = content?.objectValue else { return content ?? .null }
         members["replicas"] = nil
@@ -104,7 +104,7 @@ package enum FieldSummary {
         return listed
     }
 
-    /// What stands for a long value; nil for one that is listed as it is.
+    /// The shortened form of a long value; nil if the value is listed in full.
     package static func shortened(_ value: JSONValue) -> (value: JSONValue, digest: String)? {
         let text: String
         switch value {
@@ -114,7 +114,8 @@ package enum FieldSummary {
         }
         guard text.utf8.count > maximumBytes else { return nil }
         let digest = ContentDigest.sha256(value)
-        // It stands first, because reports cut long values. One character can have any number of scalars.
+        // The warning comes first, because reports truncate long values. Lengths are in Unicode scalars, because one
+        // character can contain any number of them.
         let warning = VisibleText.warning(about: VisibleText.pieces(of: text)).map { $0 + " " } ?? ""
         let beginning = String(text.unicodeScalars.prefix(beginningLength))
         return (.string("\(warning)\(beginning)… (\(text.utf8.count) bytes, \(digest))"), digest)

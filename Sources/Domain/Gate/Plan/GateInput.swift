@@ -11,13 +11,13 @@ final class GateInput: Sendable {
     let impact: Impact
     private let changesMany: Bool
     let estimate: CostEstimate
-    /// With the recent steps that nobody approved. Expressions see this one.
+    /// The cumulative estimate, which includes recent unapproved changes. Expressions read this one.
     let summedEstimate: CostEstimate
     let requesterSum: RequesterSum?
     /// In the order of the request, each once.
     let pools: [ChangedPool]
     let workloads: WorkloadSurvey
-    /// For expressions; nil where no policy has any.
+    /// For expressions; nil if no policy has any.
     let facts: RuleFacts?
 
     init(_ request: ChangeRequest, in context: GateContext) {
@@ -31,7 +31,7 @@ final class GateInput: Sendable {
         self.requesterSum = requesterSum
         for change in changes { change.earlierPods = requesterSum?.pods ?? 0 }
         impacts = changes.map(ImpactTable.impact)
-        // Without a Terraform plan, which lists every resource.
+        // Cloud resources are excluded, because a Terraform plan lists every resource.
         changesMany = changes.count { $0.change.kind != .cloudResource && $0.hasChanges } >= Self.manyObjects
         impact = max(
             impacts.max() ?? .none, changesMany ? .high : .none, request.warmPool == nil ? .none : ImpactTable.sandbox)
@@ -63,7 +63,7 @@ final class GateInput: Sendable {
     /// A task that changes this many objects has High impact, whatever each change is.
     private static let manyObjects = 10
 
-    /// The highest impact of the changes that have other machines than these; nil where there is none.
+    /// The highest impact among the changes that have an instance type outside `subjects`; nil if there are none.
     func impact(except subjects: Set<RuleEvaluator.Subject>) -> Impact? {
         let highest = impacts.indices.filter { place in
             (0..<(facts?.targets[place].machines.count ?? 1)).contains {
@@ -73,8 +73,8 @@ final class GateInput: Sendable {
         return highest.map { max($0, changesMany ? .high : .none) }
     }
 
-    /// How long the change can cost money before a person can stop it: its lease, or the longest time for an approval.
-    /// Without approval rules that is 4h.
+    /// How long the change can incur cost before a human can stop it: the length of its lease, or else the longest
+    /// approval window. Without approval rules, this is 4h.
     func window(of enforced: [CompiledPolicy]) -> DurationString {
         request.lease ?? enforced.map(\.longestWindow).max() ?? .hours(4)
     }

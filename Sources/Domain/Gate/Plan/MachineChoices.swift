@@ -1,20 +1,21 @@
 import InterlockAPI
 
-/// The machines that a pool can start, for bounds and rules that are written for pools of one machine.
+/// The node types that a pool can start, so that bounds and rules written for single-type pools also apply to mixed
+/// pools.
 struct MachineChoices: Sendable {
     struct Machine: Sendable, Hashable {
         var instanceType: String?
         var gpuClass: String?
-        /// Nil where it is not known.
+        /// Nil if it is not known.
         var gpus: Int?
         var capacityType: CapacityType?
     }
 
     /// Not empty.
     let all: [Machine]
-    /// Why the PriceBooks do not tell the machines. They are then as the pool lists them.
+    /// Why the PriceBooks cannot supply the node types. The pool's own list is used instead.
     let problem: String?
-    /// The machine of which the pool can have most; nil where its size counts nodes, or the machines are not known.
+    /// The node type with the fewest GPUs; nil if the pool is sized in nodes or the types are unknown.
     let smallest: Machine?
     let isMixed: Bool
     private let countsGPUs: Bool
@@ -56,10 +57,10 @@ struct MachineChoices: Sendable {
         }
     }
 
-    /// The most nodes that a size of the pool can be.
+    /// The largest number of nodes that a pool of this size can have.
     func mostNodes(in size: Int) -> Int { max(0, size) / (smallest?.gpus ?? 1) }
 
-    /// The nodes that a size of the pool is, if all are this machine.
+    /// The number of nodes in a pool of this size if all of them are of this type.
     func nodes(of machine: Machine, in size: Int) -> Int {
         guard countsGPUs, let gpus = machine.gpus, size > 0 else { return size }
         return isDivisible ? size / gpus : (size - 1) / gpus + 1
@@ -70,7 +71,7 @@ struct MachineChoices: Sendable {
 ///
 /// A class, because every policy has a copy of each change.
 final class MachineChange: Sendable {
-    /// One machine after the change, and the one before that it stands for.
+    /// One node type after the change, paired with its counterpart before the change.
     struct Pair: Sendable, Hashable {
         var before: MachineChoices.Machine?
         var after: MachineChoices.Machine?
@@ -86,8 +87,9 @@ final class MachineChange: Sendable {
         self.after = after.map { MachineChoices(of: $0, prices: prices) }
     }
 
-    /// Every machine of both sides. One that comes or goes is paired with the most similar one of the other side. A rule
-    /// about a change of the class then holds for a new class, and not for a new type of the same class.
+    /// Pairs for all node types on both sides. A type that is added or removed is paired with the most similar type on
+    /// the other side. A rule about changing the GPU class is then true for a new class, but not for a new instance
+    /// type of the same class.
     var pairs: [Pair] {
         let (old, new) = (Likeness(before?.all ?? []), Likeness(after?.all ?? []))
         let coming = (after?.all ?? []).map { Pair(before: old.nearest(to: $0), after: $0) }

@@ -10,7 +10,7 @@ public enum PlanDifference {
     private static let maximumNamed = 4
     private static let maximumValue = 60
 
-    /// One line: `/spec/replicas of GPUNodePool h100 was to be 6 and is to be 8; rule gpu-guard/people was edited`.
+    /// One line: `/spec/replicas of GPUNodePool h100 will be 8 instead of 6; rule gpu-guard/people was edited`.
     public static func reason(
         from before: (plan: PlanStatus, verdict: VerdictStatus?), to after: (plan: PlanStatus, verdict: VerdictStatus?)
     ) -> String {
@@ -95,7 +95,7 @@ public enum PlanDifference {
         return "is currently \(new) instead of \(old)"
     }
 
-    /// Long texts from shortly before their first difference: their beginnings may be the same.
+    /// Long strings are shown from just before their first difference, because their beginnings may be identical.
     private static func texts(_ left: JSONValue?, _ right: JSONValue?) -> (String, String) {
         guard let old = left?.stringValue, let new = right?.stringValue else { return (text(left), text(right)) }
         let common = zip(old, new).prefix { $0 == $1 }.count
@@ -138,7 +138,8 @@ public enum PlanDifference {
                 ("it can cost", " in the worst case", before.worstCase ?? .zero, after.worstCase ?? .zero),
             ]
             guard let moved = amounts.first(where: { $0.2 != $0.3 }) else { return [] }
-            // Less than a cent changes the digest, too.
+            // A difference of less than a cent also changes the digest, so exact amounts are shown if the rounded ones
+            // are equal.
             let (old, new) = moved.2.text == moved.3.text ? ("\(moved.2)", "\(moved.3)") : (moved.2.text, moved.3.text)
             return ["\(moved.0) \(new) \(after.currency)\(moved.1) instead of \(old)"]
         }

@@ -2,9 +2,9 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The digest of a plan: everything that the decision depends on.
+/// The digest of a plan, which covers everything that the decision depends on.
 ///
-/// Times, messages, other tasks and approvals are not part of it, so they do not change it.
+/// Timestamps, messages, other tasks and approvals are excluded, so they do not change it. See `docs/decisions/0003`.
 enum PlanDigest {
     static func of(
         _ request: ChangeRequest, cost: PlanCost?, rules: [RuleVerdict]
@@ -23,10 +23,12 @@ enum PlanDigest {
         return ContentDigest.sha256(.object(object))
     }
 
-    /// The digest that an approver signs in a pull request; nil unless a direct edit of a pool or agent needs approval.
+    /// The digest that an approver signs in a pull request; nil unless a direct edit of a pool or agent requires
+    /// approval.
     ///
-    /// Files must give the same digest as the cluster, so it names the object instead of its UID. Files do not show busy
-    /// nodes. They are covered all the same, so that a change that drains some needs a person who saw them.
+    /// Files and the cluster must produce the same digest, so it identifies the object by name instead of by UID. It
+    /// still covers busy nodes, which files cannot show. A change that drains busy nodes therefore needs an approver
+    /// who has seen them.
     static func forReview(of request: ChangeRequest, cost: PlanCost?, rules: [RuleVerdict]) -> String? {
         guard request.task?["spec"] == nil, request.changes.count == 1, var change = request.changes.first,
             change.kind.isOwn,
@@ -57,7 +59,7 @@ enum PlanDigest {
             "before": FieldSummary.digested(change.before, isAutoscaled: change.hasAutoscaledReplicas),
             "after": FieldSummary.digested(change.after, isAutoscaled: change.hasAutoscaledReplicas),
         ]
-        // Missing where they do not exist, so that the digests of earlier plans stay the same.
+        // These keys are omitted when they have no value, so that the digests of existing plans stay the same.
         object["apiVersion"] = change.apiVersion.map(JSONValue.string)
         object["pool"] = change.pool.map(JSONValue.string)
         object["busyNodes"] = change.evictions?.nodes.json

@@ -1,13 +1,14 @@
 import InterlockAPI
 import KubeCore
 
-/// What the pools of a request cost because nodes do not go at once: after a lease, and beside their replacements.
+/// The cost that a request incurs because nodes are not removed immediately: after a lease ends, and while they run
+/// alongside their replacements.
 struct RemovalCost: Sendable {
     /// The hourly cost of old nodes beside their replacements, in millionths.
     private(set) var overlap: Int128 = 0
     /// The cost of leased nodes between the end of the lease and the end of their drain.
     private(set) var afterLease: ExactAmount = .zero
-    /// Why the cost has no limit; nil where it has one.
+    /// Why the cost has no limit; nil if it has one.
     private(set) var unlimited: String?
     private var assumptions: [String] = []
 

@@ -27,12 +27,12 @@ final class RuleFacts: Sendable {
         let activation: Activation
     }
 
-    // A mutex, because a lazy variable keeps the input, and has to be Sendable.
+    // A mutex is needed because lazy CEL variables capture this object, which must be Sendable.
     private let shared = Mutex<[Shared]>([])
     /// A Terraform plan has thousands of changes, and their values are not worth the memory.
     private static let mostShared: Int = 64
 
-    /// - Parameter summedEstimate: with the recent steps that nobody approved. Expressions see this one.
+    /// - Parameter summedEstimate: with the recent steps without approval. Expressions see this one.
     init(
         _ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], impact: Impact, estimate: CostEstimate,
         summedEstimate: CostEstimate
@@ -76,7 +76,7 @@ final class RuleFacts: Sendable {
         gaps = Self.gaps(of: request, estimate)
     }
 
-    /// For policies that have no variables and do not read their budget: it is made once for all of them.
+    /// An activation that is built once and shared by all policies that have no variables and do not read their budget.
     func sharedActivation(of subject: RuleEvaluator.Subject, window: DurationString) -> Activation {
         let milliseconds = window.milliseconds
         return shared.withLock { shared in

@@ -12,7 +12,7 @@ struct RuleTarget: Sendable {
         var gaps: [RuleFacts.Gap]
     }
 
-    /// Of a pool, beside its spec: the most GPUs that it can have.
+    /// An extra key next to a pool's spec, with the most GPUs that the pool can have.
     static let gpus: String = "gpus"
 
     let kind: TargetKind

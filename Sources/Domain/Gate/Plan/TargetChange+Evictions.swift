@@ -7,10 +7,10 @@ extension TargetChange {
         if case .pool(let before?, let after) = DecodedChange(self).content { (before, after) } else { nil }
     }
 
-    /// Sets the evictions, but never below those that an earlier plan of the same change has shown.
+    /// Sets the evictions, but never to less than an earlier plan of the same change showed.
     ///
-    /// The digest covers the number of busy nodes. So pods that come and go leave an approval valid, and one more busy node
-    /// voids it.
+    /// The digest covers the number of busy nodes. Pod churn therefore leaves an approval valid, but an additional busy
+    /// node invalidates it.
     package mutating func setEvictions(_ found: PlannedEvictions?, after earlier: PlanStatus?) {
         evictions = found
         guard let shown = earlier?.changes.first(where: { $0.name == name }), let most = shown.evictions,

@@ -2,9 +2,10 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// What a request does to the GPUs of one workload. A workload that it changes both itself and through an autoscaler has one.
+/// The effect of a request on the GPUs of one workload. A workload that is changed both directly and through its
+/// autoscaler has a single instance.
 ///
-/// A class, because every policy has a copy of each change.
+/// This is a class because every policy keeps a copy of each change.
 final class WorkloadChange: Sendable {
     /// A size before and after the change.
     struct Sizes: Sendable {
@@ -14,23 +15,24 @@ final class WorkloadChange: Sendable {
         var growth: (hourly: Money, parts: Int) { after.growth(from: before) }
     }
 
-    /// The change that the plan shows it at.
+    /// The change under which the plan shows this workload.
     let change: TargetChange
     /// The least and the most that it can make the cluster run.
     let least: Sizes
     let most: Sizes
     /// Whether the least rises by more than the most. The plan is about the one that rises more.
     let isAboutLeast: Bool
-    /// Whether it may need more GPUs outside of pools afterwards, dearer ones, or more time. Nothing else needs a price.
+    /// Whether the workload may need more GPUs outside pools, more expensive GPUs, or more time. Only such changes need
+    /// a price.
     let raises: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
     /// How long it may run, before and after the change; nil for what lasts.
     let durationBefore: DurationString?
     let duration: DurationString?
-    /// The entry with which it counts so far.
+    /// The workload's current entry in the ledger.
     let counted: CountedWorkload?
-    /// Its smallest size before the recent increases that nobody approved; nil where the change counts alone.
+    /// Its smallest size before the recent increases without approval; nil if the change counts alone.
     let start: WorkloadStep?
     let window: DurationString
     let scaler: WorkloadScaler?
@@ -122,7 +124,8 @@ final class WorkloadChange: Sendable {
             && (most.before.hourly > .zero || most.after.hourly > .zero)
     }
 
-    /// As for the nodes of a pool: twice the GPUs, or four more pods. Every Job starts from nothing, so only its pods count.
+    /// Whether the increase is large, by the same rule as for pools: twice the GPUs, or four more pods. Every Job
+    /// starts from zero, so only its pod count is considered.
     ///
     /// - Parameter earlierPods: those that the requester has recently added to other workloads without approval.
     func isSteep(after earlierPods: Int) -> Bool {
@@ -161,7 +164,7 @@ final class WorkloadChange: Sendable {
     }
 
     /// When the earliest step leaves the window.
-    var sumChangesAt: Timestamp? { start?.at.map { $0 + min(window.duration, .seconds(366 * 86_400)) } }
+    var sumChangesAt: Timestamp? { start?.at.map { $0 + min(window.duration, StepSum.longestWindow) } }
 }
 
 extension WorkloadKinds {
@@ -202,7 +205,7 @@ extension [WorkloadStep] {
 }
 
 extension WorkloadStep {
-    /// The smaller sizes of both, at the time of this one.
+    /// The smaller sizes of the two steps, dated at the time of this one.
     func merged(with other: WorkloadStep) -> WorkloadStep {
         var step = self
         step.pods = min(pods, other.pods)

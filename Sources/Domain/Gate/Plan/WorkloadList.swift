@@ -2,7 +2,8 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The workloads that agents have raised, and the recent increases and operations, as their ledger lists them. Values in, values out.
+/// The workloads that agents have scaled up, and the recent increases and operations, as listed in their ledger. This
+/// is a pure value type. See `docs/decisions/0039`.
 public struct WorkloadList: Sendable, Hashable {
     public private(set) var entries: [CountedWorkload]
     package private(set) var increases: [RecentIncrease] = []
@@ -56,17 +57,18 @@ public struct WorkloadList: Sendable, Hashable {
         let input = GateInput(request, in: context)
         increases.record(input, isApproved: isApproved, jobs: jobs)
         let isAudited = context.policies.audits(request)
-        // Rates count during an audit, too, so that its verdicts are those of the enforced policy.
+        // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
         let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
         operations.record(judged.changes.flatMap { $0.routine?.records ?? [] }, isApproved: isApproved, at: context.now)
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return }
         let changed = input.workloads.changed
-        // A Job takes room on its pool even if it adds nothing.
+        // A Job uses capacity on its pool even if it adds no cost.
         guard changed.contains(where: \.grows) else { return }
         let now = context.now.withoutFraction
         for workload in changed where !workload.most.after.isUncountable {
-            // What the request lowers has made room for the rest, so it counts from now on, too.
+            // A workload that the request scales down freed the budget for its other changes, so it is tracked from now
+            // on too.
             guard
                 workload.grows
                     || (workload.counted == nil && workload.most.before.gpusOutside > 0 && !workload.isRestored)
@@ -80,7 +82,7 @@ public struct WorkloadList: Sendable, Hashable {
             entry.from = now
             if workload.grows { entry.raise(workload, by: request, isApproved: isApproved, at: now) }
             if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime) }
-            // Of two writes that race for one object, the larger one may be stored.
+            // If two writes race for one object, either can win, so the larger size is reserved.
             if let other = workload.counted, other.isReserved(at: now),
                 other.gpus > entry.gpus || other.hourly > entry.hourly
             {
@@ -91,7 +93,7 @@ public struct WorkloadList: Sendable, Hashable {
         }
     }
 
-    /// Takes what a workload is now. Does nothing if its entry has changed since it was read.
+    /// Updates an entry from the workload's current state. Does nothing if the entry has changed since it was read.
     public mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in context: GateContext) {
         let live = reading.live
         guard entries.contains(entry) else { return }
@@ -125,7 +127,7 @@ public struct WorkloadList: Sendable, Hashable {
         if let deadline = shape?.deadline, !isHeld || entry.kind == .job {
             next.until = (reading.startedAt ?? now) + deadline.duration
         }
-        // Without a price, the last one counts on.
+        // If the price is missing, the last known cost continues to apply.
         if most.problem == nil { next.running = size(.current).hourly } else { next.hourly = entry.hourly }
         replace(entry, by: next, at: now)
     }
@@ -137,7 +139,7 @@ public struct WorkloadList: Sendable, Hashable {
         for index in surplus.reversed() { entries.remove(at: index) }
     }
 
-    /// What an entry has cost so far stays in an ended one, if the cost or the owner changes.
+    /// Replaces an entry. If its cost or owner changes, the spend so far is preserved in an ended entry.
     private mutating func replace(_ old: CountedWorkload?, by new: CountedWorkload?, at now: Timestamp) {
         var new = new
         guard let old, let index = entries.firstIndex(of: old) else { return entries += [new].compactMap(\.self) }
@@ -158,7 +160,7 @@ extension WorkloadChange {
 }
 
 extension CountedWorkload {
-    /// A direct write has no task that holds its size.
+    /// Reserves the size until `end`, because a direct write has no task to keep it reserved.
     fileprivate mutating func reserve(until end: Timestamp) {
         (task, taskUID, change, reservedUntil) = (nil, nil, nil, end)
     }
@@ -175,7 +177,7 @@ extension CountedWorkload {
         taskUID = request.uid
         change = workload.change.stepName
         until = workload.duration.map { now + $0.duration }
-        // An approval ends the sum, because its plan showed it.
+        // An approval resets the cumulative total, because the approved plan showed it.
         guard !isApproved, workload.change.operation != .run else { return }
         var step = WorkloadStep()
         step.at = now
@@ -184,7 +186,7 @@ extension CountedWorkload {
         step.hourly = workload.before.hourly
         step.isMinimum = workload.isAboutLeast ? true : nil
         unapproved = [step] + (workload.counted?.unapproved ?? [])
-        // The two oldest become one, so that a full history never allows more.
+        // Merges the two oldest steps conservatively, so that truncating the history never allows more.
         while unapproved.count > WorkloadStep.maximumKept {
             let oldest = unapproved.removeLast()
             unapproved[unapproved.count - 1] = unapproved[unapproved.count - 1].merged(with: oldest)
@@ -193,7 +195,7 @@ extension CountedWorkload {
 
     /// What it has cost, and will cost if nothing changes. Its account has the kind and the name in place of a pool.
     public var usage: PoolUsage {
-        // Each Job has another name, and would have an account and a metric of its own.
+        // All Jobs share one key. Each Job has a unique name and would otherwise get its own account and metric series.
         let key = ObjectKey(namespace: namespace, name: "\(kind.rawValue)/\(kind == .job ? "*" : name)")
         let nodes = from.map {
             NodeCostInterval(name: name, hourly: running, from: $0, until: endedAt ?? until, agent: agent, task: task)

@@ -147,7 +147,7 @@ struct WorkloadSurvey: Sendable {
         let deadline: DurationString?
     }
 
-    /// The other workloads that count to a policy. An object whose owner counts is left out.
+    /// The other workloads that count toward a policy. An object whose owner counts is left out.
     func others(of policy: CompiledPolicy, in context: GateContext) -> [Other] {
         guard !others.isEmpty else { return [] }
         let owners = context.policies.countedOwners(for: policy)

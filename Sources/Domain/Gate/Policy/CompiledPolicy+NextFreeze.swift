@@ -32,7 +32,8 @@ extension Freeze {
         switch period {
         case .once(let start, _): return start > now ? start : nil
         case .scheduled(let schedule, _, let zone):
-            // A schedule is searched backwards, so this narrows the time in which it has a start.
+            // A schedule can only be searched backward, so the next start is found by narrowing the range that contains
+            // it.
             func last(until limit: Int64) -> Int64? {
                 schedule.lastStart(atOrBefore: limit, in: zone, reach: limit - now.second - 1)
             }

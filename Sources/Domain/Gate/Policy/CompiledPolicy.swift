@@ -1,14 +1,15 @@
 import InterlockAPI
 import KubeCore
 
-/// A policy ready for use, with its errors. Compiled once for each version of the policy.
+/// A compiled policy with its errors. It is compiled once for each version of the policy.
 ///
-/// A class, like the other large values that each policy's review holds: copying them took longer than deciding.
+/// This is a class, like the other large values that each policy review uses, because copying them takes longer than
+/// deciding.
 public final class CompiledPolicy: Sendable {
     public let name: String
-    /// Nil where the policy could not be decoded.
+    /// Nil if the policy could not be decoded.
     public let spec: GuardPolicySpec?
-    /// Errors. If there is one, the policy blocks what it matches.
+    /// The policy's errors. A policy with any error blocks all matching changes. See `docs/decisions/0009`.
     public let problems: [PolicyProblem]
     /// Entries that can match nothing. They are reported and block nothing, because stored policies must keep working.
     public let ignoredEntries: [PolicyProblem]
@@ -26,8 +27,8 @@ public final class CompiledPolicy: Sendable {
     /// As messages name it: `policy gpu-guard`.
     let title: String
     let isReadable: Bool
-    /// The spec; for a policy that cannot be read, an empty one, which matches everything. Reading a field of the
-    /// optional `spec` can copy all others.
+    /// The spec or, for a policy that cannot be decoded, an empty spec that matches everything. Prefer this to the
+    /// optional `spec`, because reading one field through the optional can copy the whole value.
     let content: GuardPolicySpec
     /// The longest time that a person may take to approve.
     let longestWindow: DurationString

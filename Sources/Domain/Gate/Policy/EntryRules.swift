@@ -18,7 +18,7 @@ enum EntryRules {
             do throws(CompileError) {
                 programs[rule.rule] = try environment.compile(Source(rule.rule), expecting: .bool)
             } catch {
-                // The API server still has a rule that does not compile here.
+                // A rule that does not compile here is skipped; the API server still enforces it.
                 continue
             }
         }

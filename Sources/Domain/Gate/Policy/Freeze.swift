@@ -21,7 +21,7 @@ struct Freeze: Sendable {
     let name: String
     let period: Period
 
-    /// When the active freeze ends; nil where none is active. Windows without a gap between them count as one.
+    /// When the active freeze ends; nil if none is active. Windows without a gap between them count as one.
     func end(at now: Timestamp) -> End? {
         switch period {
         case .once(let start, let end): return start <= now && now < end ? .at(end) : nil
@@ -34,7 +34,7 @@ struct Freeze: Sendable {
                 guard let next = schedule.lastStart(atOrBefore: end, in: zone, reach: seconds - 1), next + seconds > end
                 else { return .at(Timestamp(seconds: end)) }
                 end = next + seconds
-                // Later ends are not useful.
+                // Stops searching, because an end that far away is not useful to report.
                 if end - instant > 2 * Self.longest.milliseconds / 1_000 { break }
             }
             return .notBefore(Timestamp(seconds: end))
@@ -73,7 +73,7 @@ extension Freeze {
             throw PolicyProblem(field: ".timeZone", message: zones.problem(withZone: zoneName))
         }
         do throws(CronProblem) {
-            // Fractions of a second belong to the freeze.
+            // Rounds up, so that a fraction of a second is part of the freeze.
             period = .scheduled(
                 try CronSchedule(text, dialect: .crontab), seconds: (duration.milliseconds + 999) / 1_000, zone: zone)
         } catch {

@@ -4,7 +4,8 @@ import KubeCore
 /// Whether a policy matches.
 enum MatchAnswer: Int, Sendable, Comparable {
     case no
-    /// Undecidable. The policy applies, but does not replace the baseline approval.
+    /// The match cannot be determined. The policy applies, but does not replace the baseline approval. See
+    /// `docs/decisions/0029`.
     case possibly
     case surely
 

@@ -1,11 +1,12 @@
 /// The accelerators of one pod.
 public struct Accelerators: Sendable, Hashable {
-    /// A GPU divides evenly into the slices of MIG, and into tenths and sixteenths.
+    /// The number of units in one GPU. 1,680 is divisible by every MIG slice count and by 10 and 16, so fractional GPUs
+    /// are exact.
     public static let partsPerGPU = 1_680
 
-    /// In parts of a GPU, by the resource under which nodes offer whole ones; nil where that may be any.
+    /// In parts of a GPU, by the resource under which nodes offer whole ones; nil if that may be any.
     public private(set) var parts: [String?: Int] = [:]
-    /// Why the pod may have more, and what to do; nil where all are known.
+    /// Why the pod may have more, and what to do; nil if all are known.
     public internal(set) var unknown: String?
 
     /// All known ones, in parts of a GPU.
@@ -23,7 +24,7 @@ public struct Accelerators: Sendable, Hashable {
     /// Whole GPUs, rounded up.
     public static func gpus(inParts parts: Int) -> Int { (parts + partsPerGPU - 1) / partsPerGPU }
 
-    /// A resource of the pod that nodes with this resource do not have; nil where there is none, or it is not known.
+    /// A resource of the pod that nodes with this resource do not have; nil if there is none, or it is not known.
     public func foreignResource(besides offered: String?) -> String? {
         foreignResource(besidesAny: [offered])
     }

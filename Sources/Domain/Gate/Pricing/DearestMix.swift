@@ -1,4 +1,4 @@
-/// Finds the nodes that cost most within a size: a knapsack with any number of each item.
+/// Finds the most expensive combination of nodes that fits a size. This is an unbounded knapsack problem.
 enum DearestMix {
     struct Offer {
         /// What one node takes of the size, from 1 to `mostGPUsPerNode`.
@@ -20,8 +20,9 @@ enum DearestMix {
                 * Int128(offers[one].size)
         }
         guard let best = choices.max(by: isCheaperPerUnit), let largest = dearest.keys.max() else { return [:] }
-        // Among any `step` other nodes, some together have a multiple of `step` GPUs, and the best offer can take their
-        // place. So some dearest mix has fewer others than that, and the rest is the best offer.
+        // Among any `step` nodes of other types, some subset has a multiple of `step` GPUs and can be replaced by the
+        // best offer. A most expensive mix therefore exists with fewer than `step` other nodes, and the best offer
+        // fills the rest.
         let step = offers[best].size
         let bulk = max(0, size - (step - 1) * largest) / step
         let rest = size - bulk * step

@@ -3,7 +3,7 @@ import InterlockAPI
 /// What extended resources and device classes are, in accelerators. A name that is not here is unknown, and never zero.
 struct DeviceCatalog: Sendable {
     enum Device: Sendable, Hashable {
-        /// - Parameter resource: under which nodes offer the whole accelerator; nil where that may be any.
+        /// - Parameter resource: under which nodes offer the whole accelerator; nil if that may be any.
         case accelerator(parts: Int, resource: String?)
         /// Memory or cores of an accelerator. A pod that names only these gets one.
         case property(resource: String)
@@ -26,7 +26,7 @@ struct DeviceCatalog: Sendable {
         offered = Set(books.flatMap(\.spec.instanceTypes).compactMap(\.resource))
     }
 
-    /// - Parameter gpuClass: of the nodes; nil where it is not known.
+    /// - Parameter gpuClass: of the nodes; nil if it is not known.
     func device(named name: String, on gpuClass: String?) -> Device? {
         let classPrefix = "deviceclass.resource.kubernetes.io/"
         let name = name.hasPrefix(classPrefix) ? String(name.dropFirst(classPrefix.count)) : name

@@ -4,7 +4,8 @@
 enum ModelVersion {
     /// The ends of names, with `0` for any digit.
     private static let dates: [String] = ["-2000-00-00", "-20000000", "@20000000"]
-    /// As in `-0613` and `-002`. They could be a size, too, so the request must have named the rest.
+    /// Version numbers, as in `-0613` and `-002`. Such a suffix could also be a model size, so it is removed only if
+    /// the request named the model without it.
     private static let numbers: [String] = ["-0000", "-000", "@000"]
     private static let alias: String = "-latest"
 

@@ -2,7 +2,7 @@ import InterlockAPI
 
 /// Why the hourly cost of a pool is not known, and what to do.
 public struct PriceProblem: Error, Sendable, Hashable, CustomStringConvertible {
-    /// One sentence without a full stop.
+    /// One sentence without a period.
     public let message: String
 
     public init(message: String) {

@@ -41,7 +41,7 @@ extension PriceTable {
         return all
     }
 
-    /// Why the spec does not match its instance type; nil where it does, or where the pool has no provider.
+    /// Why the spec does not match its instance type; nil if it does, or where the pool has no provider.
     ///
     /// A wrong GPU class would pass every bound and have a wrong price.
     func contradiction(of spec: GPUNodePoolSpec) -> PriceProblem? {

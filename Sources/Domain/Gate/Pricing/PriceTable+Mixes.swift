@@ -2,9 +2,9 @@ import InterlockAPI
 
 /// The prices of pools that can have several kinds of machines.
 extension PriceTable {
-    /// Each machine that the pool can have, as a pool of one node: every instance type with every capacity type.
+    /// Each node type that the pool can have, as a pool of one node: every instance type with every capacity type.
     ///
-    /// It fails where the pool's own words about GPUs differ from the PriceBooks, because bounds believe those words.
+    /// Fails if the GPUs that the pool declares differ from the PriceBooks, because bounds rely on the declared values.
     public func machines(of spec: GPUNodePoolSpec) -> Result<[GPUNodePoolSpec], PriceProblem> {
         func node(_ type: String?, _ gpuClass: String, _ gpus: Int) -> [GPUNodePoolSpec] {
             spec.allCapacityTypes.map {
@@ -76,7 +76,8 @@ extension PriceTable {
         }
     }
 
-    /// A size in nodes says how many GPUs the pool can have only with the GPUs of its largest node.
+    /// For a pool that is sized in nodes, the GPU limit is correct only if `gpusPerNode` is that of the largest
+    /// instance type.
     private func wrongNodeSize(of spec: GPUNodePoolSpec, _ machines: [GPUNodePoolSpec]) -> PriceProblem? {
         guard !spec.countsGPUs, let largest = machines.max(by: { $0.gpusPerNode < $1.gpusPerNode }) else { return nil }
         if largest.gpusPerNode != spec.gpusPerNode {
@@ -86,7 +87,7 @@ extension PriceTable {
                     has \(largest.gpusPerNode) in the PriceBooks; correct spec.gpusPerNode
                     """)
         }
-        // Karpenter limits GPUs. In the room of one large node it would start several small ones.
+        // Karpenter limits GPUs, not nodes, so it could start several small nodes in place of one large node.
         guard spec.provider.nodePool != nil, machines.contains(where: { $0.gpusPerNode != largest.gpusPerNode }) else {
             return nil
         }
@@ -94,7 +95,8 @@ extension PriceTable {
             message: "the instance types have different numbers of GPUs, so create the pool with sizeIn: GPUs")
     }
 
-    /// The author of a pool could otherwise keep a dear type out of its worst case.
+    /// Rejects a `notSold` entry that has a price. Otherwise a pool's author could exclude an expensive instance type
+    /// from the worst case.
     func soldAfterAll(in spec: GPUNodePoolSpec) -> PriceProblem? {
         let sold = spec.provider.nodePool?.notSold.first { type in
             prices[.instanceType(type)]?.contains { $0.region == nil || $0.region == spec.region } == true

@@ -20,7 +20,7 @@ public struct TokenCount: Sendable, Hashable {
 }
 
 extension PriceTable {
-    /// The cost of a model call; nil where no PriceBook has a price for the model.
+    /// The cost of a model call; nil if no PriceBook has a price for the model.
     ///
     /// - Parameters:
     ///   - model: the model that answered. Without a price of its own, a version has that of its model.
@@ -37,7 +37,8 @@ extension PriceTable {
         let others = ModelVersion.otherNames(of: model, requested: requested)
         func rank(_ price: ModelPrice) -> (Int, Int, Int, Money) {
             let isOtherName = others.contains(price.model) ? 1 : 0
-            // `small` says more about `small-2026-08-01` than `small-*` does, and less than `small-2026-*`.
+            // The most specific pattern wins: for `small-2026-08-01`, `small-2026-*` beats `small`, which beats
+            // `small-*`.
             let length = price.model.utf8.count { $0 != UInt8(ascii: "*") } + isOtherName
             return (price.model == model ? 1 : 0, length, isOtherName, price.input + price.output)
         }

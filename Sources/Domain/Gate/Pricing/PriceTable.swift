@@ -26,14 +26,14 @@ public struct PriceTable: Sendable {
     let devices: DeviceCatalog
     /// When prices begin and end, in order.
     private let changes: [Timestamp]
-    /// Only for forecasts: from this time on, an expired price without a successor still counts. Nil where expired
+    /// Only for forecasts: from this time on, an expired price without a successor still counts. Nil if expired
     /// prices do not count.
     private var carriedSince: Timestamp?
     /// Later times that this table covers, too: the highest price of all counts.
     private var others: [Timestamp] = []
     let identity: Identity
 
-    /// Tells tables apart, and keeps what was derived from one.
+    /// Gives a table an identity, and caches values that are derived from it.
     final class Identity: Sendable {
         let offers: Mutex<[Selection: Result<[Offer], PriceProblem>]> = Mutex([:])
     }
@@ -74,7 +74,7 @@ public struct PriceTable: Sendable {
         identity = Identity()
     }
 
-    /// The next time at which a price changes; nil where there is none.
+    /// The next time at which a price changes; nil if there is none.
     public func nextChange(after instant: Timestamp) -> Timestamp? {
         changes.first { $0 > instant }
     }
@@ -98,7 +98,7 @@ public struct PriceTable: Sendable {
         return timeline
     }
 
-    /// For a later date: why the price of a pool is a guess; nil where it is known.
+    /// For a later date: why the price of a pool is a guess; nil if it is known.
     func ending(of spec: GPUNodePoolSpec) -> PriceProblem? {
         if spec.isMixed {
             guard spec.desiredReplicas > 0, case .success(let machines) = machines(of: spec) else { return nil }
@@ -129,7 +129,7 @@ public struct PriceTable: Sendable {
         if let problem = contradiction(of: spec) { return .failure(problem) }
         guard let price = nodePrice(of: spec) else { return .failure(.missing(for: spec, in: books)) }
         let cost = price * nodes
-        // A cost at the end of the range was cut, and is wrong.
+        // `Money` saturates on overflow, so the maximum value means that the cost is wrong.
         return cost.millionths == .max ? .failure(.tooLarge(spec)) : .success(cost)
     }
 

@@ -9,14 +9,14 @@ public struct ChangeRequest: Sendable, Hashable {
     /// The UID of the task, or of the object itself for a direct edit. Part of the digest.
     public var uid: String
     public var namespace: String
-    /// Nil where the namespace is not known. Policies that select namespaces then match.
+    /// Nil if the namespace is not known. Policies that select namespaces then match.
     public var namespaceLabels: [String: String]?
-    /// The authenticated user; nil where the requester is unknown.
+    /// The authenticated user; nil if the requester is unknown.
     public var requester: String?
     /// Whether the requester cannot be known, as for a deletion. A rule that separates duties then needs one more
     /// approver, because one of them may be the requester.
     public var isRequesterUnknowable = false
-    /// Nil where they are not known. Policies that name groups then match.
+    /// Nil if they are not known. Policies that name groups then match.
     public var requesterGroups: [String]?
     /// Other users who edited the request. A policy for one of them matches, even if another user edited it last.
     public var coEditors: [String] = []
@@ -93,11 +93,11 @@ public struct RequestingAgent: Sendable, Hashable {
     public var name: String
     public var riskClass: RiskClass
     public var isEnabled: Bool
-    /// The users who may act as the agent; nil where every user may.
+    /// The users who may act as the agent; nil if every user may.
     public var users: [String]?
     /// The people on call for it: users or principals.
     public var owners: [String]
-    /// For expressions; nil where they are not known.
+    /// For expressions; nil if they are not known.
     public var labels: [String: String]?
     public var spec: JSONValue?
 
@@ -121,13 +121,13 @@ public struct TargetChange: Sendable, Hashable {
     public var name: String
     public var kind: TargetKind
     public var target: String
-    /// Nil where the target does not exist yet.
+    /// Nil if the target does not exist yet.
     public var targetUID: String?
     public var labels: [String: String]
     /// Labels that are not known yet.
     public var unprovenLabels = UnprovenLabels()
     public var operation: Operation
-    /// The admitted spec; nil where there is none.
+    /// The admitted spec; nil if there is none.
     public var before: JSONValue?
     /// The spec after the change, from a dry run by the API server; nil for a deletion.
     public var after: JSONValue?
@@ -135,14 +135,14 @@ public struct TargetChange: Sendable, Hashable {
     public var unproven: [UnprovenField] = []
     /// For a pool: recent changes of its admitted nodes. Not part of the digest.
     public var scaling: [ScaleRecord] = []
-    /// For a pool: its sizes before recent changes that nobody approved. Not part of the digest.
+    /// For a pool: its sizes before recent changes without approval. Not part of the digest.
     public var unapproved: [UnapprovedStep] = []
     /// The object whose change counts as this one, such as `HorizontalPodAutoscaler web`; nil if the target itself is written.
     public var through: String?
     /// For a scaling group in a Terraform plan: its limit, which can grow like `replicas`. Bounds on growth apply to
     /// each.
     public var otherGrowth: NodeGrowth?
-    /// For a pool: its existing nodes, with those that are being deleted; nil where they were not counted.
+    /// For a pool: its existing nodes, with those that are being deleted; nil if they were not counted.
     public var nodes: Int?
     /// For a pool: the same nodes by their type and place. Not part of the digest.
     public var machines: [MachineGroup] = []

@@ -6,7 +6,7 @@ import Text
 public enum ContentDigest {
     /// `sha256:` and 64 hex digits over the RFC 8785 form: only equal documents have equal digests.
     ///
-    /// RFC 8785 writes numbers as doubles, so a large integer would have the digest of its neighbours. For a document
+    /// RFC 8785 writes numbers as doubles, so a large integer would have the digest of its neighbors. For a document
     /// with such an integer, the exact numbers follow after a zero byte, which no canonical form contains.
     public static func sha256(_ json: JSONValue) -> String {
         var bytes = json.canonicalBytes()

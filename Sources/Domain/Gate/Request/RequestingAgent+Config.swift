@@ -3,9 +3,9 @@ import JSON
 import KubeCore
 
 extension RequestingAgent {
-    /// The agent as it is admitted. If the current spec takes rights away, that counts at once.
+    /// The agent as admitted. If the current spec revokes permissions, that takes effect immediately.
     package init(_ config: AgentConfig, admitted: AgentConfigSpec) {
-        // A higher risk class counts when its release is complete.
+        // A higher risk class takes effect only when its rollout is complete.
         let released = config.status.hasNoRelease ? .advisory : config.status.rollout?.riskClass
         let riskClass = min(admitted.riskClass, released ?? admitted.riskClass)
         self.init(
@@ -14,7 +14,8 @@ extension RequestingAgent {
             owners: Self.owners(admitted, config.spec), labels: config.metadata.labels, spec: admitted.json)
     }
 
-    /// Whether `users` are the first of this agent, and wait for admission. They keep others out, and let no agent in.
+    /// Whether the agent's first `users` list is still pending admission. Until then, it excludes other users but
+    /// grants nothing.
     package var hasUnadmittedUsers: Bool {
         guard users != nil, let spec else { return false }
         return spec["users"]?.arrayValue?.isEmpty ?? true

@@ -12,7 +12,7 @@ package struct WorkloadState: Sendable, Hashable {
     package var owner: TargetKind?
     /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
     package var references: [String: JSONValue] = [:]
-    /// The minimum replicas of its autoscalers, before and after the change; nil where it has none.
+    /// The minimum replicas of its autoscalers, before and after the change; nil if it has none.
     package var minReplicasBefore: Int?
     package var minReplicasAfter: Int?
 

@@ -5,10 +5,10 @@ extension PolicySet {
     /// Whether any policy asks for the deletion of ended tasks.
     package var deletesEndedTasks: Bool { policies.contains { $0.keepsEndedTasks != nil } }
 
-    /// How long an ended task is kept, and the policy that says so; nil if it is kept for good.
+    /// How long an ended task is kept, and the policy that sets that time; nil if it is kept permanently.
     ///
-    /// A deletion cannot be undone. So the longest time of all policies that may match counts, and at least one policy
-    /// has to match all changes of the task for certain.
+    /// A deletion cannot be undone. The longest time among all policies that may match therefore applies, and at least
+    /// one policy must certainly match all changes of the task.
     ///
     /// - Parameter request: who asked. It has no agent if the AgentConfig is gone, and its changes do not count.
     package func retention(

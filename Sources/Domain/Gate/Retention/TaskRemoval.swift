@@ -9,12 +9,12 @@ package enum TaskRemoval: Sendable, Hashable {
 
     package enum Reason: Sendable, Hashable {
         case open
-        /// The nodes of its lease would go with it.
+        /// Deleting the task would remove the nodes of its lease.
         case lease
         /// Interlock still has to end a Job or the sandbox.
         case cleanUp
         case breakGlassReview
-        /// A person needs the earlier values in its status.
+        /// A human needs the previous values in its status to finish the rollback.
         case unfinishedRollback
         /// A schedule, a GitOps tool or the bridge to Kueue would create it again, and it would run again.
         case managed
@@ -47,7 +47,8 @@ package enum TaskRemoval: Sendable, Hashable {
         return isManaged(task) ? .managed : nil
     }
 
-    /// Until when the task counts for the rate of requests after a restart, and answers a repeated request.
+    /// The times until which the task is still needed: to rebuild request rates after a restart, and to answer a
+    /// repeated request.
     private static func uses(of task: AgentTask) -> [Timestamp] {
         let metadata = task.metadata
         let created = metadata.creationTimestamp.flatMap(Timestamp.init(parsing:))
@@ -68,7 +69,7 @@ package enum TaskRemoval: Sendable, Hashable {
             || task.spec.context.contains { $0.uri?.hasPrefix(TaskOrigin.kueueScheme) == true }
     }
 
-    /// The labels and annotations by which tools recognise the objects that they keep in a cluster.
+    /// The labels and annotations by which tools recognize the objects that they keep in a cluster.
     private static let managerKeys: [String] = [
         // Helm sets the first, and Argo CD before version 3 the second.
         "app.kubernetes.io/managed-by", "app.kubernetes.io/instance",

@@ -2,15 +2,15 @@ import InterlockAPI
 import JSON
 
 extension EarlierValues {
-    /// A status has room for all changes of a task.
+    /// Small enough that one status can store the values for all changes of a task.
     private static let maximumBytes = 16 << 10
 
-    /// The values that the fields of `change` have in `spec`; nil where they are too long.
+    /// The values that the fields of `change` have in `spec`; nil if they are too long.
     public init?(of change: JSONObject, in spec: JSONValue, digest: String, owners: [JSONObject] = []) {
         let values = Self.values(of: change, in: spec.objectValue ?? [:])
         func size(_ value: JSONValue) -> Int { value.text().utf8.count }
         guard size(.object(values)) <= Self.maximumBytes else { return nil }
-        // Without owners, the fields still get their earlier values.
+        // If the owners do not fit, they are dropped. A rollback can still restore the values.
         let isShort = size(.array(owners.map(JSONValue.object))) <= Self.maximumBytes
         self.init(spec: values, digest: digest, owners: isShort ? owners : [])
     }

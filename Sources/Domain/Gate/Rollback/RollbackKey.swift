@@ -62,7 +62,7 @@ extension AdmittedTarget {
 }
 
 extension TaskAdmission {
-    /// What was decided. The sealed data is added after the admission.
+    /// The admission as it was decided, without the sealed data that is added afterward.
     package var withoutSealedData: TaskAdmission {
         var admission = self
         for index in targets.indices { admission.targets[index].sealed?.data = nil }

@@ -1,17 +1,18 @@
 import InterlockAPI
 
-/// What a rollback does with one change. Only what the task changed, and nobody else since, goes back.
+/// What a rollback does with one change. It reverts only what the task changed and no one else has changed since. See
+/// `docs/decisions/0030`.
 public enum TargetRollback: Sendable, Hashable {
     /// The target needs its earlier values.
     case restore(EarlierValues)
     /// The target has its earlier values.
     case restored
-    /// The change created the target, which has to go.
+    /// The change created the target, so the rollback deletes it.
     case delete
     case deleting
     /// Nothing is left of the change.
     case done
-    /// The change stays. With the reason, which follows the target's name.
+    /// The change cannot be rolled back. The value is the reason, as a phrase that follows the target's name.
     case keep(String)
 
     /// The target as it is now.

@@ -7,7 +7,8 @@ struct FieldPath {
     let steps: [String]
 
     init(_ path: String) {
-        // By bytes: a slash before a combining mark is no slash among Characters.
+        // Splits UTF-8 bytes, because a slash followed by a combining mark forms a single `Character` that does not
+        // equal "/".
         steps = path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false).dropFirst().map {
             String(decoding: $0, as: UTF8.self).replacing("~1", with: "/").replacing("~0", with: "~")
         }

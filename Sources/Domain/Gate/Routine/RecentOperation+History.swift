@@ -13,7 +13,7 @@ extension RecentOperation {
 
     func counts(at now: Timestamp) -> Bool { end.map { $0 > now } ?? false }
 
-    /// Neither another agent of the same user, nor another user of the same agent, gets a rate of its own.
+    /// Matches by user or by agent, so that switching either one does not reset the rate limit.
     func hasRequester(of other: RecentOperation) -> Bool {
         (requester != nil && requester == other.requester)
             || (agent != nil && agent == other.agent && namespace == other.namespace)
@@ -21,7 +21,8 @@ extension RecentOperation {
 }
 
 extension [RecentOperation] {
-    /// Adds the operations of a request that is being admitted. An approved size is the start for later factors.
+    /// Records the operations of a request that is being admitted. An approved size becomes the baseline for later
+    /// scale factors.
     mutating func record(_ new: [RecentOperation], isApproved: Bool, at now: Timestamp) {
         guard !new.isEmpty else { return }
         removeAll { old in
@@ -45,7 +46,7 @@ extension [RecentOperation] {
             self[same].lowest = [self[same].lowest, operation.lowest].compactMap(\.self).min()
             self[same].highest = [self[same].highest, operation.highest].compactMap(\.self).max()
         }
-        // Only Scale is recorded without a rate, so only its entries can be many.
+        // Scale entries are dropped first, because only they are recorded without a rate limit and can pile up.
         while count > RecentOperation.maximumKept { remove(at: firstIndex { $0.operation == .scale } ?? 0) }
     }
 }

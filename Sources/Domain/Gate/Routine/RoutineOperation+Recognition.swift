@@ -38,7 +38,7 @@ extension RoutineOperation {
         }
         if let steps = path.inContainer {
             if steps == ["image"] { return difference.from != nil && difference.to != nil ? .setImage : nil }
-            // Devices are not among them.
+            // Device resources, such as GPUs, are excluded.
             let isResource =
                 steps.count == 3 && steps[0] == "resources" && ["limits", "requests"].contains(steps[1])
                 && ["cpu", "memory", "ephemeral-storage"].contains(steps[2])

@@ -6,9 +6,10 @@ import Text
 
 /// The routine operations of one change, checked against the policies that allow them.
 ///
-/// One matching policy is enough to make an operation routine, and the bounds of all that list it must hold.
+/// One matching policy is enough to make an operation routine, but the bounds of every policy that lists it must be
+/// satisfied.
 struct RoutineReview: Sendable {
-    /// Without a `maxFactor`, replicas may move by this factor, and always by this number.
+    /// Without a `maxFactor`, the replicas can change by this factor. A change by this many replicas is always allowed.
     static let defaultScaleFactor: Int = 4
     static let defaultScaleStep: Int = 10
 
@@ -36,7 +37,7 @@ struct RoutineReview: Sendable {
         if change.kind != .configMap || change.direct != nil {
             covered = Set(decoded.differences.filter { field in harmless.contains { $0.covers(field) } }.map(\.path))
         }
-        // An admitted request is in the history itself.
+        // An admitted request is already in the history and must not be counted twice.
         let recent = request.isAdmitted ? [] : context.commitments.operations.filter { $0.counts(at: context.now) }
         for (operation, fields) in operations {
             let rules: [Rule] = policies.flatMap { policy in

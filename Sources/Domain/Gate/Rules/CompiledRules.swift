@@ -26,7 +26,7 @@ struct CompiledRules: Sendable {
         var rule: RuleValidation
         var program: RuleProgram
         var message: RuleProgram?
-        /// The approval rule for the decision RequireApproval; nil where it names none.
+        /// The approval rule for the decision RequireApproval; nil if it names none.
         var approval: ApprovalRule?
         /// A digest of both, for the digest of the plan.
         var digest: String
@@ -135,7 +135,7 @@ struct CompiledRules: Sendable {
         }
 
         mutating func compile(_ text: String, _ field: String, expecting type: ValueType? = nil) -> RuleProgram? {
-            // A name cannot be written in any other way.
+            // A substring search is sufficient, because CEL has no other way to spell an identifier.
             let bytes = Array(text.utf8)
             func names(_ variable: String) -> Bool {
                 bytes.indices.contains { bytes[$0...].starts(with: variable.utf8) }
@@ -156,7 +156,7 @@ struct CompiledRules: Sendable {
 }
 
 extension ApprovalRule {
-    /// Without the message: other words for the same rule make no approval invalid.
+    /// The rule without its message, so that rewording the message does not invalidate approvals.
     fileprivate var terms: JSONValue {
         var rule = self
         rule.message = nil

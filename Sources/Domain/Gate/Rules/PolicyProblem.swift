@@ -17,7 +17,7 @@ public struct PolicyProblem: Error, Sendable, Hashable, CustomStringConvertible 
     public let field: String
     /// For an expression.
     public let place: Place?
-    /// What is wrong and what is possible, without a full stop.
+    /// What is wrong and what is possible, without a period.
     public let message: String
 
     public init(field: String, place: Place? = nil, message: String) {

@@ -4,7 +4,8 @@ struct CronField: Sendable {
     let range: ClosedRange<Int>
     /// From the lowest of `range` on.
     var names: [String] = []
-    /// Where `5/15` ends, if not at the end of `range`. Sunday's second number would add a day.
+    /// Where a step such as `5/15` ends, if not at the end of `range`. For days of the week, including 7 (Sunday again)
+    /// would add a day.
     var openEnd: Int?
 
     static let minute = CronField(name: "minute", range: 0...59)

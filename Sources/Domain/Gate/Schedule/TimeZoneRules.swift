@@ -9,10 +9,10 @@ public protocol TimeZoneRules: Sendable {
 
 /// Time zones by name.
 public protocol TimeZoneDatabase: Sendable {
-    /// Nil where there is no zone with this IANA name.
+    /// Nil if there is no zone with this IANA name.
     func zone(named name: String) -> (any TimeZoneRules)?
 
-    /// Why the database cannot tell whether it has this zone, and what to do; nil where it can.
+    /// Why the database cannot tell whether it has this zone, and what to do; nil if it can.
     func failure(readingZone name: String) -> String?
 }
 

@@ -4,7 +4,7 @@ import SSHSignature
 /// The `allowed_signers` files that policies name, parsed once per version.
 public struct SignerFiles: Sendable {
     private var files: [AllowedSignersReference: AllowedSigners] = [:]
-    /// The namespace of the ConfigMaps, for messages; empty where the files were not read.
+    /// The namespace of the ConfigMaps, for messages; empty if the files were not read.
     public let namespace: String
 
     /// Every file counts as missing.

@@ -8,7 +8,7 @@ struct SignerTrust {
     var allowedSigners: [AllowedSigners]
     var now: Timestamp
 
-    /// Why a key may not sign a statement; nil where it may.
+    /// Why a key may not sign a statement; nil if it may.
     func reasonNotAccepted(_ key: PublicKey, statement: PlanStatement) -> String? {
         let own = signers.filter { $0.principal.utf8.elementsEqual(statement.principal.utf8) }
         var problems: [String] = []

@@ -25,7 +25,7 @@ public struct VerifiedStatement: Sendable, Hashable {
     /// Whether that key also asked for a PIN or fingerprint.
     public var isSecurityKeyVerified: Bool { isSecurityKey && proof.userVerification }
 
-    /// Why the author is none of these signers; nil where the author is one.
+    /// Why the author is none of these signers; nil if the author is one.
     ///
     /// A statement is verified once, with the signers of all rules, and then checked for each rule.
     public func reasonNotAccepted(

@@ -15,7 +15,7 @@ public struct ApprovalRequirement: Sendable, Hashable {
     public var secondFactor: SecondFactor
     public var requireJustification: Bool
     public var validFor: DurationString
-    /// Whether each seat needs one more approver, because one of them may be the unknown requester.
+    /// Whether each seat requires one extra approver, because one of the approvers could be the unknown requester.
     private(set) var hasOneForRequester = false
     /// Whether it is the baseline approval. Its name says so, unless it is `ofPolicy`.
     private(set) var isBuiltIn: Bool
@@ -38,14 +38,16 @@ public struct ApprovalRequirement: Sendable, Hashable {
 
     static let builtInName: RuleName = RuleName(policy: RuleName.baseline, rule: "high-impact")
 
-    /// The same as a GuardPolicy's, which can have the name of the baseline approval.
+    /// This requirement, marked as coming from a GuardPolicy, whose rule can have the same name as the baseline
+    /// approval.
     var ofPolicy: ApprovalRequirement {
         var own = self
         own.isBuiltIn = false
         return own
     }
 
-    /// The same for a change whose requester cannot be known: all approvers but one are then other people.
+    /// This requirement for a change whose requester cannot be known. It requires one extra approver, because at most
+    /// one approver can be the requester.
     var askingOneForRequester: ApprovalRequirement {
         guard separationOfDuties, !hasOneForRequester else { return self }
         var next = self
@@ -68,7 +70,7 @@ public struct ApprovalRequirement: Sendable, Hashable {
     var policy: String? { isBuiltIn ? nil : String(rule.prefix { $0 != "/" }) }
 
     struct Seat: Sendable, Hashable {
-        /// Nil where the rule has no committee.
+        /// Nil if the rule has no committee.
         var name: String?
         var quorum: Int
         var from: ApproverSet

@@ -1,7 +1,7 @@
 import InterlockAPI
 
 extension ApproverSet {
-    /// For people: `group platform-approvers or user alice`.
+    /// Display text: `group platform-approvers or user alice`.
     var title: String {
         let people = groups.map { "group \($0.shown)" } + users.map { "user \($0.shown)" }
         let keys =

@@ -10,7 +10,8 @@ public struct Assessment: Sendable, Hashable {
     public var requirements: [ApprovalRequirement]
     /// The verdicts of policies that only warn or audit. `verdict` has those that warn, too.
     public var advisories: [RuleVerdict]
-    /// Denials only because a spend ledger is not up to date. The caller updates the ledger and asks again.
+    /// Denials that are caused only by an outdated spend ledger. The caller updates the ledger and evaluates the
+    /// request again.
     public var uncounted: [RuleVerdict] = []
     /// The object with the approvals.
     public var uid = ""
@@ -26,9 +27,9 @@ public struct Assessment: Sendable, Hashable {
     public var verification: [PolicyChecks] = []
     /// The enforced policies for which the plan must be on record before it is admitted.
     public var evidence: [String] = []
-    /// When an earlier step stops counting to the sums of the plan.
+    /// When an earlier step stops counting toward the plan's cumulative totals.
     public var sumChangesAt: Timestamp?
-    /// What a break-glass may pass, by the policies that block the change.
+    /// What a break-glass can override, for each policy that blocks the change.
     public var breakGlass: [BreakGlassOffer] = []
 
     public init(

@@ -1,6 +1,6 @@
 import InterlockAPI
 
-/// What a break-glass may pass of one policy, for one change.
+/// What a break-glass can override in one policy, for one change.
 public struct BreakGlassOffer: Sendable, Hashable {
     public var policy: String
     public var terms: BreakGlass

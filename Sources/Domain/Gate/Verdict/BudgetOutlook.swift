@@ -14,19 +14,19 @@ public struct BudgetOutlook: Sendable, Hashable {
     public var policy: String
     public var window: Window
     public var currency: String
-    /// The namespace, agent or task that has the amount; nil where it is for all matching pools.
+    /// The namespace, agent or task that has the amount; nil if it is for all matching pools.
     public var of: String?
     public var limit: Money
     /// What was spent in the day or month; nil for a rate, or where it is not known.
     public var spent: Money?
     /// What is admitted or reserved without the request: per hour, or until the day or month ends.
     public var committed: Money?
-    /// Negative where the request exceeds the amount; nil where it is not known.
+    /// Negative where the request exceeds the amount; nil if it is not known.
     public var left: Money?
     /// The permanent cost in a whole day or month, where that exceeds the amount.
     public var lasting: Money?
-    /// For a budget that charges what runs: the most that autoscaled pools cost per hour above their floors after the
-    /// request. That is not committed, and is paid from what is left.
+    /// For a budget with `charge: Running`, the highest hourly cost of autoscaled pools above their minimum sizes after
+    /// the request. This cost is not reserved, and is paid from the remaining budget.
     public var unreservedHourly: Money?
     /// The end of the day or month for which that budget has closed these pools.
     public var closedUntil: Timestamp?

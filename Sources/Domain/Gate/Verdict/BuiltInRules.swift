@@ -35,7 +35,7 @@ enum BuiltInRules {
         }
     }
 
-    /// The baseline approval, for changes that no approval rule covers.
+    /// The baseline approval, for changes that no approval rule covers. See `docs/decisions/0029`.
     static func baseline(impact: Impact) -> (RuleVerdict, ApprovalRequirement) {
         let message = """
             no matching policy lists approvers, so a change with \(impact.rawValue) impact requires approval from someone other than the requester
@@ -94,7 +94,7 @@ enum BuiltInRules {
         return "\(who), but spec.users of its AgentConfig allows \(names)"
     }
 
-    /// An agent that could edit this would escape its own rules, limits and halt.
+    /// Tasks cannot change `spec.users`, because an agent could use that to escape its own rules, limits and halts.
     private static func usersProblems(_ input: GateInput) -> [ChangeProblem] {
         guard input.request.agent != nil else { return [] }
         return input.changes.compactMap { change in
@@ -132,7 +132,7 @@ enum BuiltInRules {
         return problems
     }
 
-    /// A Job gets the price of its pool, and so has to run there.
+    /// A Job is priced by its pool, so it must actually run on that pool.
     private static func misplacedJobs(_ input: GateInput) -> [ChangeProblem] {
         input.workloads.changed.compactMap { job in
             guard let pool = job.change.pool else { return nil }
@@ -158,7 +158,7 @@ enum BuiltInRules {
         ]
     }
 
-    /// Karpenter holds a pool to its size only by a limit on a resource of its machines.
+    /// Karpenter can enforce a pool's size only through a limit on a resource that its nodes offer.
     private static func uncappedPools(_ input: GateInput) -> [ChangeProblem] {
         input.changes.compactMap { change in
             guard

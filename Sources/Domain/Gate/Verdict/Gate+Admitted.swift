@@ -23,7 +23,7 @@ public struct AdmittedObject: Sendable {
 }
 
 extension AdmittedObject {
-    /// A request that changes nothing, by nobody.
+    /// A request without a requester that changes nothing.
     public var unchangedRequest: ChangeRequest {
         let change = TargetChange(
             name: "spec", kind: kind, target: key.name, labels: labels, before: spec, after: spec)

@@ -4,7 +4,7 @@ import KubeCore
 extension Gate {
     /// What is left of each amount of the matching budgets after a request.
     ///
-    /// For people only: the verdict has the denials.
+    /// For display only: the verdict has the denials.
     public static func budgets(of request: ChangeRequest, in context: GateContext) -> [BudgetOutlook] {
         let input = GateInput(request, in: context)
         return context.policies.policies.filter { $0.enforcement == .enforce }
@@ -37,7 +37,7 @@ extension BudgetOutlook {
                 outlook.unless(
                     total.problem ?? total.unknownIncrease?.message ?? input.estimate.problems.first?.message))
         }
-        // An amount for each agent or task does not limit a change that no agent or task asked for.
+        // A per-agent or per-task budget does not limit a change that no agent or task requested.
         guard let scope = input.request.scope(budget.division, of: policy) else { return outlooks }
         let total = PolicyTotal(of: policy, .cost, for: scope, input: input)
         let problem = total.problem ?? total.unknownIncrease?.message ?? input.estimate.problems.first?.message

@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 extension Gate {
-    /// What the GPUs of a Job cost while it ran; nil where they or their price are not known.
+    /// What the GPUs of a Job cost while it ran; nil if they or their price are not known.
     ///
     /// - Parameter change: with the operation Run.
     public static func cost(

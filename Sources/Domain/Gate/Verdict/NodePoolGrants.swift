@@ -2,12 +2,13 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// A pool governs an existing NodePool only where a policy lists the two together.
+/// A pool can govern an existing NodePool only if a policy lists the two together.
 ///
-/// NodePools have no namespace, so the author of any pool could otherwise drain the nodes of another team.
+/// NodePools are cluster-scoped, so the author of any pool could otherwise drain another team's nodes. See
+/// `docs/decisions/0041`.
 enum NodePoolGrants {
-    /// For changes that name a NodePool anew, or let it start more than before. A pool that has lost its grant may still become
-    /// smaller, or let go.
+    /// Checks changes that newly reference a NodePool or let it start more nodes. A pool that has lost its grant can
+    /// still scale down or release the NodePool.
     static func denials(of input: GateInput) -> [RuleVerdict] {
         input.changes.compactMap { change in
             guard let after = change.pool, let name = after.provider.nodePool?.name else { return nil }
@@ -39,7 +40,7 @@ enum NodePoolGrants {
             "\(lack); an administrator can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
     }
 
-    /// Two pools would write the same limits in turn.
+    /// Another pool that governs the same NodePool. Two such pools would keep overwriting each other's limits.
     private static func rival(of key: ObjectKey, for name: String, _ input: GateInput) -> String? {
         let inRequest = input.changes.filter { $0.pool?.provider.nodePool?.name == name }
             .map { ObjectKey(namespace: key.namespace, name: $0.change.target) }

@@ -1,9 +1,9 @@
 import InterlockAPI
 import KubeCore
 
-/// Tasks can change kinds that are not Interlock's own only where an enforced policy names the kind.
+/// Tasks can change kinds other than Interlock's own only if an enforced policy lists the kind.
 ///
-/// Otherwise the controller's rights would be enough for an agent to change everything that the controller may write.
+/// Otherwise an agent could use the controller's permissions to change anything that the controller can write.
 enum OpenKinds {
     /// - Parameter scopes: the enforced policies that match.
     static func denials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
@@ -18,7 +18,7 @@ enum OpenKinds {
                 let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
                 return [denial("kind", .closedTarget, closed(title, kind), at: place)]
             }
-            // A list of denied names allows nothing: it cannot know the account that is created tomorrow.
+            // A deny list alone allows nothing, because it cannot cover service accounts that are created later.
             if matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts?.allow.isEmpty == false }) {
                 return []
             }
@@ -81,7 +81,7 @@ enum OpenKinds {
 }
 
 extension PolicySet {
-    /// Why a task cannot change a kind at all; nil where a policy may allow it.
+    /// Why a task cannot change a kind at all; nil if a policy may allow it.
     ///
     /// Asked before the target is read: the plan of a change shows values that the requester may not be allowed to read.
     public func denial(of target: ChangeTarget, for request: ChangeRequest) -> String? {

@@ -1,8 +1,9 @@
 import InterlockAPI
 
-/// What the reviews of all matching policies come to. Each list is in the order of the policies.
+/// The combined results of reviewing all matching policies. Each list is in policy order.
 struct PolicyFindings {
-    /// The policies that decide. All that follows is theirs, but `advisories`, `warnings` and `subjects`.
+    /// The enforced policies. The properties below come only from these, except `advisories`, `warnings` and
+    /// `subjects`.
     private(set) var enforced: [PolicyScope] = []
     private(set) var rules: [RuleVerdict] = []
     private(set) var requirements: [ApprovalRequirement] = []

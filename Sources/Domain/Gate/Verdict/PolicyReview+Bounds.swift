@@ -15,14 +15,14 @@ extension PolicyReview {
                 for check in set.limit.checks { review(change, check, of: set) }
             }
         }
-        // Bounds on the same sum follow each other.
+        // Bounds on the same total are adjacent, so the total is computed once and reused.
         var total: PolicyTotal?
         for set in bounds {
             for case .total(let check) in set.limit.checks { review(check, of: set, changes, latest: &total) }
         }
     }
 
-    /// Checks objects that are admitted already: what they are, not how they change, nor what they come to together.
+    /// Checks the state of objects that are already admitted. Bounds on changes and on totals do not apply.
     mutating func reviewAdmittedBounds() {
         for change in scope.changes {
             for set in policy.bounds {
@@ -67,7 +67,7 @@ extension PolicyReview {
     ) {
         // The built-in price rule reports a cost that is not known.
         if check.measure != .cost { for change in changes { reportUnproven(set, change) } }
-        // An amount for each agent or task does not limit a change that no agent or task asked for.
+        // A per-agent or per-task budget does not limit a change that no agent or task requested.
         guard let scope = input.request.scope(check.per, of: policy) else { return }
         if latest?.measure != check.measure || latest?.scope != scope {
             latest = PolicyTotal(of: policy, check.measure, for: scope, input: input)
@@ -114,7 +114,8 @@ extension PolicyReview {
 }
 
 extension ChangeRequest {
-    /// The part of a budget that the request counts to; nil where it is for agents or tasks, and none asked.
+    /// The budget scope that the request counts toward; nil if the budget is per agent or per task and the request has
+    /// none.
     func scope(_ per: BudgetDivision, of policy: CompiledPolicy) -> SpendScope? {
         let scope = SpendScope(per, policy.teams, namespace: namespace, agent: agent?.name, task: taskName)
         return scope.hasOwner ? scope : nil

@@ -69,7 +69,7 @@ extension PolicyReview {
             subject: change.change.target)
     }
 
-    /// The decision where a rule has no answer: an enforced rule denies, unless it only warns.
+    /// The decision when a rule cannot be evaluated: an enforced rule denies, unless it only warns.
     private func failure(of validation: CompiledRules.Validation) -> Decision {
         policy.enforcement == .enforce && validation.rule.decision != .warn ? .deny : .warn
     }
@@ -97,8 +97,8 @@ extension PolicyReview {
         }
     }
 
-    /// Why an approval is needed; nil where none is. The journal tells verdicts apart by these words, so the words for
-    /// people are in `Gate.explain`.
+    /// Why approval is required; nil if it is not. The journal distinguishes verdicts by this text, so it must not
+    /// contain changing values. `Gate.explain` provides the detailed explanation.
     private static func reason(for approval: CompiledRules.Approval, _ answer: RuleEvaluator.Answer) -> String? {
         switch answer {
         case .fails, .foreign: nil

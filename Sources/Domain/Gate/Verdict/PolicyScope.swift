@@ -5,14 +5,15 @@ final class PolicyScope {
     let policy: CompiledPolicy
     /// With their places in the request, in its order.
     let placed: [(index: Int, change: DecodedChange)]
-    /// Nil where the policy has no expressions.
+    /// Nil if the policy has no expressions.
     let evaluator: RuleEvaluator?
-    /// The places of those changes that may not match: something is unknown, or only some of their machines match.
+    /// The indices of the changes that might not match, because a value is unknown or only some of their node types
+    /// match.
     private let unsure: Set<Int>
-    /// For these changes: how the machines match that may do so.
+    /// For those changes, the match result of each node type that might match.
     private let partial: [RuleEvaluator.Subject: MatchAnswer]
 
-    /// Nil where the policy matches nothing in the request.
+    /// Nil if the policy matches nothing in the request.
     init?(_ policy: CompiledPolicy, of input: GateInput) {
         var evaluator: RuleEvaluator?
         var placed: [(index: Int, change: DecodedChange)] = []
@@ -61,7 +62,7 @@ final class PolicyScope {
 }
 
 extension RuleEvaluator {
-    /// The machines of which all match conditions may be true. A condition without an answer may be true.
+    /// The node types for which all match conditions could be true. A condition that cannot be evaluated could be true.
     fileprivate func matching(
         _ conditions: [CompiledRules.Condition], among subjects: [Subject], atMost best: MatchAnswer
     ) -> [(subject: Subject, answer: MatchAnswer)] {

@@ -19,7 +19,7 @@ final class RuleEvaluator {
         /// It reads `object`, which is null for a deletion. With the same reason.
         case gone(String)
 
-        /// Nil where it is known whether the rule applies.
+        /// Nil if it is known whether the rule applies.
         var whyUnanswered: String? {
             switch self {
             case .holds, .fails, .foreign: nil
@@ -29,7 +29,7 @@ final class RuleEvaluator {
         }
     }
 
-    /// One machine of one change. Every target but a mixed pool has only the machine 0.
+    /// One node type of one change. Every target except a mixed pool has a single one, at index 0.
     struct Subject: Hashable {
         var change: Int
         var machine: Int
@@ -38,10 +38,10 @@ final class RuleEvaluator {
     private let policy: CompiledPolicy
     private let facts: RuleFacts
     private let input: GateInput
-    /// Those with values of this policy alone.
+    /// The activations that contain values specific to this policy.
     private var activations: [Subject: Activation] = [:]
     private var rest = RuleLimits.perPolicy
-    /// Explanations have a limit of their own, so that they change no answer.
+    /// Explanations have a separate cost limit, so that computing them cannot change a verdict.
     private var restForFacts: UInt64 = RuleLimits.perExpression
 
     init(_ policy: CompiledPolicy, facts: RuleFacts, input: GateInput) {
@@ -72,7 +72,7 @@ final class RuleEvaluator {
         }
     }
 
-    /// What a message adds to name the machine that it is about; empty where the expression is the same for all.
+    /// What a message adds to name the machine that it is about; empty if the expression is the same for all.
     func suffix(for subject: Subject, of expression: CompiledRules.RuleProgram) -> String {
         let pair = machines(of: subject)
         guard !expression.reads.isEmpty, let machine = pair.after ?? pair.before else { return "" }
@@ -100,7 +100,7 @@ final class RuleEvaluator {
         }
     }
 
-    /// Nil where the value is no text.
+    /// Nil if the value is no text.
     func text(_ expression: CompiledRules.RuleProgram, of subject: Subject) -> String? {
         guard case .string(let text) = value(of: expression.program, for: subject) else { return nil }
         return withoutHiddenValues(text, of: subject)
@@ -154,7 +154,7 @@ final class RuleEvaluator {
         return activation
     }
 
-    /// An expression reads the whole target, and its text ends up in the status of a task.
+    /// Redacts hidden values, because an expression can read the whole target and its text ends up in a task's status.
     private func withoutHiddenValues(_ text: String, of subject: Subject) -> String {
         HiddenValues(of: input.changes[subject.change].change, in: input.request).redacting(text)
     }

@@ -5,11 +5,11 @@ import Text
 
 /// How many GPUs a Job uses, for how long, and what they cost at most.
 struct JobEstimate: Sendable, Hashable {
-    /// At a time; nil where they are not known.
+    /// At a time; nil if they are not known.
     let gpus: Int?
-    /// Nil where the Job may run for ever.
+    /// Nil if the Job may run forever.
     let duration: DurationString?
-    /// Nil where `problem` says why it is not known.
+    /// Nil if `problem` says why it is not known.
     private(set) var cost: Money?
     private(set) var currency: String?
     private(set) var problem: String?
@@ -42,7 +42,7 @@ struct JobEstimate: Sendable, Hashable {
         currency = prices.currency
     }
 
-    /// The cost of the GPUs on the pool, on the dearest of its machines that the pods allow.
+    /// The cost of the GPUs on the pool, on the most expensive of its machines that the pods allow.
     private static func hourly(
         of size: WorkloadSize, at placement: PodPlacement, on key: ObjectKey, _ spec: GPUNodePoolSpec,
         _ prices: PriceTable

@@ -23,7 +23,8 @@ public enum JobTemplate {
         fill(&spec, "activeDeadlineSeconds", .integer(duration))
         // The result has to be read before the Job is deleted.
         if let seconds = spec["ttlSecondsAfterFinished"]?.integerValue {
-            spec["ttlSecondsAfterFinished"] = .integer(max(seconds, 3_600))
+            let shortestTTLSeconds: Int64 = 3_600
+            spec["ttlSecondsAfterFinished"] = .integer(max(seconds, shortestTTLSeconds))
         }
         var template = spec["template"]?.objectValue ?? [:]
         var pod = template["spec"]?.objectValue ?? [:]
@@ -44,7 +45,8 @@ public enum JobTemplate {
         return spec
     }
 
-    /// Interlock or Karpenter label the nodes of NodePools. For other providers, the author of the Job selects the nodes.
+    /// Interlock or Karpenter labels the nodes of NodePools. For other providers, the Job's author must select the
+    /// nodes.
     private static func place(_ pod: inout JSONObject, on pool: (key: ObjectKey, admitted: GPUNodePoolSpec)) {
         var labels = pool.admitted.provider.nodePool.map { [(ReferenceLabel.nodePool, $0.name)] } ?? []
         if pool.admitted.provider.karpenter != nil {
@@ -52,13 +54,14 @@ public enum JobTemplate {
         }
         if !labels.isEmpty {
             var selector = pod["nodeSelector"]?.objectValue ?? [:]
-            // Another pool in the selector stays, so that the gate refuses the Job.
+            // An existing selector for a different pool is kept, so that the gate denies the Job.
             for (label, value) in labels where selector[label] == nil { selector[label] = .string(value) }
             pod["nodeSelector"] = .object(selector)
         }
         var taints = pool.admitted.taints.map { (key: $0.key, effect: $0.effect.rawValue) }
         if pool.admitted.isReference {
-            // Its taints are in the existing object. The usual one has the name of the accelerator's resource.
+            // The taints are defined in the referenced object and are unknown here. By convention, the taint key is the
+            // accelerator's resource name.
             let asked = PodDevices(pod: .object(pod)).accelerators(claims: [:], prices: .none, gpuClass: nil).parts.keys
             taints += HarmlessJobs.acceleratorTaints.filter { key in
                 asked.contains(key) && !taints.contains { $0.key == key }

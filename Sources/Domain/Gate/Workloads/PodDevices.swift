@@ -43,7 +43,7 @@ public struct PodDevices: Sendable, Hashable {
     ///
     /// - Parameters:
     ///   - prices: the PriceBooks describe devices, too.
-    ///   - gpuClass: of the pod's node; nil where it is not known.
+    ///   - gpuClass: of the pod's node; nil if it is not known.
     public func accelerators(claims requests: ClaimRequests, prices: PriceTable, gpuClass: String?) -> Accelerators {
         var count = DeviceCount(catalog: prices.devices, gpuClass: gpuClass)
         for (name, amount) in resources.sorted(by: { $0.key < $1.key }) { count.add(amount, of: name) }
@@ -62,7 +62,7 @@ public struct PodDevices: Sendable, Hashable {
         return amounts
     }
 
-    /// What is no quantity counts as too many.
+    /// A value that is not a valid quantity counts as the maximum.
     static func amount(_ value: JSONValue, unit: Double = 1, most: Int = 1 << 20) -> Int {
         do throws(Quantity.Problem) {
             let number = try Quantity(parsing: value.stringValue ?? value.text()).approximateDouble / unit

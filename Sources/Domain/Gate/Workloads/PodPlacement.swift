@@ -40,7 +40,7 @@ struct PodPlacement: Sendable, Hashable {
         return values
     }
 
-    /// The values of all these labels, which mean the same; empty where the pod limits none of them.
+    /// The values of all these labels, which mean the same; empty if the pod limits none of them.
     private func values(_ keys: String...) -> [String] { Set(keys.flatMap { allowed[$0] ?? [] }).sorted() }
 
     var regions: [String] { values("topology.kubernetes.io/region") }
@@ -71,14 +71,15 @@ struct PodPlacement: Sendable, Hashable {
         return spec.provider.nodeGroup.map { values(ReferenceLabel.of($0.kind)) == [$0.name] } ?? false
     }
 
-    /// The label that the pod lacks to run in the node group of a pool; nil where it selects one, and for other pools.
+    /// The label that the pod lacks to run in the node group of a pool; nil if it selects one, and for other pools.
     func missingLabel(for spec: GPUNodePoolSpec) -> String? {
         spec.provider.nodeGroup.map { ReferenceLabel.of($0.kind) }.flatMap { allowed[$0] == nil ? $0 : nil }
     }
 
-    /// What the pod selects that the nodes of a pool are not; nil if nothing.
+    /// The first node selector of the pod that the pool's nodes do not satisfy; nil if there is none.
     func contradiction(with key: ObjectKey, _ spec: GPUNodePoolSpec, prices: PriceTable) -> String? {
-        // With the pool's labels, other choices cannot take the pod elsewhere. One choice that fits is then enough.
+        // If the pod selects the pool's labels, no alternative can place it elsewhere, so one matching alternative is
+        // enough.
         let isBound = pool(forPodsIn: key.namespace) == key || selectsObject(of: spec)
         func other(_ what: String, _ values: [String], fits: (String) -> Bool) -> String? {
             if isBound, values.contains(where: fits) { return nil }

@@ -8,7 +8,7 @@ struct PoolRoom: Sendable {
     /// The pools that a request changes; nil for one that it deletes.
     private var changed: [ObjectKey: GPUNodePoolSpec?] = [:]
     private var taken: [String: Int] = [:]
-    /// Whether every pool has room for everything.
+    /// Whether every pool has room foreverything.
     var isEndless = false
 
     init(_ commitments: Commitments) { self.commitments = commitments }
@@ -35,10 +35,10 @@ struct PoolRoom: Sendable {
             .filter { spec($0).map(placement.selectsObject) == true }.min()
     }
 
-    /// Whether the pods can run nowhere else, and the pool's size limits them.
+    /// Whether the pods can run only on this pool, so that the pool's size limits them.
     ///
-    /// Only Karpenter labels nodes in a way that proves their pool. A NodePool with more than is admitted may not be taken over
-    /// yet.
+    /// Only Karpenter labels nodes in a way that proves their pool. A NodePool whose limit exceeds the admitted size
+    /// may not be under Interlock's control yet.
     func binds(_ placement: PodPlacement, to key: ObjectKey, _ spec: GPUNodePoolSpec) -> Bool {
         if spec.provider.karpenter != nil { return placement.pool(forPodsIn: key.namespace) == key }
         guard spec.provider.nodePool != nil, placement.selectsObject(of: spec) else { return false }

@@ -10,7 +10,7 @@ extension PriceTable {
     struct Offer: Sendable {
         var name: String
         var hourly: Money
-        /// Each is nil where it is not known.
+        /// Each is nil if it is not known.
         var gpus: Int?
         var cpus: Int?
         var memoryGiB: Int?
@@ -79,8 +79,9 @@ extension PriceTable {
     private func rememberedOffers(for selection: Selection) -> Result<[Offer], PriceProblem> {
         if let known = identity.offers.withLock({ $0[selection] }) { return known }
         let found = Result { () throws(PriceProblem) in try offers(of: selection.resource, at: selection.placement) }
+        let maximumCachedSelections: Int = 1_024
         identity.offers.withLock { offers in
-            if offers.count >= 1_024 { offers.removeAll() }
+            if offers.count >= maximumCachedSelections { offers.removeAll() }
             offers[selection] = found
         }
         return found
@@ -133,7 +134,7 @@ extension PriceTable {
     }
 
     private func offer(ofType type: String, at placement: PodPlacement) -> Offer? {
-        // Where the books disagree, the fewest GPUs make each one dearest.
+        // If the PriceBooks disagree, the smallest GPU count is used, because it gives the highest price per GPU.
         let known = facts[type]?.min { $0.gpus < $1.gpus }
         var node = GPUNodePoolSpec()
         node.instanceType = type
@@ -148,7 +149,7 @@ extension PriceTable {
         }
     }
 
-    /// The cost of one node in the dearest region that the pods allow.
+    /// The cost of one node in the most expensive region that the pods allow.
     private func highest(for node: GPUNodePoolSpec, at placement: PodPlacement) -> Money? {
         var node = node
         node.replicas = 1

@@ -64,7 +64,7 @@ struct WorkloadSize: Sendable, Hashable {
         if let key, let spec, fits(set, pod, on: key, spec, isNamed: isNamed, prices) {
             pool = pool ?? key
             isBound = pools.binds(set.placement, to: key, spec)
-            // Where nothing proves that the pods run on the pool, it pays for no more GPUs than it has.
+            // Unless the pods provably run on the pool, the pool covers no more GPUs than it has available.
             let room = key == pool ? pools.room(in: key) * Accelerators.partsPerGPU - partsOnPool : 0
             paid = isBound ? own : min(own, max(0, room))
             if key == pool { partsOnPool += paid }
@@ -107,7 +107,7 @@ struct WorkloadSize: Sendable, Hashable {
 
     var gpusOnPool: Int { Accelerators.gpus(inParts: partsOnPool) }
 
-    /// Those that count to limits.
+    /// Those that count toward limits.
     var gpusOutside: Int { Accelerators.gpus(inParts: partsOutside) }
 
     /// Why the cost outside of pools is not known.

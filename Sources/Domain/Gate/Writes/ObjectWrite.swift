@@ -90,7 +90,7 @@ package struct ObjectWrite: Sendable, Hashable {
             apiVersion: object["apiVersion"]?.stringValue ?? "v1", kind: object["kind"]?.stringValue ?? "", name: name)
     }
 
-    /// The API server never generates it: its suffixes have no vowels.
+    /// The API server never generates this suffix, because its random suffixes contain no vowels.
     package static let generatedSuffix: String = "generated"
 
     /// Whether nothing changes that Interlock judges.
@@ -112,7 +112,7 @@ package struct ObjectWrite: Sendable, Hashable {
         guard verb == .create || verb == .update else { return change }
         let (was, new) = (Self.texts("labels", of: before), Self.texts("labels", of: after))
         change.labels.merge(new) { _, label in label }
-        // A write must not leave a policy by changing the label that the policy selects.
+        // A write must not escape a policy by changing the label that the policy selects.
         for key in Set(was.keys).union(new.keys) where verb == .update && was[key] != new[key] {
             change.unprovenLabels.keys[key] = "the write changes this label"
         }

@@ -3,10 +3,11 @@ import JSON
 
 /// Which policies govern the writes that agents make themselves.
 extension PolicySet {
-    /// The policy that judges a direct write, and in whose status it counts; nil if none is for its requester and namespace.
+    /// The policy that evaluates a direct write and counts it in its status; nil if none matches the requester and
+    /// namespace.
     ///
-    /// A policy that names the kind comes first. Any other kind is closed as soon as one enforced policy names kinds, and is
-    /// audited as long as there are only policies that audit or warn.
+    /// A policy that lists the kind takes priority. Any other kind is denied as soon as one enforced policy lists
+    /// kinds, and is only audited while all policies are in Audit or Warn mode. See `docs/decisions/0045`.
     package func governing(_ kind: TargetKind, for request: ChangeRequest) -> CompiledPolicy? {
         let matching = policies.filter { $0.isReadable && $0.content.match.answer(for: request) == .surely }
         let naming = matching.filter { $0.content.match.kinds.contains(kind) }
@@ -15,7 +16,8 @@ extension PolicySet {
             ?? matching.first { !$0.isEnforced } ?? matching.first
     }
 
-    /// Whether only the rules of enforced policies can stop this change, and neither a closed kind nor the baseline approval.
+    /// Whether the change is only audited: rules of enforced policies can still stop it, but an unlisted kind or the
+    /// baseline approval cannot.
     package func audits(_ change: TargetChange, of request: ChangeRequest) -> Bool {
         request.changes.contains { $0.direct != nil } && governing(change.kind, for: request)?.isEnforced == false
     }
@@ -46,9 +48,11 @@ extension PolicySet {
 }
 
 extension Gate {
-    /// The most replicas between those before and after a change that need no approval, and that are not denied.
+    /// The highest replica counts, between those before and after a change, that require no approval and that are not
+    /// denied.
     ///
-    /// Each is nil if not even one more replica passes that way, or if the request is no increase of one workload's replicas.
+    /// Each is nil if not even one additional replica qualifies, or if the request is not a scale-up of a single
+    /// workload.
     package static func largestScale(of request: ChangeRequest, in context: GateContext) -> (
         allowed: Int?, approvable: Int?
     ) {

@@ -21,7 +21,7 @@ extension WriteStatistics {
     package func adding(_ other: WriteStatistics) -> WriteStatistics {
         var sum = WriteStatistics()
         sum.counts = Self.merged(counts + other.counts)
-        // A month has at most 310 entries without details.
+        // Drops details from the oldest days until the counts fit. Without details, a month has at most 310 entries.
         for day in sum.counts.map(\.day).withoutRepetition where sum.counts.count > Self.maximumCounts {
             sum.counts = Self.merged(sum.counts.map { $0.day == day ? $0.withoutDetails : $0 })
         }

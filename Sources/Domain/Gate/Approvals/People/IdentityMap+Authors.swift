@@ -10,12 +10,13 @@ extension IdentityMap {
         }
     }
 
-    /// Why two who may be one are not told apart, and what to do; nil unless one of them is a shared login.
+    /// Why two identities cannot be told apart, and how to fix that; nil unless one of them is a shared login.
     func doubt(_ left: ID, _ right: ID) -> String? {
         (login(of: left) ?? login(of: right)).map { "\($0.reason); \($0.remedy)" }
     }
 
-    /// As many of these as are surely different people. Single people come before the shared logins that they may use.
+    /// The entries that are certainly different people. An individual takes priority over a shared login that they
+    /// could be using.
     ///
     /// - Parameter people: in the order of preference.
     func distinct(_ people: [ID]) -> [ID] {

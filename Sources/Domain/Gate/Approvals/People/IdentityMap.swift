@@ -1,13 +1,13 @@
 import InterlockAPI
 
-/// Finds out which names belong to one person.
+/// Determines which names belong to the same person.
 ///
-/// A person can have several users, principals and keys. Two names belong to one person if the identities of a policy
-/// list both, if one key signs for both, or if they have one spelling (`UserName`). More information only merges people:
-/// it never makes two people of one.
+/// A person can have several users, principals and keys. Two names belong to the same person if a policy's identities
+/// list both, if one key signs for both, or if they normalize to the same `UserName`. Additional information can only
+/// merge people; it never splits one person into two.
 ///
-/// A shared login is a person of its own, who may be any of the people with a name of it. It does not merge these:
-/// their keys still tell them apart.
+/// A shared login is treated as a separate person who could be any of the people who use it. It does not merge those
+/// people, because their keys still tell them apart.
 struct IdentityMap {
     /// Identifies a person within one `IdentityMap`.
     typealias ID = Int
@@ -15,7 +15,7 @@ struct IdentityMap {
     private enum Name: Hashable {
         case name(String)
         case key(String)
-        /// The `person` of an identity. It is no user and no principal.
+        /// The `person` field of an identity, which is neither a user nor a principal.
         case label(String)
         case login(SharedLogin)
     }
@@ -25,7 +25,7 @@ struct IdentityMap {
     private var parsed: Set<Int> = []
     private var labels: [Int: Set<String>] = [:]
     private var logins: [ID: SharedLogin] = [:]
-    /// For each shared login, the places of its names, and of the people who these claim to be.
+    /// For each shared login, the indices of its names and of the people that those names claim to be.
     private var holders: [SharedLogin: Set<Int>] = [:]
 
     init(_ identities: [PersonIdentity]) {
@@ -49,7 +49,7 @@ struct IdentityMap {
         return shared
     }
 
-    /// The person behind a name that an administrator wrote down. No caller can choose that.
+    /// The person behind a name that an administrator configured, which a caller therefore cannot choose.
     mutating func person(principal name: String) -> ID {
         if let known = places[.name(name)], parsed.contains(known) { return root(known) }
         let own = place(of: .name(name))
@@ -63,9 +63,11 @@ struct IdentityMap {
         return root(own)
     }
 
-    /// The person with exactly this name. Anybody can write one, so it says nothing about who has a shared login.
+    /// The person with exactly this name. Anyone can write an unverified name, so it is not evidence of who uses a
+    /// shared login.
     mutating func person(unproven name: String) -> ID {
-        // In one expression, `root` would get the map as it was before the name had a place.
+        // Two statements are needed: in a single expression, `root` would read the map before `place` has inserted the
+        // name.
         let own = place(of: .name(name))
         return root(own)
     }
@@ -73,7 +75,7 @@ struct IdentityMap {
     /// Nil for a single person.
     func login(of person: ID) -> SharedLogin? { logins[person] }
 
-    /// Whether nothing shows that these are two people.
+    /// Whether the two could be the same person, because nothing proves that they are different.
     func mayBeOne(_ left: ID, _ right: ID) -> Bool { !candidates(for: left).isDisjoint(with: candidates(for: right)) }
 
     /// The `person` that identities name; the first by name where they differ. A shared login has one only if no other
@@ -87,7 +89,7 @@ struct IdentityMap {
     private func candidates(for person: ID) -> Set<ID> {
         guard let login = logins[person] else { return [root(person)] }
         var known = holders[login] ?? []
-        // One generated name shows that callers choose whatever follows this prefix.
+        // A single generated session name shows that callers control whatever follows this prefix.
         if case .sessions(let prefix) = login, !prefix.isEmpty {
             for case (.name(let name), let place) in places where name.hasPrefix(prefix) { known.insert(place) }
         }

@@ -7,14 +7,14 @@ struct SeparationOfDuties {
     private let involved: [(role: InvolvedPerson, party: Party)]
     private let people: IdentityMap
 
-    /// - Parameter people: knows all approvers already.
+    /// - Parameter people: must already contain all approvers.
     init(requester: String?, _ involved: [InvolvedPerson], _ people: inout IdentityMap) {
         self.requester = requester.map { ($0, people.person($0)) }
         self.involved = involved.map { ($0, ($0.name, people.person($0.name))) }
         self.people = people
     }
 
-    /// Why a person cannot approve for a rule that separates duties; nil where the person can.
+    /// Why a person cannot approve for a rule that separates duties; nil if the person can.
     func reason(against name: String, _ person: IdentityMap.ID, for requirement: ApprovalRequirement) -> String? {
         guard requirement.separationOfDuties else { return nil }
         let needs = "and \(requirement.rule) requires a different approver"

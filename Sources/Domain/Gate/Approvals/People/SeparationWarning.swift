@@ -1,8 +1,8 @@
 import InterlockAPI
 
-/// A place where user names do not show whether two people or one took part in a change.
+/// A warning that usernames cannot show whether the requester and the approver are different people.
 ///
-/// All functions are pure, and take time in proportion to the names.
+/// All functions are pure and run in time linear in the number of names.
 public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
     /// A cloud's managed Kubernetes.
     public enum Platform: String, Sendable, CaseIterable {
@@ -13,15 +13,15 @@ public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
 
     /// The names that it is about, as they were given; empty if it is about a whole cluster.
     public var users: [String]
-    /// What cannot be told apart, without a full stop.
+    /// What cannot be told apart, without a period.
     public var reason: String
-    /// What to do about it, without a full stop.
+    /// What to do about it, without a period.
     public var remedy: String
 
-    /// One sentence for people, without a full stop.
+    /// One sentence for people, without a period.
     public var description: String { "\(finding); \(remedy)" }
 
-    /// The first names and the reason, for people.
+    /// The first names and the reason, for display.
     public var finding: String {
         guard !users.isEmpty else { return reason }
         let more = users.count > 3 ? " and \(users.count - 3) more" : ""
@@ -83,7 +83,7 @@ public struct SeparationWarning: Sendable, Hashable, CustomStringConvertible {
         return about(users: approvers + listed, on: platform)
     }
 
-    /// What holds for the members of any group on this platform; nil where each person has one name.
+    /// The warning that applies to the members of any group on this platform; nil if each person has exactly one name.
     public static func about(platform: Platform) -> SeparationWarning? {
         switch platform {
         case .eks:

@@ -1,12 +1,12 @@
-/// A way into a cluster that several people can have, and whose names do not tell them apart.
+/// A login that several people can use, and whose usernames do not tell them apart.
 enum SharedLogin: Sendable, Hashable {
     /// An IAM role, by its name in lower case.
     case role(String, account: String)
     /// The users of `sts:GetFederationToken`.
     case federation(account: String)
-    /// An IAM role for which an administrator chose a user name that ends with the session's.
+    /// An IAM role that an administrator mapped to a username that ends with the session name.
     case sessions(prefix: String)
-    /// Credentials that come with a cluster or an account, for people.
+    /// The built-in credentials of a cluster or an account. The value is their display name.
     case administrator(String)
 
     init?(administrator name: String) {
@@ -19,7 +19,7 @@ enum SharedLogin: Sendable, Hashable {
         }
     }
 
-    /// Why its users are not told apart, for people.
+    /// Why its users are not told apart, for display.
     var reason: String {
         switch self {
         case .role(let name, _):

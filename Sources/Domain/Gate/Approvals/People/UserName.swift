@@ -1,13 +1,14 @@
-/// What a user's name proves about the person who has it.
+/// What a username proves about the person behind it.
 ///
-/// Clouds give one person many names, and many people one name. Only the name is known here, so this errs to one side:
-/// it may take two people for one, which asks for another approver, but never splits a name.
+/// Cloud providers give one person many names, and many people one name. Only the name is known here, so this type errs
+/// on the safe side: it may treat two people as one, which requires an additional approver, but it never treats one
+/// name as two people.
 enum UserName: Sendable, Hashable {
-    /// One person's. All names of that person that can be recognised have this spelling.
+    /// The name of an individual, normalized so that all recognizable names of that person are equal.
     case personal(String)
-    /// Of everybody who has a login.
+    /// A name that anyone with access to a shared login can have.
     ///
-    /// `claim` is the spelling of the person who the caller claims to be, which nothing checks.
+    /// `claim` is the normalized name of the person that the caller claims to be. It is not verified.
     case shared(SharedLogin, claim: String?)
 
     init(_ name: String) {
@@ -43,7 +44,7 @@ enum UserName: Sendable, Hashable {
 
     /// A name that an administrator formed, such as `admin:{{SessionName}}`, or that an identity provider gave.
     private static func ofOther(_ name: String) -> UserName {
-        // Kubernetes' own names end with those of objects.
+        // Kubernetes' own usernames end with object names, which must not be mistaken for session names.
         if name.hasPrefix("system:") { return .personal(name) }
         if let prefix = GeneratedSessionName.prefix(of: name) { return .shared(.sessions(prefix: prefix), claim: nil) }
         let parts = name.split(whereSeparator: { ":/#".contains($0) })

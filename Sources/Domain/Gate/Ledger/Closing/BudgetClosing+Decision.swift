@@ -1,14 +1,14 @@
 import InterlockAPI
 import KubeCore
 
-/// How the closing of one scope and window changes with a count.
+/// How a ledger update changes the closing state of one scope and window.
 extension BudgetClosing {
     func isFor(_ other: BudgetWindow) -> Bool { window == other.kind.rawValue && until == other.end }
 
-    /// Whether it is closed for lack of money, and the amount was not raised since.
+    /// Whether the scope stays closed: its budget is exhausted, and the limit has not been increased since.
     func holds(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
 
-    /// Closes the scope, keeps it closed, or predicts its closing, from a ledger that has counted until now.
+    /// Closes the scope, keeps it closed, or predicts its closing, based on an up-to-date ledger.
     ///
     /// - Parameter isPriced: false if a pool of the scope has no price. That pool commits nothing in the outlook, so the
     ///   margin is too high: a negative one is still certain, but a positive one is no reason to open.
@@ -26,7 +26,8 @@ extension BudgetClosing {
         }
     }
 
-    /// When the ledger cannot count. Nothing closes, and the last decision remains as far as it still applies.
+    /// Updates the state while the ledger is stalled. Nothing new is closed, and the last decision remains where it
+    /// still applies.
     mutating func keep(under limit: Money, at now: Timestamp) {
         if holds(under: limit) { return }
         if isClosed || amount != limit || (at ?? now) <= now { at = nil }
@@ -34,7 +35,7 @@ extension BudgetClosing {
     }
 
     private mutating func expect(at time: Timestamp?, for limit: ScopeOutlook.Amount, now: Timestamp) {
-        // Another amount warns again.
+        // Reopening or changing the limit resets the warning, so that it is issued again.
         if isClosed || amount != limit.limit { warnedAt = nil }
         (isClosed, at, amount) = (false, time, limit.limit)
         let notice = Duration.seconds(limit.window.kind == .month ? 86_400 : 3_600)

@@ -1,25 +1,26 @@
 import InterlockAPI
 import KubeCore
 
-/// Decides when a budget that charges what runs closes its pools, and when it opens them again.
+/// Decides when a budget with `charge: Running` closes its pools and when it reopens them.
 ///
-/// A scope closes as soon as its money no longer pays for what is committed until the day or month ends, and for the time
-/// that closing takes at the full size. Only measured spend counts, so missing data closes nothing.
+/// A scope closes as soon as its remaining budget no longer covers the committed cost until the end of the day or
+/// month, plus the cost of running at full size while the pools close. Only measured spend counts, so missing data
+/// never closes a pool. See `docs/decisions/0042`.
 public struct BudgetClosings: Sendable {
-    /// From one count to the next, and as long again to lower the pools and their providers.
+    /// One minute between ledger updates, plus one minute to scale down the pools and their providers.
     public static let reactionSeconds: Int64 = 120
 
-    /// What the decision knows of the spending.
+    /// The state of the spend ledger at the time of the decision.
     public enum Count: Sendable {
-        /// The ledger is counted until now.
+        /// The ledger is up to date.
         ///
         /// - Parameter expecting: the nodes and workloads that run, for the forecast.
         case current(expecting: [PoolUsage])
-        /// The ledger cannot count.
+        /// The ledger cannot be updated.
         case stalled
     }
 
-    /// For the ledger: the closed ones first, and then the earliest.
+    /// All closings for the ledger's status: closed scopes first, then predicted closings in chronological order.
     public private(set) var all: [BudgetClosing] = []
     /// The closed scopes, each with the closing that lasts longest.
     public private(set) var closed: [SpendScope: BudgetClosing] = [:]
@@ -32,7 +33,7 @@ public struct BudgetClosings: Sendable {
         let (now, totals) = (context.now, context.commitments.ledger(of: policy))
         let earlier = Dictionary(grouping: ledger.closings) { $0.of }
         let known = ledger.scopes(budget.division)
-        // A pool without a price seems to cost nothing.
+        // A pool without a price appears to cost nothing, which must not reopen its scope.
         let unpriced = Set(context.commitments.unpricedScopes(budget.division, totals))
         var scopes = totals.scopes(of: .closable, per: budget.division).union(known.filter { earlier[$0.title] != nil })
         scopes.formUnion(unpriced)
@@ -48,7 +49,7 @@ public struct BudgetClosings: Sendable {
                 case .current: closing.follow(amount, outlook, isPriced: !unpriced.contains(scope))
                 case .stalled: closing.keep(under: amount.limit, at: now)
                 }
-                // The record of a warning prevents a second one when the nodes come back.
+                // Keeping the record of a warning prevents a duplicate warning when the nodes come back.
                 guard closing.at != nil || closing.warnedAt != nil else { continue }
                 closing.message = closing.isClosed ? wording.closed(closing) : wording.expected(closing)
                 all.append(closing)

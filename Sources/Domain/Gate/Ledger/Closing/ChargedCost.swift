@@ -1,12 +1,12 @@
 import InterlockAPI
 import KubeCore
 
-/// What the day and the month of a budget must keep money for.
+/// The cost that the daily and monthly limits of a budget must cover.
 ///
-/// That is all that is committed. Only a budget that charges what runs has less: of a pool that it can close, it keeps the
-/// floor, and what the whole size costs while the pool closes.
+/// By default, this is the full committed cost. For a closable pool, a budget with `charge: Running` covers only the
+/// minimum size, plus the cost of the full size while the pool is being closed. See `docs/decisions/0042`.
 struct ChargedCost: Sendable {
-    /// What goes on when the pools are closed.
+    /// The cost that continues after the pools are closed.
     private(set) var kept: CostForecast
     private let closable: CostForecast
     private let closing: CostForecast
@@ -24,8 +24,8 @@ struct ChargedCost: Sendable {
     /// The most that open pools can cost per hour above their floors, at any price before `end`.
     func worstRate(until end: Timestamp) -> HourlyRate { HourlyRate(millionths: closable.peak(before: end)) }
 
-    /// The money for the time between two instants if the pools begin to close at `moment`. Until then they count with
-    /// their whole size.
+    /// The cost between two instants if the pools begin to close at the given time. Until then, they count at their
+    /// full size.
     func amount(from start: Timestamp, until end: Timestamp, closingAt moment: Timestamp, at now: Timestamp? = nil)
         -> Balance
     {
@@ -44,6 +44,6 @@ extension CostForecast {
 }
 
 extension Budget {
-    /// Whether days and months count the nodes that exist, of pools that an autoscaler fills.
+    /// Whether daily and monthly limits count the running nodes of autoscaled pools instead of their admitted size.
     public var chargesRunning: Bool { charge == .running }
 }

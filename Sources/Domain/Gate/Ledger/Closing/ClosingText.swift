@@ -1,7 +1,8 @@
 import InterlockAPI
 import KubeCore
 
-/// The sentences about the closings of one policy. Only an enforced one closes; another says what it would do.
+/// The messages about the closings of one policy. Only an enforced policy closes pools; any other reports what it would
+/// do.
 struct ClosingText {
     let policy: CompiledPolicy
     let currency: String

@@ -5,11 +5,12 @@ import KubeCore
 public enum ClosureStep: Sendable, Hashable {
     /// The pool closes, or its closure changes. This is the new status, whose last scale-down is the closure.
     case close(GPUNodePoolStatus)
-    /// A closed agent or task has only leases here. They end for good.
+    /// The closed agent or task has only leases on this pool. They end permanently.
     case endLeases(ScaleDown)
-    /// The pool gets back what is admitted, unless a halt holds it.
+    /// The pool returns to its admitted size, unless a halt delays that.
     case open
-    /// The budget reserves again, and has never reserved this pool. It stays low until a change of it is admitted.
+    /// The budget no longer charges this pool by its running nodes, and has never reserved its full size. The pool
+    /// stays scaled down until a change to it is admitted.
     case keepLow
 }
 
@@ -24,7 +25,7 @@ extension BudgetClosings {
         let (status, namespace) = (pool.status, pool.metadata.namespace)
         guard let budget = policy.spec?.budget, let open = status.whenOpen else { return nil }
         let current = status.closure(by: policy.name)
-        // Whoever takes away the autoscaler of a closed pool must not open it that way.
+        // Removing the autoscaler from a closed pool must not reopen the pool.
         guard budget.chargesRunning, status.isClosable else { return current == nil ? nil : .keepLow }
         func scope(agent: String?, task: String?) -> SpendScope {
             SpendScope(

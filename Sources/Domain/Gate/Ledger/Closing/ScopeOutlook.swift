@@ -1,18 +1,18 @@
 import InterlockAPI
 import KubeCore
 
-/// The money of one scope of a budget that charges what runs, from now until its day and month end.
+/// The remaining budget of one scope of a budget with `charge: Running`, from now until the end of the day and month.
 struct ScopeOutlook {
-    /// One amount of the budget.
+    /// One daily or monthly limit of the budget.
     struct Amount {
         let window: BudgetWindow
         let limit: Money
         let spent: ExactAmount
 
-        /// What is not spent; negative if more is.
+        /// The unspent amount; negative if the budget is overspent.
         var rest: Balance { Balance(limit) - Balance(spent) }
 
-        /// The most that can be spent until a time. Each day that begins before it has its own amount.
+        /// The most that can be spent until a given time. Each day that begins before that time adds its own limit.
         func allowed(until time: Timestamp) -> Balance {
             // A part of a day counts as a day, except for the hour that the end of daylight saving time adds.
             let shortestDay: Int64 = 23 * 60 * 60
@@ -39,7 +39,7 @@ struct ScopeOutlook {
     let running: [NodeCostInterval]
     let now: Timestamp
 
-    /// What open pools can still spend before they must close. They close when it is negative.
+    /// How much the open pools can still spend before they must close. They close when the margin is negative.
     func margin(_ amount: Amount) -> Balance {
         amount.rest - cost.amount(from: now, until: amount.window.end, closingAt: now)
     }

@@ -1,7 +1,7 @@
 import InterlockAPI
 import JSON
 
-/// What may change in an agent without an approval: what it says, and what takes something away from it.
+/// The changes to an agent that require no approval: changes to its responses, and changes that reduce its access.
 enum HarmlessAgents {
     static func unlisted(from before: AgentConfigSpec, to after: AgentConfigSpec, in differences: [FieldDifference])
         -> [String]
@@ -13,7 +13,8 @@ enum HarmlessAgents {
         if after.retrieval.allSatisfy({ isKnown($0, among: before.retrieval) }) {
             fields.append(HarmlessField("retrieval/**"))
         }
-        // Prompts, and the data in them, go to no new place, and bounds have seen each region and price.
+        // With only known endpoints, prompts and their data reach no new destination, and bounds have already checked
+        // each region and price.
         if after.endpoints.allSatisfy({ isKnown($0, among: before.endpoints) }) {
             fields.append(HarmlessField("endpoints/**"))
         }

@@ -47,7 +47,8 @@ extension [HarmlessField] {
     /// The paths of the differences that no line covers.
     func unlisted(among differences: [FieldDifference]) -> [String] {
         differences.filter { difference in
-            // By bytes: a slash before a combining mark is no slash among Characters.
+            // Splits UTF-8 bytes, because a slash followed by a combining mark forms a single `Character` that does not
+            // equal "/".
             let parts = difference.path[...].utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
             let path = [Substring.UTF8View](parts.dropFirst(2))
             return !contains { $0.covers(path, difference.to) }

@@ -1,17 +1,17 @@
 import InterlockAPI
 import JSON
 
-/// What a Job may have without an approval: a pod that meets the baseline of the Pod Security Standards, and gets nothing of its
-/// namespace but ConfigMaps.
+/// What a Job can contain without requiring approval: a pod that meets the baseline Pod Security Standard and uses
+/// nothing from its namespace except ConfigMaps.
 ///
-/// Labels and annotations are missing on purpose: with them, a pod joins Services and NetworkPolicies, and gets secrets from
-/// webhooks.
+/// Labels and annotations are deliberately excluded, because they let a pod join Services and NetworkPolicies and
+/// receive secrets from webhooks.
 enum HarmlessJobs {
     /// - Parameter taints: of the pool that the Job names.
     static func unlisted(in change: DecodedChange, taints: [Taint]) -> [String] {
         let keys = acceleratorTaints + taints.map(\.key)
         let tolerations = change.change.after?[path: "template", "spec", "tolerations"]?.arrayValue ?? []
-        // Other taints keep pods away from nodes such as those of the control plane.
+        // Tolerating any other taint could let the pod run on restricted nodes, such as the control plane.
         let isTolerable = tolerations.allSatisfy { $0["key"]?.stringValue.map(keys.contains) ?? false }
         let spreads = change.change.after?[path: "template", "spec", "topologySpreadConstraints"]?.arrayValue ?? []
         // A required spread can force a node for each pod.
@@ -71,7 +71,7 @@ enum HarmlessJobs {
                 volumeMounts/*/name volumeMounts/*/mountPath volumeMounts/*/readOnly volumeMounts/*/subPath
                 securityContext/capabilities/drop/* securityContext/readOnlyRootFilesystem
                 """),
-            // Of devices, only those that bounds count.
+            // The only devices allowed are those that bounds count.
             HarmlessField(
                 """
                 cpu memory ephemeral-storage nvidia.com~1* amd.com~1gpu gpu.intel.com~1* google.com~1tpu
@@ -82,7 +82,7 @@ enum HarmlessJobs {
             HarmlessField("resources securityContext", is: [:]),
             HarmlessField("securityContext/allowPrivilegeEscalation securityContext/privileged", is: false),
             HarmlessField("securityContext/capabilities/add/*", is: "NET_BIND_SERVICE"),
-            // Without a host: the kubelet would send the request there.
+            // `host` is not allowed, because the kubelet would send the probe to that host.
             HarmlessField(
                 """
                 exec/command/* httpGet/path httpGet/port httpGet/scheme tcpSocket/port failureThreshold initialDelaySeconds

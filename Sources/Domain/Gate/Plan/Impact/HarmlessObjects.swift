@@ -1,9 +1,10 @@
 import InterlockAPI
 import JSON
 
-/// What a task may change without an approval in other kinds than Interlock's own.
+/// What a task can change without approval in kinds other than Interlock's own.
 ///
-/// No field of a pod template is here: the pods of an existing workload have its Secrets and its traffic.
+/// No pod template field is listed, because the pods of an existing workload have access to its Secrets and its
+/// traffic.
 enum HarmlessObjects {
     static func unlisted(in change: DecodedChange, _ kinds: WorkloadKinds) -> [String] {
         let kind = change.change.kind

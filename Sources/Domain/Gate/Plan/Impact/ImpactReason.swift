@@ -9,7 +9,7 @@ enum ImpactReason: Sendable, Hashable {
 
     case unlisted, unreadable, unknownSize, deletion, creation
     case size(Step)
-    /// With the recent steps that nobody approved.
+    /// The cumulative step, including recent unapproved changes.
     case sum(Step)
     /// Pods that request GPUs are evicted, or may be.
     case drain

@@ -80,8 +80,8 @@ enum ImpactTable {
         return pool.isReference && isWorthGoverning(pool, change) ? .destructive : .medium
     }
 
-    /// Whether a reference can have nodes, or once could. Letting go brings the earlier limits back, and so would undo a scale-down
-    /// to nothing.
+    /// Whether a pool that references an existing object can have nodes, or ever could. Releasing the object restores
+    /// its original limits, which would undo a scale-down to zero.
     private static func isWorthGoverning(_ pool: GPUNodePoolSpec, _ change: TargetChange) -> Bool {
         max(pool.desiredReplicas, change.nodes ?? 0) > 0 || !change.scaling.isEmpty
     }

@@ -5,9 +5,9 @@ import Text
 ///
 /// Karpenter replaces every node whose template differs from its NodePool's, or that no longer meets the requirements.
 struct NodeReplacement: Sendable {
-    /// The most nodes that can be replaced. It does not follow the pods, so that the digest of a plan stays the same.
+    /// The most nodes that can be replaced. It does not depend on running pods, so that the plan's digest stays stable.
     let most: Int
-    /// The existing ones among them; nil where the machines were not counted.
+    /// The existing ones among them; nil if the machines were not counted.
     private let existing: Int?
 
     /// Nil if the change replaces none.

@@ -1,10 +1,11 @@
 import InterlockAPI
 import KubeCore
 
-/// What a requester has recently added without approval, besides the sums of the request's own targets.
+/// The cumulative increase from a requester's recent unapproved changes, excluding the steps already counted for this
+/// request's own targets.
 ///
-/// Small changes of many targets must not pass where one large change would wait. An increase counts until its window ends,
-/// and only as far as its target still costs more than before.
+/// Many small changes to different targets must not avoid an approval that one large change would require. An increase
+/// counts until its window ends, and only to the extent that its target still costs more than before.
 struct RequesterSum: Sendable {
     private(set) var hourly: Money = .zero
     /// Outside of pools.
@@ -13,7 +14,7 @@ struct RequesterSum: Sendable {
     private(set) var until: Timestamp?
     let window: DurationString
 
-    /// Nil if the request adds no cost, or nothing adds to it.
+    /// Nil if the request adds no cost, or if there are no recent increases to add to it.
     init?(of request: ChangeRequest, _ changes: [DecodedChange], in context: GateContext) {
         let own = request.isAdmitted ? [] : context.commitments.increases.filter { $0.isBy(request) }
         guard !own.isEmpty else { return nil }
@@ -33,14 +34,14 @@ struct RequesterSum: Sendable {
             guard rest > .zero else { continue }
             hourly = hourly + rest
             pods += Int((Double(all.pods) * Double(rest.millionths) / Double(all.hourly.millionths)).rounded(.up))
-            // A longer window could end after the last timestamp that exists.
-            let ends = increases.compactMap(\.at).map { $0 + min(window.duration, .seconds(366 * 86_400)) }
+            // The cap keeps a very long window from overflowing the timestamp.
+            let ends = increases.compactMap(\.at).map { $0 + min(window.duration, StepSum.longestWindow) }
             until = (ends + [until].compactMap(\.self)).min()
         }
         guard hourly > .zero else { return nil }
     }
 
-    /// For the plan: `+80.00 USD per hour with the requester's other changes within 1h without approval`.
+    /// For the plan: `+80.00 USD per hour, including the requester's other unapproved changes within 1h`.
     ///
     /// - Parameter total: with the request.
     func summary(total: Money, currency: String) -> String {
@@ -81,7 +82,7 @@ extension RecentIncrease {
         (namespace, kind, name) = (request.namespace, change.change.kind, change.change.target)
     }
 
-    /// Neither another agent of the same user, nor another user of the same agent, starts a new sum.
+    /// Matches by user or by agent, so that switching either one does not reset the cumulative total.
     fileprivate func isBy(_ request: ChangeRequest) -> Bool {
         (requester != nil && requester == request.requester)
             || (agent != nil && agent == request.agent?.name && namespace == request.namespace)
@@ -94,7 +95,7 @@ extension RecentIncrease {
     fileprivate var target: String { "\(namespace)/\(kind.rawValue)/\(name ?? "")" }
     private var author: [String?] { [requester, agent, agent.map { _ in namespace }] }
 
-    /// Both together, at the later time, so that merging never allows more.
+    /// The sum of both increases, dated at the later time so that merging never allows more.
     fileprivate func merged(with other: RecentIncrease) -> RecentIncrease {
         var both = self
         if target != other.target { both.name = nil }
@@ -130,7 +131,8 @@ extension RecentIncrease {
 }
 
 extension [RecentIncrease] {
-    /// Adds the increases of a request that is being admitted. An approval ends the sum, because its plan showed it.
+    /// Records the increases of a request that is being admitted. An approval resets the cumulative total, because the
+    /// approved plan showed it.
     ///
     /// - Parameter jobs: the names of the Jobs, by their changes.
     mutating func record(_ input: GateInput, isApproved: Bool, jobs: [String: String]) {
@@ -164,7 +166,7 @@ extension [RecentIncrease] {
             remove(at: second)
             return
         }
-        // Each of hundreds of requesters has one entry.
+        // Nothing can be merged, because every entry has a different requester, so the oldest is dropped.
         removeFirst()
     }
 }

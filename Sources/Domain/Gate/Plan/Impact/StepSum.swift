@@ -1,9 +1,12 @@
 import InterlockAPI
 import KubeCore
 
-/// A change of a pool, together with the recent ones that nobody approved. Many small steps must not pass where one large step
-/// would wait.
+/// A change to a pool, combined with its recent unapproved changes. Many small steps must not avoid an approval that
+/// one large step would require.
 struct StepSum: Sendable {
+    /// The cap on a window when its end is computed: one leap year.
+    static let longestWindow: Duration = .seconds(366 * 86_400)
+
     /// The pool with the size from which the sum counts.
     let start: GPUNodePoolSpec
     /// When the earliest step leaves the window.
@@ -11,7 +14,7 @@ struct StepSum: Sendable {
     private let window: DurationString
     private let after: GPUNodePoolSpec
 
-    /// Nil where the change counts alone.
+    /// Nil if the change counts alone.
     init?(_ change: DecodedChange, of request: ChangeRequest, in context: GateContext) {
         guard !change.change.unapproved.isEmpty, case .pool(let before?, let after?) = change.content else {
             return nil
@@ -35,8 +38,8 @@ struct StepSum: Sendable {
         self.start = start
         self.window = window
         self.after = after
-        // A longer window could end after the last timestamp that exists.
-        until = counted.compactMap(\.at).min().map { $0 + min(window.duration, .seconds(366 * 86_400)) }
+        // The cap keeps a very long window from overflowing the timestamp.
+        until = counted.compactMap(\.at).min().map { $0 + min(window.duration, StepSum.longestWindow) }
     }
 
     /// How long steps add up: the longest window of the policies that match.
@@ -66,13 +69,14 @@ struct StepSum: Sendable {
 }
 
 extension GPUNodePoolStatus {
-    /// Records the size before `spec`, which `admittedBy` describes. An approval ends the sum, because its plan showed it.
+    /// Records the size before `spec`, which `admittedBy` describes. An approval resets the cumulative total, because
+    /// the approved plan showed it.
     mutating func recordStep(to spec: GPUNodePoolSpec, at now: Timestamp) {
         if admittedBy?.isApproved == true { return unapproved.removeAll() }
         guard let before = withoutLeases, before.desiredReplicas != spec.desiredReplicas || before.floor != spec.floor
         else { return }
         unapproved.insert(UnapprovedStep(at: now, replicas: before.desiredReplicas, floor: before.floor), at: 0)
-        // The two oldest become one, so that a full history never allows more.
+        // Merges the two oldest steps conservatively, so that truncating the history never allows more.
         while unapproved.count > UnapprovedStep.maximumKept {
             let oldest = unapproved.removeLast()
             let last = unapproved.count - 1

@@ -1,11 +1,12 @@
 import InterlockAPI
 
-/// Tells which objects count through their owners, so that the pods of a Deployment do not count a second time.
+/// Identifies objects that are counted through their owners, so that the pods of a Deployment are not counted twice.
 ///
-/// An object shows only its direct owner. If that is of a kind in between, such as a ReplicaSet, a label shows who is behind it.
+/// An object references only its direct owner. If that is an intermediate kind, such as a ReplicaSet, a label
+/// identifies the top-level owner.
 package struct CountedOwners: Sendable, Hashable {
     private var direct: Set<TargetKind> = []
-    /// By the kind in between.
+    /// The identifying labels, by intermediate kind.
     private var labels: [TargetKind: Set<String>] = [:]
 
     /// - Parameter named: the kinds whose objects count.

@@ -7,7 +7,7 @@ extension WorkloadKinds {
     /// Kueue resumes a suspended workload with this label when it has quota.
     private static let queueLabel: String = "kueue.x-k8s.io/queue-name"
 
-    /// The pods of a change's target before the change, and after it. Nil where there is no object, or its kind runs no pods.
+    /// The pods of a change's target before the change, and after it. Nil if there is no object, or its kind runs no pods.
     package func shapes(of change: TargetChange) -> (before: WorkloadShape?, after: WorkloadShape?) {
         guard mayRunPods(change.kind) else { return (nil, nil) }
         var old = change
