@@ -5,10 +5,12 @@ import Metrics
 import ServiceLifecycle
 import Summaries
 
-/// Takes part in the election for one shard, and runs the controller as its leader. Each term has its own client.
+/// Takes part in the leader election for one shard, and runs the controller while it leads. Each term has its own
+/// client.
 ///
-/// The client writes only while its term is valid, and is closed when the term's work has ended. So no write of one
-/// term can happen in another. In a service group, put this before the controller, so that it stops later.
+/// The client writes only while its term is valid, and is closed when the term's work has finished, so a write from one
+/// term cannot happen in another. In a service group, put this before the controller, so that it stops later. See
+/// `docs/decisions/0014`.
 public final class ControllerElection: Service {
     public let elector: LeaderElector
     private let shard: Int
@@ -38,7 +40,7 @@ public final class ControllerElection: Service {
         }
         try await elector.run { [controller, configuration, shard] term in
             let client = APIClient(configuration: configuration.fenced(by: term))
-            // A task of its own: the client is needed until the term's last work has ended.
+            // Use an unstructured task, because the client is needed until the term's last work has finished.
             let closing = Task {
                 _ = await term.waitUntilDrained()
                 await client.shutdown()
@@ -70,7 +72,7 @@ extension ControllerElection {
 }
 
 extension APIClient.Configuration {
-    /// Allows writes only while the term is valid, and reports writes without an answer to it.
+    /// Allows writes only while the term is valid, and reports unanswered writes to the term.
     fileprivate func fenced(by term: LeaderTerm) -> APIClient.Configuration {
         var configuration = self
         configuration.fence = term

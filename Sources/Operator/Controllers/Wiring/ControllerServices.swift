@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// What reconcilers are made from. Each gets only the parts that it needs.
+/// The dependencies of the reconcilers. Each reconciler gets only those that it needs.
 struct ControllerServices: Sendable {
     /// Replaced for each term of a leader; the other parts are shared by all reconcilers.
     var context: ControllerContext
@@ -28,7 +28,7 @@ struct ControllerServices: Sendable {
     var modelCosts: ModelCosts?
     var provisioningTimeout = Duration.seconds(1_800)
     var checks: CheckMeasurement?
-    /// No decision depends on this cache, so an older cluster may lack the definition.
+    /// No decision depends on this cache, so it is optional: an older cluster may lack the CRD.
     var schedules: Informer<ScheduledTask>?
 
     var approvals: ApprovalVerifier {

@@ -26,7 +26,7 @@ extension Controllers {
             guard NodeChange.isRelevant(change), let node = change.object.value else { return [] }
             return capacity?.targets(ofMachine: node).flatMap(cluster.pools(at:)) ?? []
         }
-        // The notice before a closing starts, moves and ends with the ledger's estimate.
+        // The notice before a budget closing starts, moves and ends with the ledger's forecast.
         pools.watch(cluster.ledgers) { change in
             var versions = [change.object]
             if case .updated(let old, _) = change { versions.append(old) }

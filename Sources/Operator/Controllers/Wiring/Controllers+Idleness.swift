@@ -3,7 +3,7 @@ import KubeCore
 import KubeRuntime
 
 extension Controllers {
-    /// Reconciles pools when the criteria for idleness may have changed. The regular checks run by time.
+    /// Reconciles pools when their idleness criteria may have changed. The regular checks run on a timer.
     func connectIdleness(_ cluster: ClusterCache) {
         idleness.watch(cluster.pools)
         idleness.watch(cluster.policies) { change in change.changesSpec ? cluster.pools.store.objects.map(\.key) : [] }

@@ -4,8 +4,8 @@ import KubeCore
 import KubeRuntime
 
 extension Controllers {
-    /// Ended tasks are looked at when something changes that a policy matches by. Without a policy that deletes them,
-    /// none is.
+    /// Re-examines finished tasks when something that policies match on changes, but only if some policy has a
+    /// retention.
     func connectRetention(_ cluster: ClusterCache) {
         retention.watch(cluster.tasks) { change in
             cluster.policySetNow.deletesEndedTasks && change.object.hasEnded ? [change.key] : []

@@ -28,7 +28,7 @@ extension Controllers {
         }
     }
 
-    /// What a deleted policy has held continues when the deletion has settled.
+    /// Resumes the changes that a deleted policy held, once its settling time has passed.
     private func connectDeletedPolicies(_ cluster: ClusterCache) {
         policyRecord.watch(cluster.policies) { $0.changesSpec ? [PolicyRecordReconciler.key] : [] }
         // The last policy may have been deleted before the start.
@@ -71,7 +71,7 @@ extension Controllers {
             guard case .deleted(let old) = change else { return [] }
             return [old.document.string(at: "spec", "policy").map { ObjectKey(name: $0) } ?? LedgerOwner.clusterKey]
         }
-        // The forecast of the whole cluster ends where a budget closes its pools.
+        // The cluster-wide forecast depends on when each budget closes its pools.
         ledgers.watch(cluster.ledgers) { change in
             guard case .updated(let old, let new) = change,
                 old.document["status"]?["closings"]?.value != new.document["status"]?["closings"]?.value
@@ -95,7 +95,7 @@ extension Controllers {
         }
     }
 
-    /// A change of a task reconciles its targets, and the other way round.
+    /// A change to a task reconciles its targets, and vice versa.
     private func connectTargets(_ cluster: ClusterCache) {
         tasks.watch(cluster.pools) { change in
             PlanTriggers.tasks(of: change, in: cluster) + LeaseTriggers.tasks(of: change)
@@ -126,7 +126,7 @@ extension Controllers {
         tasks.watch(cluster.policies) { change in
             PlanTriggers.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack], of: change, in: cluster)
         }
-        // Any price may move what the other pools take of a budget.
+        // Any price can change how much of a budget the other pools use, so all pending tasks are replanned.
         tasks.watch(cluster.prices) { change in
             change.changesSpec ? cluster.tasks(in: [.planning, .awaitingApproval]) : []
         }
@@ -135,7 +135,7 @@ extension Controllers {
         }
         pools.watch(cluster.policies) { change in
             guard change.changesSpec else { return [] }
-            // A policy grants NodePools whatever it matches.
+            // A policy's NodePool grants apply regardless of what the policy matches.
             let granted = cluster.pools.store.objects.filter {
                 $0.document.string(at: "spec", "provider", "nodePool", "name") != nil
             }
@@ -163,7 +163,7 @@ extension Controllers {
         connectPolicyTotals(cluster)
     }
 
-    /// These mostly change numbers in the status of policies, so many changes become one reconcile.
+    /// These changes mostly affect totals in the policies' statuses, so they are coalesced into one reconcile.
     private func connectPolicyTotals(_ cluster: ClusterCache) {
         let requeue: @Sendable (ObjectKey) -> Void = { [policies] in policies.enqueue($0, after: .seconds(1)) }
         let requeueAll: @Sendable () -> Void = { for policy in cluster.policies.store.objects { requeue(policy.key) } }
@@ -172,7 +172,8 @@ extension Controllers {
         queryErrors.onChange(requeue)
         cluster.agents.onChange { change in if change.changesLabels { requeueAll() } }
         cluster.ledgers.onChange { change in if change.key.name == SpendLedger.workloadsName { requeueAll() } }
-        // Pods come and go all the time, so these wait, too. A change that another workload holds then continues.
+        // Pods change constantly, so these reconciles are delayed and coalesced, too. They also resume changes that
+        // were held because of another workload.
         cluster.workloads.onChange { [tasks, pools, policies] in
             for key in cluster.policies.store.keys { policies.enqueue(key, after: .seconds(3)) }
             for key in cluster.tasks(in: [.planning]) { tasks.enqueue(key, after: .seconds(1)) }

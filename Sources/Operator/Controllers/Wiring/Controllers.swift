@@ -37,8 +37,8 @@ struct Controllers: Sendable {
         let objects: @Sendable () -> [ObjectKey]
     }
 
-    /// A failed reconcile sets no timer for the end of a lease or a budget. With the usual back-off, a series of errors
-    /// such as 429 answers would delay that end by up to 17 minutes after the errors have stopped.
+    /// A failed reconcile sets no timer for the end of a lease or a budget. With the default backoff, a series of
+    /// errors such as 429 responses would delay that end by up to 17 minutes after the errors have stopped.
     private static let longestBackoffOfLimits = Duration.seconds(30)
 
     var all: [Controller] { registered.map(\.controller) }
@@ -166,7 +166,7 @@ struct Controllers: Sendable {
         self.registered = registered
     }
 
-    /// Has a new leader reconcile all its objects.
+    /// Enqueues all objects that a new leader is responsible for.
     func enqueueAll(where isLed: (ObjectKey) -> Bool) {
         for entry in registered {
             for key in entry.objects() where isLed(key) { entry.controller.enqueue(key) }

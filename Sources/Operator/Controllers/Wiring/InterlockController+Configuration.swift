@@ -27,7 +27,7 @@ extension InterlockController {
         public var admissionGrace: Duration
         /// How often the controller tests whether the API server enforces the policies.
         public var admissionProbePeriod = Duration.seconds(60)
-        /// How long changes still have to pass a deleted policy, in case another policy replaces it.
+        /// How long a deleted policy still applies, in case another policy replaces it.
         package var policySettlingTime: Duration = .seconds(30)
         /// How often the list of what is stuck is computed.
         package var healthPeriod: Duration = .seconds(30)
@@ -60,7 +60,8 @@ extension InterlockController {
 
         var admissionSettings: AdmissionPolicyMonitor.Settings? {
             guard !trustsUnverifiedApprovals, let expectedAdmission else { return nil }
-            // A cache is confirmed about once a minute, by a bookmark or by asking, so this is two missing confirmations.
+            // A cache is confirmed about once per minute, by a bookmark or a request, so this tolerates two missed
+            // confirmations.
             return AdmissionPolicyMonitor.Settings(
                 expected: expectedAdmission, namespace: namespace, grace: admissionGrace,
                 staleAfter: min(staleAfter, .seconds(150)), probePeriod: admissionProbePeriod)

@@ -2,11 +2,11 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// For a time of day that has jumped, while the clock for delays has not.
+/// Handles jumps of the wall clock, which the monotonic clock for delays does not follow.
 extension InterlockController {
     package func reconcileAll() { controllers.enqueueAll { _ in true } }
 
-    /// Other kinds than these have nothing that is due at a certain time.
+    /// Reconciles an object now. Other kinds are ignored, because they have nothing that is due at a fixed time.
     package func reconcile(_ kind: ResourceKind, _ key: ObjectKey) {
         let byKind = [
             AgentTask.kind: controllers.tasks, GPUNodePool.kind: controllers.pools,

@@ -33,7 +33,7 @@ public final class InterlockController: Service {
     private let monitor: AdmissionPolicyMonitor?
 
     /// - Parameters:
-    ///   - access: the client for everything except watches.
+    ///   - access: the client foreverything except watches.
     ///   - sources: creates the caches.
     ///   - events: receives the events.
     ///   - clock: for delays.
@@ -50,7 +50,7 @@ public final class InterlockController: Service {
             clock: clock, now: now, logger: logger, metrics: factory)
     }
 
-    /// - Parameter own: for what each process writes, also without leading.
+    /// - Parameter own: the client for writes that every process makes, even when it is not the leader.
     init(
         access: any ClusterClient, own: any ClusterClient, sources: any InformerFactory, events sink: any EventSink,
         leadership: Leadership?,
@@ -121,7 +121,7 @@ public final class InterlockController: Service {
         controllers.connect(to: capacity, cluster)
         escalations.watch(cluster)
         health.onObservation { [escalations] _, changed in escalations.check(stuck: changed) }
-        // After the notifications, which have to know of a change before its task is deleted.
+        // Connect this after the notifications, which must see a change before its task is deleted.
         controllers.connectRetention(cluster)
         if let monitor {
             monitor.onChange { [escalations] _ in escalations.checkAdmissionPolicies() }
@@ -151,8 +151,8 @@ public final class InterlockController: Service {
         return reason
     }
 
-    /// Why this process has never found the admission policies of its version; nil once it has. A rollout waits for
-    /// this. It must not wait for `approvalProblem`, which only a leader of the new version can end.
+    /// Why this process has never found the admission policies of its version; nil once it has. A rolling update waits
+    /// for this. It must not wait for `approvalProblem`, which only a leader of the new version can clear.
     public var installationProblem: String? { monitor?.installationProblem }
 
     /// Returns when every cache is complete, or `false` if the task is cancelled before.

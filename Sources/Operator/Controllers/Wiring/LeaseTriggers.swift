@@ -14,7 +14,7 @@ enum LeaseTriggers {
             .compactMap { $0.string(at: "target", "name") }
         let named = Set(names).map { ObjectKey(namespace: change.key.namespace, name: $0) }
         guard change.object.phase == .applying else { return named }
-        // A new admission may leave a pool out that had the lease before.
+        // A new admission may omit a pool that had the lease before.
         let task = change.key.description
         return named
             + cluster.pools.store.objects(in: change.key.namespace).filter { holders($0).contains(task) }.map(\.key)

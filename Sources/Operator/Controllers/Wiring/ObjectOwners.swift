@@ -1,5 +1,5 @@
-// All code that may write objects of Interlock itself. The reconcilers of tasks and schedules are not here, so they
-// can write only through `WriteGate`.
+// All code that may write Interlock's own objects. The task and schedule reconcilers are not listed, so they can write
+// only through `WriteGate`. See `docs/decisions/0037`.
 
 // The ConfigMaps, routes and evaluation Jobs of agents.
 extension AgentActuator: ObjectOwner {}
@@ -12,7 +12,7 @@ extension FieldManagerReconciler: ObjectOwner {}
 // The tasks that ask for the approval of direct writes.
 extension WriteJudge: ObjectOwner {}
 
-// Records.
+// The controller's own records.
 extension AdmissionPolicyReconciler: ObjectOwner {}
 extension Escalations: ObjectOwner {}
 extension Ledgers: ObjectOwner {}

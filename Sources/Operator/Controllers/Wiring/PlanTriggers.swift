@@ -4,8 +4,8 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Which open tasks a change concerns. Each rule lists what is known not to matter, so a new field wakes tasks until it is
-/// listed.
+/// Determines which open tasks a change affects. Each rule lists what is known to be irrelevant, so a new field
+/// triggers replanning until it is listed. See `docs/decisions/0043`.
 enum PlanTriggers {
     /// The fields in the status of a pool or an agent that no complete plan reads.
     private static let unreadFields: Set<String> = [
@@ -22,11 +22,11 @@ enum PlanTriggers {
     }
 
     static func mayChangePlans<Resource: GuardedResource>(_ change: Change<Resource>) -> Bool {
-        // The change before this one woke nobody.
+        // If the old version was about to change, its own event triggered no task, so this one must.
         guard case .updated(let old, let new) = change, !TargetTriggers.isAboutToChange(.updated(old: old, new: old))
         else { return true }
         let (before, after) = (old.document["status"]?.value, new.document["status"]?.value)
-        // With the same status, something else was written, if only the owner of a field.
+        // If the status is unchanged, something else was written, even if only the owner of a field.
         return before == after || read(before) != read(after) || identity(of: old) != identity(of: new)
     }
 
@@ -35,7 +35,7 @@ enum PlanTriggers {
         guard change.changesSpec else { return [] }
         let open = cluster.tasks(in: phases)
         let (old, new) = versions(of: change)
-        // Who is one person, and which pool may govern a NodePool, holds whatever the policy matches.
+        // Identity mappings and NodePool grants apply regardless of what the policy matches.
         guard old?.value?.spec.identities ?? [] == new?.value?.spec.identities ?? [],
             old?.value?.spec.nodePools ?? [] == new?.value?.spec.nodePools ?? []
         else { return open }
@@ -49,18 +49,19 @@ enum PlanTriggers {
         return open.filter { covered.contains($0.namespace) }
     }
 
-    /// The tasks that may go on because this one ended or was deleted: it no longer owns fields, or a place among the tasks
-    /// that its agent may run.
+    /// The tasks that may continue because this one finished or was deleted, which frees its fields and its slot in the
+    /// agent's concurrency limit.
     static func tasks(after change: Change<AgentTask>, in cluster: ClusterCache) -> [ObjectKey] {
         switch change {
         case .added: return []
-        // One that ends at first sight never had either.
+        // A task that finished in its first reconcile never owned fields or a concurrency slot.
         case .updated(let old, let new): guard old.phase != nil, !old.hasEnded, new.hasEnded else { return [] }
         case .deleted(let old): guard !old.hasEnded else { return [] }
         }
         let namespace = change.key.namespace
         guard let task = change.object.value else {
-            // Its targets are unknown.
+            // The task cannot be decoded, so its targets are unknown. Trigger every task that is being planned in the
+            // namespace.
             return cluster.tasks(in: [.planning], namespace: namespace).filter { $0 != change.key }
         }
         let next = cluster.nextTask(of: ObjectKey(namespace: namespace, name: task.spec.agent))
@@ -77,7 +78,7 @@ enum PlanTriggers {
         return fields
     }
 
-    /// The metadata without what each write changes. Its generation stands for the spec.
+    /// The metadata without the fields that every write changes. The generation represents the spec.
     private static func identity<Resource>(of object: CachedObject<Resource>) -> JSONObject? {
         var metadata = object.document["metadata"]?.value.objectValue
         metadata?.removeAll { $0.key == "resourceVersion" || $0.key == "managedFields" }

@@ -1,4 +1,4 @@
-// Its public types were released as part of this module.
+// The public types of `ClusterAccess` were released as part of this module.
 @_exported import ClusterAccess
 
 // Earlier names, so that released code still compiles. The compiler offers to replace them.

@@ -3,10 +3,10 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Which objects to reconcile when a task that changes them moves on, and the other way round.
+/// Determines which objects to reconcile when a task that changes them makes progress, and vice versa.
 ///
-/// While a task is applied, both change several times within a moment. A change that is certainly followed by another
-/// one starts no reconcile, because the later one does.
+/// While a task is applied, both change several times in quick succession. A change that is certain to be followed by
+/// another triggers no reconcile, because the later one does.
 enum TargetTriggers {
     /// The objects that may adopt a spec from a task: it has written the spec, and they have not adopted it yet.
     static func targets<Resource: GuardedResource>(
@@ -23,7 +23,7 @@ enum TargetTriggers {
                 let object = informer.store[key], !object.isBeingDeleted
             else { return key }
             let document = object.document
-            // Its own change reconciles the object when the task writes it.
+            // If the task has not written the object yet, that write will trigger the reconcile.
             let isWritten = document.string(at: "metadata", "annotations", InterlockKey.task) == task.key.description
             let hasAdopted =
                 document.string(at: "status", "admittedBy", "digest") == digest

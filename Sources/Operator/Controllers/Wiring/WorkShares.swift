@@ -3,10 +3,10 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Whose turn an object takes in its controller's queue, and how urgent it is. Nothing here decodes an object.
+/// Assigns each object to a fair-queuing share and an urgency in its controller's queue, without decoding it.
 ///
-/// A share decides only the order of work, so the annotations need no proof. Whoever forges them moves between shares of
-/// their own namespace.
+/// A share affects only the order of work, so the annotations need no verification. Forging them only moves a task
+/// between the shares of its own namespace. See `docs/decisions/0043`.
 enum WorkShares {
     /// An agent with more tasks ready than this gets one worker. A batch of 200 still gets all.
     static let floodDepth: Int = 250
@@ -15,14 +15,14 @@ enum WorkShares {
     static func task(_ key: ObjectKey, in cluster: ClusterCache) -> WorkShare {
         guard let task = cluster.tasks.store[key] else { return WorkShare(group: key.namespace, urgency: .background) }
         let requester = task.document.string(at: "metadata", "annotations", InterlockKey.requestedBy) ?? ""
-        // `spec.agent` is free text, and each invented name would get turns of its own.
+        // Count only existing agents: `spec.agent` is free text, and each invented name would get its own share.
         let agent = task.document.string(at: "spec", "agent").flatMap { name in
             cluster.agents.store[ObjectKey(namespace: key.namespace, name: name)]?.key.name
         }
         return WorkShare(group: key.namespace, member: "\(agent ?? "")/\(requester)", urgency: urgency(of: task))
     }
 
-    /// What runs or was answered goes before new plans, and these go before plans that are only made again.
+    /// Running and answered tasks come first, then new plans, then plans that are only being refreshed.
     static func urgency(of task: CachedObject<AgentTask>) -> WorkShare.Urgency {
         guard let phase = task.phase else { return .ordinary }
         if phase.isInProgress || task.holdsSomething { return .urgent }
@@ -32,7 +32,8 @@ enum WorkShares {
         return phase == .awaitingApproval ? .background : .ordinary
     }
 
-    /// Namespaces take turns. Within one, edits take turns with objects that are only looked at again, as after a new price.
+    /// Namespaces take turns. Within a namespace, edits take turns with objects that are only re-evaluated, for example
+    /// after a price change.
     static func guarded<Resource: GuardedResource>(_ key: ObjectKey, in informer: Informer<Resource>) -> WorkShare {
         guard let object = informer.store[key] else { return WorkShare(group: key.namespace) }
         return WorkShare(
@@ -42,7 +43,7 @@ enum WorkShares {
 }
 
 extension CachedObject {
-    /// Whether somebody has approved or denied it, or says so.
+    /// Whether the object has an approval or a denial, verified or not.
     fileprivate var hasAnswers: Bool {
         guard let annotations = document["metadata"]?["annotations"]?.value.objectValue else { return false }
         return annotations.contains {
@@ -61,7 +62,7 @@ extension CachedObject {
 }
 
 extension CachedObject<AgentTask> {
-    /// Whether the task has a lease or Jobs that cost money until the controller ends them.
+    /// Whether the task has a lease or Jobs, which incur cost until the controller ends them.
     fileprivate var holdsSomething: Bool {
         hasEntries("endingJobs")
             || document["status"]?["lease"] != nil && document.string(at: "status", "lease", "endedAt") == nil

@@ -7,11 +7,12 @@ import KubeRuntime
 import Logging
 import Metrics
 
-/// Serves `WriteWebhook`. The Service sends a review to any process, and only the leader may admit, so the others pass it on.
+/// Serves `WriteWebhook`. The Service can send a review to any replica, but only the leader may admit, so the other
+/// replicas forward it.
 final class WriteEndpoint: Sendable {
-    /// Ends the identity of a process in the election, before the address of its webhook.
+    /// Separates a process's election identity from the address of its webhook.
     static let addressSeparator: Character = "@"
-    /// A process never passes on what another one has passed to it.
+    /// Marks a forwarded review, which is never forwarded again.
     private static let forwardedHeader: String = "Interlock-Forwarded"
 
     private let services: ControllerServices
@@ -40,7 +41,7 @@ final class WriteEndpoint: Sendable {
             do {
                 return try await forward(request, to: identity[separator...].dropFirst(), certificate, with: peers)
             } catch {
-                // The error can contain the secret path.
+                // Do not include the error, which can contain the secret path.
                 failure = "this controller cannot reach the leader at \(identity[separator...].dropFirst())"
             }
         }
@@ -84,7 +85,8 @@ final class WriteEndpoint: Sendable {
         guard let lead else { return await judge.answer(review) }
         do {
             let answer = try await lead.term.perform { await judge.answer(review) }
-            // A write that reserves nothing meets no fence, and another leader may have seen a halt by now.
+            // Check the term again. A write that reserves nothing never passes the client's fence, and a new leader may
+            // have seen a halt by now.
             return lead.term.isValid ? answer : nil
         } catch {
             return nil

@@ -5,7 +5,7 @@ import Providers
 
 /// The approvals and denials on one object, and who wrote them.
 struct ApprovalEvidence: Sendable {
-    /// The API server is asked about this many approvers of one object at most.
+    /// The maximum number of approvers of one object whose permissions are checked with the API server.
     static let maximumAsked = 64
 
     var provenance: Provenance
@@ -75,11 +75,11 @@ extension ApprovalVerifier {
         }
     }
 
-    /// Checks at the API server that the policies behind `provenance` are in force; throws if they are not. The caches
-    /// may not show yet that a policy was deleted.
+    /// Confirms with the API server that the admission policies behind `provenance` are still in force, and throws if
+    /// they are not. The caches may not show a policy's deletion yet.
     ///
-    /// Approvals that were read before this call, and written after these versions came into force, were written while
-    /// they were in force.
+    /// After a successful call, any approval that was read before it, and written after these policy versions came into
+    /// force, is known to have been written under them.
     func confirm(_ provenance: Provenance) async throws {
         if let versions = provenance.versions { try await confirm(versions) }
     }

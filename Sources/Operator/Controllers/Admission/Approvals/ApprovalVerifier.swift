@@ -7,6 +7,6 @@ struct ApprovalVerifier: Sendable {
     let reviewer: AccessReviewer
     /// The groups whose members are agents.
     let agentGroups: [String]
-    /// Whether `trust` proves nobody only because the process has just started.
+    /// Whether `trust` verifies no one only because the process has just started.
     var isStarting: @Sendable () -> Bool = { false }
 }

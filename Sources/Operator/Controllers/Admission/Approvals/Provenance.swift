@@ -2,13 +2,14 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// Who requested the change of one object and wrote its approvals, and what the status must store to prove it.
+/// The requester of an object's change, the authors of its approvals, and the proof that the status must store.
 ///
-/// The API server decides who may write which annotation, but only while the admission policies are in force. An object
-/// does not show when an annotation was added, because users can write the times in its managed fields. So the
-/// controller stores what it saw in the status, which only it can write: a digest of the policies that were in force,
-/// and the approvals that existed when it saw these policies first. Those are set aside. Any other approval is newer.
-/// While the digest is the same, the policies were in force the whole time, so its author is proven.
+/// The API server controls who may write each annotation, but only while the admission policies are in force. An object
+/// does not reliably show when an annotation was added, because users can write the timestamps in its managed fields.
+/// The controller therefore stores two things in the status, which only it can write: a digest of the policies in
+/// force, and the approvals that already existed when it first saw those policies. These old approvals are set aside.
+/// Any other approval is newer, so its author is verified for as long as the digest is unchanged. See
+/// `docs/decisions/0021`.
 struct Provenance: Sendable, Hashable {
     /// Which annotations name the requester.
     enum Subject: Sendable, Hashable {
@@ -23,13 +24,13 @@ struct Provenance: Sendable, Hashable {
 
     /// Applies to the annotations on this object.
     private(set) var trust: ApprovalTrust
-    /// The admission policies that prove it; nil without proof.
+    /// The versions of the admission policies that the proof relies on; nil without a proof.
     private(set) var versions: PolicyVersions?
     /// What the object's status must store from now on.
     private(set) var proof: ApprovalProof?
     private(set) var requester: String?
     private(set) var requesterGroups: [String]?
-    /// Other users who edited the waiting change. They requested it, too.
+    /// Other users who edited the pending change. They also count as requesters.
     private(set) var coEditors: [String] = []
     /// Why the requester is unknown although the object names one.
     private(set) var unknownRequesterReason: String?
@@ -50,7 +51,8 @@ struct Provenance: Sendable, Hashable {
         proof?.syncAccount = requester == nil ? nil : synced?.account
     }
 
-    /// Also records the last admitted write of a task, to tell later ones from those of a sync account.
+    /// Finds pending edits by a sync account. Also records the last admitted plan that a task wrote, so that later
+    /// writes by tasks can be distinguished from those of a sync account.
     private mutating func syncedEdit(of metadata: ObjectMeta, after admitted: AdmittedBy?) -> SyncedEdit? {
         guard let accounts = versions?.syncAccounts, !accounts.isEmpty else { return nil }
         let plan = metadata.annotations[InterlockKey.plan]
@@ -94,7 +96,7 @@ struct Provenance: Sendable, Hashable {
             ).map(StampedGroups.groups)
             return
         }
-        // On objects with editors, no admission policy protects the creator's annotation.
+        // Pools and agents use the editor annotation, because no admission policy protects their creator annotation.
         guard let user = Self.first(annotations, subject == .creator ? Self.creator : Self.editor) else { return }
         if subject == .editor, let reason = Self.unknownEditorReason(metadata) {
             unknownRequesterReason = reason
@@ -162,14 +164,14 @@ struct Provenance: Sendable, Hashable {
 }
 
 extension Provenance {
-    /// For a preview: this user asks, unless a requester is proven.
+    /// For a preview: treats this user as the requester, unless a verified requester exists.
     mutating func assumeRequester(ifUnknown user: String) {
         guard requester == nil else { return }
         requester = user
         unknownRequesterReason = nil
     }
 
-    /// For a preview: this user asks alone, whatever the object says.
+    /// For a preview: treats this user as the only requester, regardless of the object's annotations.
     mutating func assumeRequester(_ user: String, groups: [String]) {
         requester = user
         requesterGroups = groups
@@ -177,7 +179,7 @@ extension Provenance {
         unknownRequesterReason = nil
     }
 
-    /// The approvals and denials on the object. Those that were set aside get the reason.
+    /// The approvals and denials on the object. Those that were set aside carry the reason why they do not count.
     func notes(in annotations: [String: String]) -> [ApprovalAnnotation] {
         let setAside = Set(proof?.setAside ?? [])
         return ApprovalAnnotation.notes(in: annotations).map { annotation in

@@ -27,7 +27,8 @@ struct SignatureRecord: Sendable {
             kind: .configMap, key: ObjectKey(namespace: context.cluster.signerFilesNow.namespace, name: Self.name))
         let stored = try await context.client.get(reference)
         exists = stored != nil
-        // A restore into another cluster can lose the record, but it also creates all policies again.
+        // A restore into another cluster can lose the record. It also recreates all policies, so the oldest policy's
+        // creation time marks how far back the record is complete.
         let created = context.cluster.policies.store.objects.compactMap { $0.value?.metadata.creationTimestamp }
         used = UsedSignatures(
             entries: stored?["data"]?.objectValue ?? [:], since: created.compactMap(Timestamp.init(parsing:)).min())

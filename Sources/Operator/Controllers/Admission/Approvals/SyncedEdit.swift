@@ -2,19 +2,20 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// Pending edits by a sync account, which need no annotations.
+/// Pending edits by a GitOps sync account, which carry no author annotations.
 ///
-/// While an installation has sync accounts, the policy `interlock-changes` refuses every other user's generation without an
-/// author. Only the controller's writes for tasks and the start of a deletion remain, and both are visible in the metadata.
+/// When an installation has sync accounts, the admission policy `interlock-changes` rejects any other user's spec
+/// change that does not name its author. The only other anonymous changes are the controller's writes for tasks and the
+/// start of a deletion, and both can be recognized from the metadata.
 struct SyncedEdit: Sendable, Hashable {
-    /// Names the account, unless it is the first. The API server checks it.
+    /// The annotation that names the sync account; the first account may omit it. The API server validates it.
     static let accountKey: String = "interlock.dev/synced-by"
 
     let account: String
     /// The annotations that the edits would have with mutating admission.
     let annotations: [String: String]
 
-    /// Nil if every pending edit names its author, or if one that does not may be somebody else's.
+    /// Nil if every pending edit names its author, or if an anonymous edit might not be from a sync account.
     ///
     /// - Parameter settledPlan: see `ApprovalProof`.
     init?(of metadata: ObjectMeta, accounts: [String], admittedGeneration: Int, settledPlan: String?) {
@@ -28,7 +29,7 @@ struct SyncedEdit: Sendable, Hashable {
         if stamped == metadata.generation {
             guard others.contains("*") else { return nil }
         } else {
-            // A sync must not hide the people whose edits are still pending.
+            // Keep the earlier editors: a sync must not hide users whose edits are still pending.
             let last = annotations[InterlockKey.changedBy].map { [$0] } ?? []
             others = stamped > admittedGeneration ? others + last : []
             let namespace = account.split(separator: ":").dropFirst(2).first ?? ""

@@ -3,7 +3,7 @@ import InterlockAPI
 import KubeCore
 
 extension AdmissionService {
-    /// Logs denials for the statuses of the policies, also those that Warn and Audit would enforce.
+    /// Logs denials for the policies' statuses, including those that Warn and Audit policies only report.
     func recordDenials(_ assessment: Assessment, of kind: ResourceKind, _ metadata: ObjectMeta, at now: Timestamp) {
         func denial(_ verdict: RuleVerdict, _ enforcement: Enforcement) -> (policy: String, denial: PolicyDenial) {
             var denial = PolicyDenial(verdict, enforcement: enforcement, of: kind, metadata, at: now)

@@ -8,16 +8,16 @@ extension AdmissionService {
     /// The requester of scale-downs.
     static let ownName = "interlock"
 
-    /// Scales a pool down without a request. No policy or halt prevents this. It lasts until a change of the pool is
-    /// admitted.
+    /// Scales a pool down without a request. No policy or halt prevents this, and it lasts until another change of the
+    /// pool is admitted.
     ///
-    /// It writes the pool's status once; the write fails if the pool changed since it was read. The provider gets the
-    /// new size at the next reconcile.
+    /// The pool's status is written once, and the write fails if the pool has changed since it was read. The provider
+    /// gets the new size at the next reconcile.
     ///
     /// - Parameters:
     ///   - pool: from the cache.
     ///   - replicas: the most nodes that remain; below the floor only for `NoCapacity`.
-    ///   - message: the reason, for people.
+    ///   - message: the reason, for display.
     ///   - moment: leases that were admitted after it stay; `now` if nil.
     /// - Returns: `unchanged` if the pool has no more nodes than that.
     @discardableResult
@@ -47,7 +47,8 @@ extension AdmissionService {
         -> StatusWrite
     {
         guard let scaleDown = status.scaleDowns.last, let after = status.admitted else { return .unchanged }
-        // A closure that only gets another end or message keeps its plan.
+        // When a budget closing only changes its end time or message, the size is the same, so the existing plan is
+        // kept.
         if after == pool.status.admitted, !scaleDown.digest.isEmpty { return try await context.write(status, of: pool) }
         var status = status
         let message = scaleDown.message
@@ -69,7 +70,8 @@ extension AdmissionService {
         return .written
     }
 
-    /// The words about cost in the event. The plan prices the limit, which an autoscaler may never have reached.
+    /// The cost clause of the event. The plan prices the pool's limit, which an autoscaler may never have reached, so
+    /// the plan's amount can overstate the saving.
     private func saving(of pool: GPUNodePool, _ after: GPUNodePoolSpec, _ plan: PlanStatus, at now: Timestamp) -> String
     {
         guard after.hasMachines else {
@@ -84,7 +86,7 @@ extension AdmissionService {
         return ", \(about)-\(saved.text) \(currency) per hour once the nodes are removed"
     }
 
-    /// A scale-down has a plan like any change, so that people see its difference and cost.
+    /// A scale-down has a plan like any other change, so that users can see its diff and cost.
     private func plan(of pool: GPUNodePool, _ after: GPUNodePoolSpec, at now: Timestamp) -> PlanStatus {
         let metadata = pool.metadata
         let change = TargetChange(

@@ -4,14 +4,15 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Asks the gate again about changes that were admitted earlier. `AdmissionPipeline` admits them.
+/// Re-evaluates changes that were already admitted against the current policies. `AdmissionPipeline` does the
+/// admitting.
 struct AdmissionService: Sendable {
     let context: ControllerContext
     let approvals: ApprovalVerifier
     let lock: AdmissionLock
     let denials: DenialLog
 
-    /// The request of an admitted task for these changes. Every question about such a task is built here.
+    /// Builds the gate request for these changes of an admitted task. All re-evaluations of admitted tasks use this.
     func request(of task: AgentTask, for changes: [TargetChange]) -> ChangeRequest {
         let metadata = task.metadata
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
@@ -22,9 +23,9 @@ struct AdmissionService: Sendable {
             lease: task.spec.lease)
     }
 
-    /// What speaks against a request now, by the current policies; nil if nothing does. Approvals stay valid meanwhile.
+    /// Why the current policies block a request; nil if they do not. Its approvals remain valid in the meantime.
     ///
-    /// An agent that is disabled holds everything but upkeep: that is how people stop one agent.
+    /// A disabled agent holds every write except upkeep, which is how users stop a single agent.
     func objection(
         to request: ChangeRequest, for purpose: WritePurpose, agent: AgentEligibility, at now: Timestamp
     ) -> WriteObjection? {
@@ -38,7 +39,8 @@ struct AdmissionService: Sendable {
         }
         let policies = context.cluster.policySetNow
         let settling = context.cluster.deletedPolicies.settling(beside: policies, at: now)
-        // Asked for every plan and step: without a halt, it does not need the gate.
+        // Fast path, because this runs forevery plan and step: only a halt can block upkeep, so without one the gate
+        // is skipped.
         if purpose == .upkeep, !(settling?.policies ?? policies).policies.contains(where: { $0.spec?.halt == true }) {
             return nil
         }
@@ -58,8 +60,8 @@ struct AdmissionService: Sendable {
         }
     }
 
-    /// Whether the cache has exactly the policies of the API server. Each kind has a watch of its own, so a change can
-    /// arrive before the creation, edit or deletion of a policy that happened earlier.
+    /// Whether the cache has exactly the policies that the API server has. Each kind has its own watch, so a change can
+    /// arrive before an earlier creation, edit or deletion of a policy. See `docs/decisions/0037`.
     func knowsAllPolicies() async throws -> Bool {
         guard context.cluster.hasCompiled(exactly: try await context.client.metadata(of: GuardPolicy.kind)) else {
             return false

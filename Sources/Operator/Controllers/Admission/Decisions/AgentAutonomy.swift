@@ -17,7 +17,8 @@ struct AgentAutonomy: Sendable {
         guard !terms.isEmpty, let session = task.status.session?.id else { return nil }
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
         let counting = terms.filter(\.countsEarlierRuns).map(\.policy)
-        // Earlier runs are in the agent's status, and the cache may not show the last one yet.
+        // Earlier runs are recorded in the agent's status. The cache may not show the latest one yet, so read the agent
+        // from the API server when a limit counts them.
         guard let agent = counting.isEmpty ? context.cluster.agents.store[key]?.value : try await liveAgent(key) else {
             throw ControllerError.outdatedRead("AgentConfig \(key)")
         }
@@ -31,7 +32,7 @@ struct AgentAutonomy: Sendable {
         return nil
     }
 
-    /// Why the agent would have to wait, as far as the cache shows. It counts nothing.
+    /// Why the task would be held, based on the cache. Unlike `begin`, this does not count the task.
     func foreseenHold(of task: AgentTask, under terms: [AutonomyTerms], at now: Timestamp) -> AutonomyHold? {
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
         return context.cluster.agents.store[key]?.value.flatMap { hold(of: task, by: $0, under: terms, at: now) }
@@ -52,7 +53,7 @@ struct AgentAutonomy: Sendable {
         let key = ObjectKey(namespace: task.metadata.namespace, name: task.spec.agent)
         let breakers = breakers
         guard let session = task.status.session?.id, !breakers.isEmpty else { return }
-        // The agent's own reconciler writes the same status.
+        // Retry on conflicts, because the agent's own reconciler writes the same status.
         for _ in 0..<5 {
             guard let agent = try await liveAgent(key) else { return }
             var next = agent.status
@@ -74,7 +75,7 @@ struct AgentAutonomy: Sendable {
         throw ControllerError.outdatedRead("AgentConfig \(key)")
     }
 
-    /// Closes circuit breakers whose policy no longer has one.
+    /// Resets the circuit breakers whose policy no longer defines one.
     func closeBreakers(of agent: AgentConfig, _ status: inout AgentConfigStatus) {
         let (terms, now) = (breakers, context.now())
         let removed = status.breakers.indices.filter {

@@ -2,6 +2,6 @@ import Gate
 import InterlockAPI
 
 extension AgentTaskStatus {
-    /// The purpose of the writes of this admission.
+    /// The purpose of this admission's writes: a change that may override the freezes for which it has a break-glass.
     var changing: WritePurpose { .change(past: emergencies(of: admission?.digest)) }
 }

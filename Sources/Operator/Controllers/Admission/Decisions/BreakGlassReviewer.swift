@@ -4,7 +4,7 @@ import KubeCore
 import KubeRuntime
 import Logging
 
-/// Finds the review that another person must give after each break-glass, and reminds people of missing reviews.
+/// Finds the review that another approver must give after each break-glass, and sends reminders while it is missing.
 struct BreakGlassReviewer: Sendable {
     let context: ControllerContext
     let approvals: ApprovalVerifier
@@ -95,7 +95,7 @@ struct BreakGlassReviewer: Sendable {
 }
 
 enum BreakGlassEvents {
-    /// Nil if nothing changed that people must know.
+    /// The event for a change of the record; nil if users do not need to know about it.
     static func event(_ before: BreakGlassRecord?, _ after: BreakGlassRecord, at now: Timestamp) -> ResourceEvent? {
         if before == nil {
             return ResourceEvent(EventReason.breakGlass, after.message(at: now), isWarning: true)

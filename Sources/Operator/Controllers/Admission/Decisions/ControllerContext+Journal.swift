@@ -5,7 +5,7 @@ import JSON
 import KubeCore
 
 extension ControllerContext {
-    /// Records what the gate was asked, so that other policies can judge it later.
+    /// Records the gate's input in the journal, so that it can be replayed against other policies.
     func recordJudgement(
         _ request: ChangeRequest, result: GateResult, of kind: ResourceKind, metadata: ObjectMeta,
         at now: Timestamp
@@ -23,7 +23,8 @@ extension ControllerContext {
         journal.add(acts.entries)
     }
 
-    /// Why a change must wait for the journal; nil if no policy needs one, or everything until now is on record.
+    /// Why a change must wait for the journal; nil if no policy requires one, or if all audit events so far are
+    /// recorded.
     func missingEvidence(for assessment: Assessment) async -> String? {
         guard let policy = assessment.evidence.first else { return nil }
         guard let journal else {

@@ -14,7 +14,7 @@ extension ControllerContext {
             "GuardPolicy \(policy) requires telemetry, but \(task.spec.agent) reported no call for this task; \(remedy)"
     }
 
-    /// Says that a task ended without any report of its agent, if a policy expects one.
+    /// Records an event if a task finished without any telemetry from its agent although a policy expects some.
     func reportMissingTelemetry(of task: AgentTask) {
         guard task.status.calls.isEmpty,
             let policy = cluster.telemetryRules(ofAgent: task.spec.agent, in: task.metadata.namespace).first?.policy

@@ -2,7 +2,8 @@ import InterlockAPI
 import KubeCore
 import Synchronization
 
-/// Denials that the policies' statuses do not contain yet. If the process ends, the denied objects still have them.
+/// Buffers denials until they are written to the policies' statuses. If the process stops first, they are still visible
+/// on the denied objects.
 final class DenialLog: Sendable {
     private struct State {
         var denials: [String: [PolicyDenial]] = [:]

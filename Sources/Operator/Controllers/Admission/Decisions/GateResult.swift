@@ -4,20 +4,21 @@ import KubeCore
 
 /// The gate's decision on one request, with the approvals on the object.
 struct GateResult: Sendable {
-    /// What the status of the object has.
+    /// The previous decision, as stored in the object's status.
     typealias Stored = (plan: PlanStatus?, verdict: VerdictStatus?, approvals: ApprovalStatus?)
 
     var assessment: Assessment
     var admission: Admission
     /// The break-glass approvals that this decision uses.
     let breakGlass: [BreakGlassRecord]
-    /// When to ask again whether an approver has the right to approve.
+    /// When to repeat an access review that the API server did not answer.
     private let retryAfter: Duration?
     /// Why the requester is unproven, although the object names one.
     var unknownRequesterReason: String?
-    /// Continues the message of a denial.
+    /// Text appended to the message of a denial.
     var denialAdvice = ""
-    /// Nil if a person denies the change, or a rule denies its content.
+    /// Set if the denial can end without a change to the request, as with a freeze. Nil if a user denied the change, or
+    /// if a rule denies its content.
     private(set) var temporaryDenial: TemporaryDenial?
 
     /// - Parameters:
@@ -49,9 +50,10 @@ struct GateResult: Sendable {
         }
     }
 
-    /// Adds the words for people, which only a result that is stored or shown needs.
+    /// Adds the human-readable explanation, which is only needed when the result is stored or displayed.
     ///
-    /// - Parameter stored: from the object's status. Its explanation stays if nothing else is new, and budgets moved little.
+    /// - Parameter stored: from the object's status. Its explanation is reused if nothing else changed and the budgets
+    ///   moved only slightly.
     mutating func explain(_ request: ChangeRequest, in context: GateContext, stored: Stored = (nil, nil, nil)) {
         let fresh = Gate.explain(assessment, of: request, in: context)
         assessment.plan.explanation = stored.plan?.explanation
@@ -75,7 +77,7 @@ struct GateResult: Sendable {
 
     var approvals: ApprovalStatus { admission.approvals }
 
-    /// Continues the word "admitted" in messages; empty without a break-glass.
+    /// Text that follows the word "admitted" in messages; empty without a break-glass.
     var emergency: String {
         let people = Array(Set(breakGlass.map(\.by))).sorted()
         return people.isEmpty ? "" : " with break-glass by \(people.joined(separator: " and "))"
@@ -86,13 +88,13 @@ struct GateResult: Sendable {
             + (unknownRequesterReason.map { "; \($0)" } ?? "")
     }
 
-    /// When an approval expires or begins to count, a step leaves a sum, an access review is repeated, or the budgets
-    /// that approvers read may have moved.
+    /// The time until the decision may change: an approval expires or starts to count, an earlier increase drops out of
+    /// a cumulative sum, an access review is due again, or the budget figures shown to approvers need a refresh.
     func nextCheck(at now: Timestamp) -> Duration? {
         let times =
             [Gate.nextExpiry(of: approvals, after: now), Gate.nextBeginning(of: approvals, after: now)]
             + [assessment.sumChangesAt]
-        // Changes come in groups, so amounts that are new are looked at soon.
+        // Changes tend to arrive in bursts, so recently computed budget figures are refreshed sooner than old ones.
         let budgets = assessment.plan.explanation?.budgetsAt.map {
             min(max((now - $0) * 3, .seconds(30)), .seconds(600))
         }

@@ -2,8 +2,9 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// A proven requester stays proven when the admission policies change. So a status contains a requester only after the
-/// API server has confirmed these policies: the caches may not show yet that one was deleted.
+/// A verified requester stays verified when the admission policies change. The status therefore records a requester
+/// only after the API server has confirmed the current policies, because the caches may not show a deletion yet. See
+/// `docs/decisions/0021`.
 extension ApprovalVerifier {
     /// Confirms a requester that the status does not contain yet. Throws if the policies changed.
     ///
@@ -29,7 +30,7 @@ extension EmergencyStatus {
         approvals?.proof = proof
     }
 
-    /// Keeps the earlier requester.
+    /// Stores the proof, but keeps the previously stored requester, because the new one has not been confirmed.
     mutating func rememberUnconfirmed(_ proof: ApprovalProof?) {
         var proof = proof
         proof?.requester = approvals?.proof?.requester

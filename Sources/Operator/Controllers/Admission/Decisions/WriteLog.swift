@@ -3,7 +3,8 @@ import InterlockAPI
 import KubeCore
 import Synchronization
 
-/// Direct writes that the statuses of the policies do not count yet. They are lost if the process ends within seconds.
+/// Buffers direct writes until they are counted in the policies' statuses. The last few seconds are lost if the process
+/// stops.
 final class WriteLog: Sendable {
     private struct State {
         var pending: [String: WriteStatistics] = [:]

@@ -14,7 +14,7 @@ extension AdmissionPolicyMonitor {
                 }
                 group.addTask { await self.records.run() }
                 for informer in Array(self.policies.values) + [self.records] {
-                    // An empty list is complete without a change.
+                    // An empty list produces no change event, so compare once the cache has synced.
                     group.addTask { if await informer.waitUntilSynced() { self.compare() } }
                 }
                 group.addTask { await self.watchMutatingPolicies() }
@@ -23,7 +23,8 @@ extension AdmissionPolicyMonitor {
         }
     }
 
-    /// Waits until the server serves the kinds that mutate, because it may be upgraded, and then watches them.
+    /// Waits until the API server serves mutating admission policies, which can start after an upgrade, and then
+    /// watches them.
     private func watchMutatingPolicies() async {
         var isServed = false
         while !isServed {
@@ -43,7 +44,7 @@ extension AdmissionPolicyMonitor {
         }
     }
 
-    /// A cache that becomes stale causes no change.
+    /// Re-evaluates periodically, because no event is produced when a cache becomes stale.
     private func updateRegularly() async {
         while !Task.isCancelled {
             update()

@@ -9,11 +9,11 @@ import Synchronization
 /// Watches the admission policies of a cluster, and decides how far approvals are trusted.
 ///
 /// The policies are compared when one of them changes. The age of their caches is checked at each call. For changes
-/// that the caches do not show yet, callers use `ApprovalVerifier.confirm`.
+/// that the caches do not show yet, callers use `ApprovalVerifier.confirm`. See `docs/decisions/0021`.
 final class AdmissionPolicyMonitor: Sendable {
     struct Settings: Sendable {
         var expected: ExpectedAdmission
-        /// The controller's.
+        /// The controller's namespace.
         var namespace: String
         /// API servers enforce a policy some time after it was written, so approvals count only after this time.
         var grace: Duration
@@ -24,7 +24,7 @@ final class AdmissionPolicyMonitor: Sendable {
     }
 
     struct State {
-        /// Whether the server serves policies that mutate; nil until this is known.
+        /// Whether the API server serves mutating admission policies; nil until this is known.
         var mutates: Bool?
         /// The result of the last comparison.
         var compared: EnforcementState?
@@ -50,7 +50,7 @@ final class AdmissionPolicyMonitor: Sendable {
     private let inForce: Meter
     // Held for a whole comparison, so that the last comparison to end has seen the last change.
     private let comparing = Mutex(())
-    /// By whether the server serves policies that mutate.
+    /// The expected policies, keyed by whether the API server serves mutating admission policies.
     private let variants: [Bool: [[ExpectedPolicy]]]
 
     init(
@@ -122,17 +122,18 @@ final class AdmissionPolicyMonitor: Sendable {
         .notInForce(PolicyMismatch(message: message))
     }
 
-    /// Why this process has never found its own policies installed; nil once it has.
+    /// Why this process has never found its own admission policies installed; nil once it has.
     ///
-    /// They count as installed when they are recorded, so that the first task after a new installation has a proven
-    /// requester. In an upgrade, the leader may be of the old version and never record them; it goes only when this
-    /// process is ready. So they also count after `recordLimit` without a record.
+    /// The policies count as installed once the leader has recorded them, so that the first task after a new
+    /// installation has a verified requester. During an upgrade, the leader may run the old version and never record
+    /// them, and it is replaced only after this process is ready. To avoid that deadlock, they also count as installed
+    /// after `recordLimit` without a record.
     var installationProblem: String? {
         guard !state.withLock({ $0.isInstalled }), case .none(let reason) = trustBasis.trust else { return nil }
         return reason
     }
 
-    /// How long a leader may take to write the record after the grace.
+    /// How long a leader may take to write the record after the grace period.
     private static let recordLimit = Duration.seconds(10)
 
     /// Whether the policies and their record are still being read for the first time. That lasts `recordLimit` at most,
@@ -174,7 +175,7 @@ final class AdmissionPolicyMonitor: Sendable {
     func compare() {
         comparing.withLock { _ in
             guard let mutates = state.withLock({ $0.mutates }) else { return }
-            // Each object of the first list is a change. Compare once, when the list is complete.
+            // The initial list delivers one change per object. Compare only once, when the list is complete.
             guard policies.allSatisfy({ kind, informer in informer.hasSynced || kind.isMutating && !mutates }) else {
                 return
             }

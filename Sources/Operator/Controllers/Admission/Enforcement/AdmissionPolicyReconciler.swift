@@ -23,7 +23,7 @@ struct AdmissionPolicyReconciler: Reconciler {
         }
         let record = EnforcementRecord(namespace: monitor.settings.namespace, versions: versions)
         if monitor.trustBasis.policies == nil {
-            // Without the earlier records, an upgrade would look like a break.
+            // Wait for the earlier records: without them, an upgrade would look like a gap in enforcement.
             guard monitor.records.hasSynced else { return .after(.seconds(1)) }
             // The monitor is comparing these versions now.
             guard let left = monitor.graceLeft(for: versions) else { return .after(.seconds(1)) }
@@ -39,10 +39,10 @@ struct AdmissionPolicyReconciler: Reconciler {
     }
 
     private func write(_ record: EnforcementRecord) async throws {
-        // The cache may not show it yet, and a record never changes.
+        // Check the API server, because the cache may not show the record yet. An existing record is immutable.
         guard try await context.client.get(record.reference) == nil else { return }
         var earlier: [PoliciesInForce] = []
-        // Not from the cache, which may still show a record that was deleted after a break.
+        // Read from the API server: the cache may still show a record that was deleted after a gap in enforcement.
         for key in monitor.recordKeys {
             let found = try await context.client.get(ResourceReference(kind: .configMap, key: key))
             if let policies = found.flatMap(record.predecessor(in:)) { earlier.append(policies) }
@@ -58,8 +58,8 @@ struct AdmissionPolicyReconciler: Reconciler {
         }
     }
 
-    /// Tests whether the policies are enforced. If they are not, deletes every record, because nothing proves who
-    /// writes annotations meanwhile.
+    /// Tests whether the policies are enforced. If they are not, deletes every record, because the authors of
+    /// annotations cannot be verified during that time.
     private func isEnforced() async throws -> Bool {
         guard let mismatch = try await probe?.mismatch(at: context.client(of: self)) else {
             monitor.setUnenforced(nil)
@@ -74,7 +74,7 @@ struct AdmissionPolicyReconciler: Reconciler {
         try await isEnforced() ? .after(.milliseconds(20)) : .after(min(monitor.settings.probePeriod, .seconds(10)))
     }
 
-    /// Old versions never return, so nothing needs their records.
+    /// Deletes the records of older policy versions, which can never be in force again.
     private func deleteRecords(except record: EnforcementRecord?) async throws {
         for key in monitor.recordKeys where key != record?.key {
             let reference = ResourceReference(kind: .configMap, key: key)

@@ -8,7 +8,7 @@ import Providers
 /// stores the policies and ignores them.
 struct EnforcementProbe: Sendable {
     let policy: String
-    /// The controller's, because it may write there.
+    /// The controller's namespace, where it has permission to write.
     let namespace: String
 
     /// Returns why the policy is not enforced; nil if it is. Throws if there was no answer.

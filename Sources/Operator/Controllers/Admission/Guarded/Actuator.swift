@@ -13,10 +13,10 @@ protocol Actuator: Sendable {
         _ admitted: Resource.Spec, of resource: Resource, _ status: inout Resource.Status
     ) async throws -> ReadyState
 
-    /// The effect of a spec that `status` has just admitted, if it needs no write but that of the status; nil otherwise.
+    /// The result of a newly admitted spec, if applying it requires only the status write; nil otherwise.
     func immediateEffect(on resource: Resource, _ status: inout Resource.Status) -> ReadyState?
 
-    /// Why the object's own spec could not be put into effect, one sentence each.
+    /// Why the object's requested spec could not be put into effect, one sentence per reason.
     func refusals(of resource: Resource) async throws -> [String]
 
     /// Continues the deletion of an object that may have a finalizer.
@@ -25,9 +25,9 @@ protocol Actuator: Sendable {
     /// Records events of this kind of object after its status is written.
     func recordEvents(of resource: Resource, _ after: Resource.Status)
 
-    /// The admission, for as long as the cache does not show it; nil if it reserves nothing.
+    /// The entry that stands for this admission until the cache shows it; nil if the admission reserves nothing.
     ///
-    /// - Parameter status: as it is written.
+    /// - Parameter status: the status that is being written.
     func entry(for resource: Resource, status: Resource.Status) -> AssumedAdmissions.Entry?
 
     /// Begins and ends leases that are due. Nil if none is due; otherwise the status is written and takes effect at the

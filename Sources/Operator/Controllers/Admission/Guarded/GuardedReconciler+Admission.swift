@@ -4,7 +4,7 @@ import KubeCore
 import KubeRuntime
 
 extension GuardedReconciler {
-    /// Asks for the admission of a direct edit, and records the answer.
+    /// Submits a direct edit for admission, and records the result.
     func judge(_ resource: Resource, _ earlier: Resource.Status, now: Timestamp) async throws -> Outcome {
         if let message = context.cluster.notReadyReason() {
             return try await writer.record(.undecided(message), of: resource, earlier: earlier, now: now)
@@ -46,13 +46,14 @@ extension GuardedReconciler {
         return (status, actuator.entry(for: resource, status: status))
     }
 
-    /// Takes over the spec of a task, for which the task has a reservation. The same write records the effect, if that
-    /// needs no other write.
+    /// Adopts a spec that a task wrote and holds a reservation for. If applying it needs no other write, the same
+    /// status write also records the result.
     func adopt(
         _ resource: Resource, _ earlier: Resource.Status, by source: AdmittedBy, now: Timestamp
     ) async throws -> Outcome {
         var (status, entry) = record(of: resource, earlier, by: source, now: now)
-        // The task can learn of the adoption from the API server, and give up its reservation before the cache of pools shows it.
+        // The task may see the adoption at the API server and release its reservation before the pool cache shows it.
+        // Count the adoption first, so that the cost is never unaccounted for.
         if let entry { admission.lock.assumed.add(entry.uncertain) }
         var settled = admittedStatus(of: resource, earlier, by: source, now: now)
         if let ready = actuator.immediateEffect(on: resource, &settled), let admitted = settled.admitted {
@@ -74,7 +75,7 @@ extension GuardedReconciler {
         return status
     }
 
-    /// A spec that an admitted task wrote waits for the end of a halt.
+    /// Holds a spec that an admitted task wrote until the halt is lifted.
     func waitForHalt(
         _ resource: Resource, earlier: Resource.Status, message: String, now: Timestamp
     ) async throws -> Outcome {

@@ -43,7 +43,8 @@ extension GuardedReconciler {
         }
     }
 
-    /// The source of a spec that this process wrote for a task a moment ago; nil if it did not, or a policy objects.
+    /// The source of a spec that this process has just written for a task; nil if there is none, or if a policy blocks
+    /// it.
     func justWrittenSpec(of resource: Resource, now: Timestamp) -> AdmittedBy? {
         guard context.role == .all, let key = TaskAdoption.claimedTask(of: resource.metadata),
             let task = context.confirmedTasks.task(key, in: context.cluster, at: now), pendingSpec(of: resource) != nil,

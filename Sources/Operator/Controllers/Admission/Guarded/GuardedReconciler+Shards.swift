@@ -3,11 +3,12 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// With several shards, one process admits changes and others put them into effect.
+/// With several shards, one process admits changes and the others put them into effect. See `docs/decisions/0018`.
 extension GuardedReconciler {
-    /// The part of the admitting process: it does nothing for an admitted spec.
+    /// The work of the admitting process, which has nothing to do for an admitted spec.
     ///
-    /// A task's spec is admitted again, because another process may release the task's reservation too early.
+    /// A spec that a task wrote is admitted again, because another process may release the task's reservation too
+    /// early.
     func admitPendingSpec(of resource: Resource, now: Timestamp) async throws -> Outcome {
         var status = resource.status
         status.observedGeneration = resource.metadata.generation
@@ -18,8 +19,8 @@ extension GuardedReconciler {
         return pending == .edit ? try await judge(resource, status, now: now) : .waitForChange
     }
 
-    /// The part of the other processes for a spec that is not admitted: they keep the admitted spec in effect. They
-    /// write a message about the new spec only if no process admits changes.
+    /// The work of the other processes while a spec is not admitted: they keep the admitted spec in effect. They report
+    /// on the new spec only if no process is admitting changes.
     func leave(
         _ resource: Resource, earlier: Resource.Status, ready: ReadyState?, now: Timestamp
     ) async throws -> Outcome {

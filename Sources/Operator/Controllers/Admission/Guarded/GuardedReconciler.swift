@@ -5,7 +5,8 @@ import KubeRuntime
 import Logging
 import Providers
 
-/// Keeps the admitted spec of an object in effect, and asks the gate if the object's own spec differs from it.
+/// Keeps the admitted spec of an object in effect, and asks the gate if the object's own spec differs from it. See
+/// `docs/decisions/0005`.
 struct GuardedReconciler<Actuating: Actuator>: Reconciler {
     typealias Resource = Actuating.Resource
 
@@ -50,7 +51,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
         if context.role == .admitting { return try await admitPendingSpec(of: resource, now: now) }
         var status = resource.status
         status.observedGeneration = resource.metadata.generation
-        // The earlier spec is about to be replaced, so its provider is not read once more.
+        // The previous spec is about to be replaced, so skip reading its provider.
         if let source = justWrittenSpec(of: resource, now: now) {
             return try await adopt(resource, status, by: source, now: now)
         }
@@ -89,7 +90,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
                 : try await settle(resource, earlier: status, ready: ready, now: now)
         }
         if pending != nil, let adopted = try await adoptedSpec(of: resource, now: now) {
-            // Nothing has reserved money for a rollback, so it needs an admission of its own.
+            // No budget is reserved for a rollback, so it needs its own admission.
             if adopted.isRollback { return try await admit(adopted, of: resource, status, now: now) }
             if let message = denial(of: adopted, at: now) {
                 return try await waitForHalt(resource, earlier: status, message: message, now: now)
@@ -104,7 +105,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
     enum PendingSpec {
         /// The spec differs from the admitted one.
         case edit
-        /// The spec is admitted, but Interlock scaled the pool down, and a task may ask for the nodes again.
+        /// The spec is admitted, but Interlock has scaled the pool down, and a task is requesting the nodes again.
         case scaledDownNodes
     }
 
@@ -128,7 +129,7 @@ struct GuardedReconciler<Actuating: Actuator>: Reconciler {
 
     func markSettled(_ status: inout Resource.Status, of resource: Resource, ready: ReadyState?, now: Timestamp) {
         status.withdrawPlan()
-        // With the admission policies of now, the editors of later changes can be proven.
+        // Store the proof for the current admission policies, so that the editors of later changes can be verified.
         status.remember(approvals.provenance(of: resource, .editor, resource.status.approvals).proof)
         status.admittedBy?.generation = resource.metadata.generation
         if let ready { status.set(ready, generation: resource.metadata.generation, at: now) }

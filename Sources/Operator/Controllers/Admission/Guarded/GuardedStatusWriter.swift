@@ -104,7 +104,7 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
             status.set(
                 ReadyState(progress: .stalled, reason: ConditionReason.denied, message: result.denialMessage),
                 generation: generation, at: now)
-            // A freeze may end, or a budget may have room again.
+            // Check again later, because a freeze may end or a budget may become available.
             let end = result.temporaryDenial?.until.map { max($0 - now, .zero) }
             outcome = .after(min(end ?? .seconds(60), .seconds(60)))
         }

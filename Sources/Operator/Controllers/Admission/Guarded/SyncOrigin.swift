@@ -4,7 +4,8 @@ import JSON
 import KubeCore
 import Providers
 
-/// Finds out whether a sync tool made a direct edit, and from which commit. Objects without a tool's marks cost no request.
+/// Determines whether a GitOps tool made a direct edit, and from which commit. Objects without such a tool's labels or
+/// annotations cause no API request.
 struct SyncOrigin: Sendable {
     let client: ReadingClient
 
@@ -15,9 +16,11 @@ struct SyncOrigin: Sendable {
     private static let application = ResourceKind(
         group: "argoproj.io", version: "v1alpha1", kind: "Application", plural: "applications")
 
-    /// Adds the commit to the request; or, if somebody edited past the tool, the tool as the owner of the fields.
+    /// Adds the commit to the request. If someone bypassed the GitOps tool, names the tool as the owner of the edited
+    /// fields instead.
     ///
-    /// - Parameter earlier: from the status. The tool moves on to later commits while a change waits.
+    /// - Parameter earlier: the source stored in the status. The tool moves on to later commits while a change is
+    ///   pending.
     func describe<Resource: GuardedResource>(
         _ request: inout ChangeRequest, of resource: Resource, after earlier: ChangeSource?
     ) async throws {
@@ -37,7 +40,7 @@ struct SyncOrigin: Sendable {
         guard bypassed.isEmpty,
             !paths.contains(where: { managers.managers(of: $0, in: live).contains(where: \.isManual) })
         else { return }
-        // Helm sets the label by which Argo CD 2 tracks its objects, too.
+        // The label alone proves nothing: Helm also sets the label that Argo CD 2 uses to track its objects.
         if !managers.isSynced { syncs = [] }
         var source = try await read(syncs)
         source.generation = metadata.generation
@@ -47,7 +50,7 @@ struct SyncOrigin: Sendable {
         if source.revision != nil || !syncs.isEmpty { request.source = source }
     }
 
-    /// Where the Kustomization or Application of an object can be.
+    /// The candidate references to the Flux Kustomization or Argo CD Application that manages an object.
     private static func syncs(of metadata: ObjectMeta) -> [ResourceReference] {
         var keys: [ObjectKey] = []
         let flux = metadata.labels["kustomize.toolkit.fluxcd.io/name"]
@@ -56,7 +59,7 @@ struct SyncOrigin: Sendable {
         } else if let mark = metadata.annotations["argocd.argoproj.io/tracking-id"]
             ?? metadata.labels["argocd.argoproj.io/instance"] ?? metadata.labels["app.kubernetes.io/instance"]
         {
-            // The mark has a namespace only for an Application outside of Argo CD's own.
+            // The tracking ID includes a namespace only for an Application outside Argo CD's own namespace.
             let parts = mark.prefix { $0 != ":" }.split(separator: "_").map(String.init)
             let namespaces = parts.count == 2 ? [parts[0]] : ["argocd", "openshift-gitops"]
             keys = namespaces.map { ObjectKey(namespace: $0, name: parts.last ?? "") }
@@ -87,7 +90,7 @@ struct SyncOrigin: Sendable {
         return source
     }
 
-    /// Of the sync that runs, or else of the last one.
+    /// The revision of the running sync, or else of the last one.
     private static func revision(of application: JSONValue) -> String? {
         let state = application[path: "status", "operationState"]
         let places = [

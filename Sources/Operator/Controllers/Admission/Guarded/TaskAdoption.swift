@@ -52,7 +52,8 @@ enum TaskAdoption {
         return source
     }
 
-    /// The earlier values of an object that has the task's values now. They were part of the admitted plan.
+    /// Recognizes a rollback: the object has the task's values, and its spec returns to the previous ones. Those were
+    /// part of the admitted plan. See `docs/decisions/0030`.
     private static func rollback<Resource: GuardedResource>(
         of resource: Resource, by task: AgentTask, at now: Timestamp
     ) -> AdmittedBy? {
@@ -67,7 +68,7 @@ enum TaskAdoption {
         return source(of: resource, task, target, digest: rollback.digest, at: now)
     }
 
-    /// A pool costs money, so the admission must contain the spec for which the budget was reserved.
+    /// A pool incurs cost, so the admission must contain the spec for which the budget was reserved.
     private static func isReserved(_ target: AdmittedTarget) -> Bool {
         guard target.kind == .gpuNodePool else { return true }
         return target.spec.map { ContentDigest.sha256(.object($0)) } == target.after

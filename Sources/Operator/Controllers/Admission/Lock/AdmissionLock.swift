@@ -1,7 +1,7 @@
 import KubeCore
 import KubeRuntime
 
-/// Admits one change at a time, so that two changes never use the same rest of a budget.
+/// Serializes admissions, so that two changes never use the same remaining budget.
 final class AdmissionLock: Sendable {
     /// The admissions that caches may not show yet.
     let assumed: AssumedAdmissions
@@ -12,7 +12,7 @@ final class AdmissionLock: Sendable {
         assumed = AssumedAdmissions(cluster: cluster)
     }
 
-    /// Runs `body` while no admission is being decided. For the records that decisions read, such as ledgers.
+    /// Runs `body` while no admission is being decided. Use it to update records that decisions read, such as ledgers.
     func betweenAdmissions<Result: Sendable>(_ body: () async throws -> Result) async rethrows -> Result {
         try await lock.withLock(body)
     }
@@ -20,17 +20,17 @@ final class AdmissionLock: Sendable {
     /// What `decide` has found under the lock.
     enum Decision<Result: Sendable>: Sendable {
         case stop(Result)
-        /// With what the admission adds to limits and budgets; nil if it adds nothing.
+        /// Admits the change. The entry is what it adds to limits and budgets; nil if it adds nothing.
         case admit(Result, AssumedAdmissions.Entry?)
     }
 
-    /// Decides alone, and writes an admission after the lock is free. Only `AdmissionPipeline` calls this.
+    /// Decides under the lock, and writes the admission after releasing it. Only `AdmissionPipeline` calls this.
     ///
-    /// The admission counts for all later decisions as soon as `decide` returns, and until the API server has certainly
-    /// refused it. So the next decision does not have to wait for the write. If the answer is lost, the admission counts
-    /// until the cache shows another version of the object.
+    /// Later decisions count the admission from when `decide` returns, unless the API server definitely rejects the
+    /// write, so they need not wait for the write. If the response is lost, the admission counts until the cache shows
+    /// another version of the object.
     ///
-    /// - Returns: the result, and what became of the write; nil if nothing was admitted.
+    /// - Returns: the result, and the outcome of the write, which is nil if nothing was admitted.
     func admitting<Result: Sendable>(
         _ decide: () async throws -> Decision<Result>, then write: (Result) async throws -> StatusWrite
     ) async throws -> (result: Result, write: StatusWrite?) {
@@ -61,7 +61,7 @@ final class AdmissionLock: Sendable {
         await underWay.wait()
     }
 
-    /// Whether the API server certainly wrote nothing. After a timeout or a server error that is unknown.
+    /// Whether the API server definitely wrote nothing. After a timeout or a server error, the outcome is unknown.
     private static func isRejection(_ error: any Error) -> Bool {
         guard let answer = error as? Status else { return false }
         return 400..<500 ~= answer.code && !answer.hasCode(.requestTimeout)

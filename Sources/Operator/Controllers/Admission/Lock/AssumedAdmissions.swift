@@ -7,7 +7,7 @@ import Synchronization
 
 /// Admissions that this process wrote and that its caches may not show yet.
 final class AssumedAdmissions: Sendable {
-    /// One admission. As soon as the cache has another `version` of the object, it shows the admission itself.
+    /// One admission. The entry is obsolete once the cache has a version of the object other than `version`.
     enum Entry: Sendable {
         case task(ObjectKey, uid: String, version: String, targets: [AdmittedTarget])
         case pool(ObjectKey, uid: String, version: String, status: GPUNodePoolStatus)
@@ -26,7 +26,7 @@ final class AssumedAdmissions: Sendable {
             }
         }
 
-        /// The same, if it is not known whether it was written.
+        /// This entry, marked as possibly not written.
         var uncertain: Entry {
             guard case .pool(let key, let uid, let version, let status) = self else { return self }
             return .uncertainPool(key, uid: uid, version: version, status: status)
@@ -43,8 +43,8 @@ final class AssumedAdmissions: Sendable {
 
     func add(_ entry: Entry) { entries.withLock { $0.append(entry) } }
 
-    /// Records the answer to the write of an uncertain entry. The entry of an earlier try stays, because its write may
-    /// still happen.
+    /// Records the outcome of the write of an uncertain entry. An entry from an earlier attempt is kept, because its
+    /// write may still succeed.
     func settle(_ entry: Entry, isWritten: Bool) {
         entries.withLock { entries in
             guard let index = entries.lastIndex(where: { $0.holder == entry.holder && $0.version == entry.version })
@@ -100,15 +100,15 @@ final class AssumedAdmissions: Sendable {
         }
     }
 
-    /// When the first change of a pool's nodes was admitted that the cache lacks; nil if it lacks none.
+    /// The earliest admission of a pool change that the cache does not show yet; nil if there is none.
     var firstMissingPool: Timestamp? {
         currentEntries().compactMap { entry in
-            // One that may not have been written can stay for as long as the pool does not change.
+            // Ignore uncertain entries: one that was never written can remain for as long as the pool does not change.
             guard case .pool(let key, _, _, let status) = entry,
                 let cached = cluster.pools.store[key]?.value
             else { return nil }
             let times = [status.admittedBy?.at, status.scaling.first?.at]
-            // A lease that changes no node leaves the times of earlier admissions, which can be long ago.
+            // A lease that changes no nodes keeps the timestamps of earlier admissions, which can be arbitrarily old.
             guard times != [cached.status.admittedBy?.at, cached.status.scaling.first?.at] else { return nil }
             return times.compactMap(\.self).max()
         }.min()
@@ -141,7 +141,7 @@ final class AssumedAdmissions: Sendable {
                 case .task(let key, let uid, let version, _):
                     let cached = cluster.tasks.store[key]
                     guard cached?.uid != uid || cached?.resourceVersion != version else { return false }
-                    // The store is newer than the totals that are derived from it.
+                    // The store can be newer than the totals derived from it, so update them first.
                     cluster.committed.recount(task: key)
                 case .pool(let key, let uid, let version, _), .uncertainPool(let key, let uid, let version, _):
                     let cached = cluster.pools.store[key]

@@ -1,8 +1,8 @@
 import Synchronization
 
-/// Runs one piece of asynchronous work at a time, first come, first served.
+/// Runs one asynchronous operation at a time, in FIFO order.
 ///
-/// An actor does not do this: it admits other callers while its work awaits an answer.
+/// An actor is not enough, because actors are reentrant: other callers run while an operation is suspended.
 final class AsyncLock: Sendable {
     private struct State {
         var isTaken = false

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// The admissions that are decided, and whose write has no answer yet.
+/// Tracks admissions that are decided but whose write is still in flight.
 final class WritesUnderWay: Sendable {
     private struct State {
         var next: Int = 0
@@ -10,7 +10,7 @@ final class WritesUnderWay: Sendable {
     // A mutex held for a few instructions, never across a wait.
     private let state = Mutex(State())
 
-    /// Returns the number for `end`.
+    /// Returns the token to pass to `end`.
     func begin() -> Int {
         state.withLock { state in
             state.next += 1

@@ -33,21 +33,21 @@ extension AdmissionPipeline {
         {
             result.assessment.plan.explanation = known.explanation
         } else if !isStored || !result.isAdmitted || [.task, .write].contains(request.subject) {
-            // A pool or an agent keeps no plan after its admission, so nobody would read the explanation.
+            // Pools and agents keep no plan after their admission, so an explanation would never be read.
             result.explain(request.change, in: gate, stored: plan.stored)
         }
         if let settling { return .failure(.held(settling.message, until: settling.until, result)) }
         return result.isAdmitted ? .success(result) : .failure(.refused(result))
     }
 
-    /// A preview knows no machines, so it takes the ledgers as they were last written.
+    /// A preview has no node data, so it uses the ledgers as they were last written.
     func gateContext(for request: AdmissionRequest, isStored: Bool, at now: Timestamp) -> GateContext {
         isStored
             ? ledgers.gateContext(for: request.change, at: now)
             : admission.lock.assumed.gateContext(for: request.change.uid, at: now)
     }
 
-    /// Why an admission or a denial is not final: it would be different with a policy that was deleted a moment ago.
+    /// Why a verdict is not final yet: it would be different under a policy that has just been deleted.
     private func unsettled(
         _ result: GateResult, of request: AdmissionRequest, _ plan: AdmissionRequest.NewPlan, in gate: GateContext
     ) -> (message: String, until: Timestamp)? {

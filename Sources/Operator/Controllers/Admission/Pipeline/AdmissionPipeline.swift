@@ -14,7 +14,7 @@ struct AdmissionPipeline: Sendable {
     /// The status that stores an admission, and what the admission adds to limits and budgets.
     typealias Record<Stored> = (status: Stored, entry: AssumedAdmissions.Entry?)
 
-    /// Admits a request, or says why not. Throws `ControllerError` if something was read too early.
+    /// Admits a request, or returns why it cannot. Throws `ControllerError` if the decision was based on stale data.
     ///
     /// - Parameters:
     ///   - record: is called under the lock with the deciding result, which is nil for a step of an admitted task.
@@ -26,7 +26,7 @@ struct AdmissionPipeline: Sendable {
         guard context.role.contains(.admitting) else {
             throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
         }
-        // 1. Most requests wait for a person or are denied, and need neither the lock nor the API server.
+        // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
         let first: GateResult?
         switch judge(request, isStored: true, at: now) {
         case .success(let result): first = result
@@ -34,12 +34,12 @@ struct AdmissionPipeline: Sendable {
             recordJudgement(stop.result, of: request, at: now)
             return stopped(stop, request, at: now)
         }
-        // 2. What policies require to be on record.
+        // 2. Record what the policies require in the journal.
         recordJudgement(first, of: request, at: now)
         if let first, let message = await missingRecord(for: request, first.assessment) {
             return .stopped(.held(message, until: nil, first))
         }
-        // 3. The caches must not lag behind the API server where that could let the request through.
+        // 3. Confirm the caches with the API server wherever stale data could let the request through.
         guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
         try await request.newPlan?.confirmEvidence()
         // 4. Another change may have been admitted since step 1, so only the decision under the lock counts.
@@ -74,8 +74,8 @@ struct AdmissionPipeline: Sendable {
         _ request: AdmissionRequest, after first: GateResult?, at now: Timestamp,
         _ record: (GateResult?) throws -> Record<Stored>
     ) async throws -> AdmissionLock.Decision<Decided<Stored>> {
-        // The ledgers are opened before the decision, so that a reservation fails if they have changed since. A step of an
-        // admitted task reserves nothing new.
+        // Open the ledgers before the decision, so that the reservation fails if they change in the meantime. A step of
+        // an admitted task reserves nothing new.
         let plan = request.newPlan
         if let plan, let task = plan.task { try requireSoleUse(of: plan.targets, by: task) }
         let budgets = plan == nil ? [] : try await ledgers.openLedgers(for: request.change, at: now)

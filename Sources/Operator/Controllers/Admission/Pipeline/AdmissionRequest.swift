@@ -14,7 +14,7 @@ enum AdmissionSubject: String, Sendable, CaseIterable {
     case lease
     /// The earlier spec that a rollback has written to a pool or an agent.
     case rollback
-    /// A write that an agent makes itself, to another kind than Interlock's own.
+    /// A direct write by an agent to a kind that is not one of Interlock's.
     case write
 }
 
@@ -25,7 +25,7 @@ struct AdmissionRequest: Sendable {
         var evidence: ApprovalEvidence
         /// What the status of the object says about the last decision.
         var stored: GateResult.Stored
-        /// Has the API server confirm the admission policies that prove the requester and the approvers.
+        /// Confirms with the API server the admission policies that verify the requester and the approvers.
         var confirmEvidence: @Sendable () async throws -> Void = {}
         /// The task with the status of the run that would begin; nil for other subjects.
         var task: AgentTask?
@@ -73,7 +73,7 @@ enum AdmissionStop: Error {
     case undecided(String)
     /// The plan is denied, or waits for approval.
     case refused(GateResult)
-    /// Something that passes holds the request. `until` is nil if its end is unknown.
+    /// A temporary condition, such as a freeze or a halt, holds the request. `until` is nil if its end is unknown.
     case held(String, until: Timestamp?, GateResult?)
 
     var result: GateResult? {
@@ -93,7 +93,7 @@ enum AdmissionStop: Error {
 }
 
 enum AdmissionOutcome<Stored: Sendable>: Sendable {
-    /// With the status that admits, and what became of its write.
+    /// Carries the admitting status and the outcome of its write.
     case admitted(Stored, StatusWrite)
     case stopped(AdmissionStop)
 }

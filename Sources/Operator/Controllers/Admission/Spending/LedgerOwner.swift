@@ -22,7 +22,7 @@ struct LedgerOwner: Sendable, Hashable {
         currency = budget.currency
         self.budget = budget
         teams = policy.teams
-        // UTC is the default: a policy that names it keeps its ledger.
+        // UTC is the default, so a policy that starts to name it explicitly keeps its ledger.
         timeZone = budget.timeZone == "UTC" ? nil : budget.timeZone
     }
 

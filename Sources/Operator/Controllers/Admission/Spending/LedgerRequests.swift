@@ -1,7 +1,7 @@
 import KubeCore
 import Synchronization
 
-/// Requests for a ledger's update at once, because a change waits for it.
+/// Requests an immediate update of a ledger that a change is waiting for.
 final class LedgerRequests: Sendable {
     // A mutex: set once, and read by many reconcilers.
     private let listener = Mutex<(@Sendable (ObjectKey, Duration) -> Void)?>(nil)

@@ -3,11 +3,11 @@ import InterlockAPI
 import KubeCore
 
 extension Ledgers {
-    /// Under the admission lock: adds to each target of a lease how many nodes its pool will have without the lease.
-    /// Those nodes never belong to the lease, even if the base changes later.
+    /// Records in each target of a lease how many nodes its pool has without the lease. Those nodes never belong to the
+    /// lease, even if the base changes later. Call this under the admission lock. See `docs/decisions/0024`.
     ///
-    /// Throws if an admitted change is about to replace the pool's machines, because the lease was not planned with the
-    /// new ones.
+    /// Throws if an admitted change is about to replace the pool's nodes, because the lease was not planned for the new
+    /// ones.
     func targets(
         _ targets: [AdmittedTarget], leasedBy request: ChangeRequest, at now: Timestamp
     ) throws -> [AdmittedTarget] {

@@ -7,12 +7,12 @@ import Logging
 import Providers
 
 extension Ledgers {
-    /// Under the admission lock: releases reservations whose holder was not admitted, and returns those that still
-    /// count.
+    /// Releases reservations whose holder was never admitted, and returns those that still count. Call this under the
+    /// admission lock.
     ///
-    /// A cache shows most admissions, and `AssumedAdmissions` contains those that this process wrote last. If neither
-    /// knows the holder, another process may be about to admit it. Writing the holder's status first makes that write
-    /// fail, and then the reservation can go.
+    /// The caches show most admissions, and `AssumedAdmissions` has the latest ones of this process. If neither knows
+    /// the holder, another process may be about to admit it. Writing the holder's status first makes that write fail,
+    /// after which the reservation can be released safely. See `docs/decisions/0023`.
     ///
     /// - Parameter uid: of the object that is being admitted, whose old reservation is replaced.
     func releaseStale(
@@ -44,7 +44,7 @@ extension Ledgers {
             guard let cached = context.cluster.tasks.store[holder.key], cached.uid == holder.uid,
                 cached.document.string(at: "status", "admission", "digest") == reservation.digest
             else { return lock.assumed.contains(holder.uid) ? .active : .unconfirmed }
-            // The store is newer than the totals that are derived from it.
+            // The store can be newer than the totals derived from it, so update them first.
             context.cluster.committed.recount(task: holder.key)
             return cached.phase == .applying && !cached.isBeingDeleted ? .active : .ended
         }
@@ -55,7 +55,7 @@ extension Ledgers {
         return .ended
     }
 
-    /// Makes sure that no write that is under way can still admit the holder.
+    /// Releases a reservation after ensuring that no in-flight write can still admit its holder.
     private func release(_ reservation: Reservation, at now: Timestamp) async throws {
         guard let holder = ReservationHolder(reservation) else { return }
         let address = ResourceReference(kind: holder.kind, key: holder.key)
@@ -66,7 +66,8 @@ extension Ledgers {
         if live[path: "status", path, "digest"]?.stringValue == reservation.digest {
             throw ControllerError.outdatedRead("\(holder.kind.kind) \(holder.key)")
         }
-        // Any write makes another one that is under way fail. The holder keeps its own message.
+        // Any status write changes the resource version, which makes an in-flight admission fail. The note is appended
+        // to the holder's own message, replacing an earlier note.
         let suffix = "; the reservation for plan "
         let message = live[path: "status", "message"]?.stringValue ?? "it was not admitted"
         let end = message.firstRange(of: suffix)?.lowerBound ?? message.endIndex

@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// The object that money is reserved for.
+/// The object for which budget is reserved.
 struct ReservationHolder: Sendable, Hashable {
     var kind: ResourceKind
     var key: ObjectKey

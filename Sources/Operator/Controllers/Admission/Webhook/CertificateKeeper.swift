@@ -28,7 +28,7 @@ struct CertificateKeeper: Sendable {
             do {
                 return try await attempt(mounted: mounted)
             } catch let error as APIError where error.status?.code == 409 {
-                // Another replica was faster.
+                // Another replica won the race.
             }
         }
         return try await attempt(mounted: mounted)
@@ -55,7 +55,7 @@ struct CertificateKeeper: Sendable {
         return mounted == nil ? certificate : nil
     }
 
-    /// - Parameter owners: the Secret is deleted with them, because no tool that uninstalls knows it.
+    /// - Parameter owners: the Secret is garbage-collected with these, because no uninstall tool knows about it.
     private func generated(for owners: [JSONValue]) async throws -> WebhookCertificate {
         let name = CertificateRenewal.secretName
         let secret = try await find(.secret, name: name)
@@ -72,7 +72,8 @@ struct CertificateKeeper: Sendable {
             try await patch(
                 secret, .secret, name: name, with: [["op": "add", "path": "/data", "value": made.secretData]])
         } else {
-            // RBAC limits a creation to one name only in an apply. With a new field manager, a second apply conflicts.
+            // Use server-side apply, because RBAC cannot restrict a plain create to one name. The random field manager
+            // makes a concurrent apply by another replica conflict.
             _ = try await client.apply(
                 .secret, namespace: namespace, name: name, object: Self.secret(with: made, ownedBy: owners),
                 fieldManager: "\(WebhookTrust.manager)-\(UInt32.random(in: 0...UInt32.max))")

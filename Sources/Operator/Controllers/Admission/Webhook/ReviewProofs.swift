@@ -7,7 +7,7 @@ import Providers
 
 /// Pairs each review with the call that proves that the API server sent it. See `WriteWebhook`.
 actor ReviewProofs {
-    /// The API server makes both calls at the same time.
+    /// How long a review waits for its proof. The API server makes both calls concurrently.
     static let patience: Duration = .seconds(8)
     private static let secretLifetime: Duration = .seconds(60)
 
@@ -28,7 +28,7 @@ actor ReviewProofs {
 
     /// Whether the installed configuration has this secret. Wrong ones cause at most one request a second.
     func isSecret(_ text: String) async -> Bool {
-        // Digests, so that the time of the comparison reveals nothing.
+        // Compare digests, so that timing reveals nothing about the secret.
         let digest = Digest.sha256(text.utf8)
         if await secret(newerThan: Self.secretLifetime) == digest { return true }
         return await secret(newerThan: .seconds(1)) == digest
@@ -53,7 +53,7 @@ actor ReviewProofs {
         first.signal.yield()
     }
 
-    /// Waits for the proof of a review, which then proves no other.
+    /// Waits for the proof of a review and consumes it, so that it cannot prove another review.
     func take(_ digest: String) async -> Bool {
         if let at = early[digest]?.popLast(), stopwatch.elapsed - at < Self.patience { return true }
         let (signals, signal) = AsyncStream<Void>.makeStream()

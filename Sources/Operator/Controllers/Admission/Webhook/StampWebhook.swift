@@ -16,9 +16,9 @@ import Synchronization
 /// renewed one needs a restart.
 public final class StampWebhook: Service {
     public static let path = "/stamps"
-    /// Where it keeps the limits of NodePools that pools govern.
+    /// The path of the webhook that protects the limits of NodePools that pools govern.
     public static let limitsPath: String = "/limits"
-    /// Events regard the generated Secret, because the name of a mounted one is unknown here.
+    /// Events refer to the generated Secret, because the name of a mounted one is unknown here.
     private let secret: ObjectReference
     private let namespace: String
     private let folder: String
@@ -118,7 +118,8 @@ public final class StampWebhook: Service {
     /// After a failure, the last certificate stays in use.
     private func refresh(_ generated: inout Generated, mounted: WebhookCertificate?) async {
         generated.rounds += 1
-        // Every round in the first minute, because an installation can create the configurations after the pods.
+        // Run on every round in the first minute, because an installation can create the webhook configurations after
+        // the pods.
         guard let keeper = state.withLock(\.keeper), generated.rounds < 30 || generated.rounds.isMultiple(of: 4) else {
             return
         }
@@ -158,7 +159,7 @@ public final class StampWebhook: Service {
     }
 
     private func listen(with certificate: WebhookCertificate) async throws -> Listener {
-        // A review has an object twice, and the API server takes up to 3 MiB of each.
+        // A review contains the object twice, and the API server accepts objects of up to 3 MiB.
         let limits = HTTPServer.Limits(maximumBodyBytes: 7 << 20, maximumConnections: 512, shutdownTimeout: .seconds(2))
         let server = HTTPServer(
             configuration: .init(host: address.host, port: address.port, tls: certificate.tls, limits: limits)
@@ -173,7 +174,7 @@ public final class StampWebhook: Service {
         return Listener(certificate: certificate, server: server)
     }
 
-    /// - Parameter warnedAt: the time that was left at the last warning. People are warned once an hour.
+    /// - Parameter warnedAt: the remaining validity at the last warning. The warning is repeated once per hour.
     private func report(_ certificate: WebhookCertificate?, warnedAt: inout Duration?) {
         // A certificate that cannot be read here has not been accepted for listening, either.
         let left = try? certificate?.timeLeft()

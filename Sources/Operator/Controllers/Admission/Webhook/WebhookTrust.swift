@@ -7,9 +7,9 @@ struct WebhookTrust: Sendable {
     static let manager: String = "interlock-certificate"
 
     enum Source: Sendable {
-        /// A certificate of the user. A bundle that the user or another tool set stays.
+        /// A user-provided certificate. A CA bundle that the user or another tool has set is kept.
         case mounted
-        /// Other replicas may still serve the previous certificate, so its CA stays.
+        /// A new certificate. Other replicas may still serve the previous one, so its CA stays in the bundle.
         case justGenerated
         case generated
     }

@@ -34,7 +34,7 @@ struct WriteReview: Sendable {
         (object, oldObject, options) = (present("object"), present("oldObject"), present("options"))
         subresource = text(request["subResource"])
         let (group, plural) = (text(request[path: "resource", "group"]), text(request[path: "resource", "resource"]))
-        // The request for a Namespace has its name as the namespace, and that for a collection has no name.
+        // A request for a Namespace has its own name as the namespace, and a request for a collection has no name.
         let namespace = group.isEmpty && plural == "namespaces" ? "" : text(request["namespace"])
         key = ObjectKey(
             namespace: namespace, name: text((oldObject ?? object)?[path: "metadata", "name"] ?? request["name"]))
@@ -72,7 +72,7 @@ struct WriteReview: Sendable {
     }
 }
 
-/// Whether a write passes, and what its user reads.
+/// Whether a write is allowed, and the message that its user sees.
 struct WriteAnswer: Sendable, Hashable {
     /// Nil if the write passes.
     var refusal: Status?

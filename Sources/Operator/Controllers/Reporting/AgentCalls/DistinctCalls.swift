@@ -1,11 +1,11 @@
 import Gate
 import InterlockAPI
 
-/// Counts a call once that several libraries report, such as a provider's SDK and an instrumentation around it.
+/// Deduplicates a call that several libraries report, such as a provider's SDK and an instrumentation around it.
 ///
-/// Their spans arrive in any order, and in different requests. So the first counts at once, and a later one adds what
-/// it has more: no span lowers a count, and a cheap one cannot take the place of a dear one. In doubt, two spans are two
-/// calls.
+/// Their spans arrive in any order and in different requests. The first is counted immediately, and a later one adds
+/// only its excess, so no span reduces a count, and a cheap span cannot replace an expensive one. When in doubt, two
+/// spans are two calls.
 struct DistinctCalls {
     /// An SDK, an instrumentation, and a framework around both.
     static let maximumSpansOfCall: Int = 3

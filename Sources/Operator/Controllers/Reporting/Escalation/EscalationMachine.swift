@@ -2,10 +2,10 @@ import Gate
 import JSON
 import KubeCore
 
-/// Decides which messages are sent, when, and how often they are tried. Values in, values out.
+/// Decides which notifications are sent, when, and how often they are retried, without side effects.
 ///
-/// The messages follow from the present objects (`update`), so a restarted process finds them again. `EscalationMemory`
-/// knows what was sent. A message is sent at least once, always with the same id.
+/// Notifications are derived from the current objects (`update`), so a restarted process finds them again.
+/// `EscalationMemory` records what was sent. Each is sent at least once, always with the same ID.
 struct EscalationMachine: Sendable {
     struct Limits: Sendable, Hashable {
         /// The most waiting messages. Objects whose messages do not fit are checked again later.

@@ -1,7 +1,7 @@
 import KubeCore
 import Summaries
 
-/// Turns periodic observations into the list of what is stuck. Values in, values out.
+/// Turns periodic observations into the list of what is stuck. It has no side effects.
 ///
 /// It reports only what two consecutive observations show, so that the controller has one period to catch up after a
 /// start, a failover or a clock that was set forward.

@@ -23,7 +23,8 @@ struct AgentActuator: Actuator {
         let own = AgentDelivery(agent: agent.key, uid: agent.metadata.uid, admitted: admitted)
         if status.revision != own.revisionKey.name {
             if !admitted.enabled { try await stop(own.pointerMap) }
-            // Before its release begins, so that a Job can read it, and no share names a ConfigMap of somebody else.
+            // Create the revision's ConfigMap before its release starts, so that an evaluation Job can read it, and so
+            // that no share refers to someone else's ConfigMap.
             if holds.halt == nil, try await ensure(own.revisionMap) == .foreign {
                 holds.takenName = Self.takenName(own.revisionMap)
             }
@@ -33,7 +34,7 @@ struct AgentActuator: Actuator {
         }
         let before = complete(release.delivery, from: status)
         try await release.decide()
-        // Progress is recorded when the sessions have it. A failure counts even if no write succeeds.
+        // Progress is recorded only after it is delivered, but a failure is recorded even if no write succeeds.
         if release.rollout.phase == .rolledBack {
             release.record(in: &status)
             status.rollout?.serving = agent.status.rollout?.serving ?? ""
@@ -76,7 +77,7 @@ struct AgentActuator: Actuator {
 
     /// Nil also if the controller can read no servers: a rollback must not fail because of a warning.
     private func retirementWarning(for agent: AgentConfig, returningTo earlier: AgentConfigSpec) async -> String? {
-        // A failed revision that was admitted again never reached the sessions, so they return to nothing.
+        // A failed revision that was admitted again never reached any session, so there is nothing to warn about.
         guard let served = agent.status.rollout?.shares.last?.stable,
             served != AgentRevision(earlier, of: agent.key).name
         else { return nil }

@@ -14,8 +14,8 @@ extension AgentTask {
     /// Whether the status is about what happened before a restore.
     var showsRestoredRun: Bool { status.restoredAt != nil || isNewlyRestored }
 
-    /// The first status of a restored task. A result and a lease stay. An approval does not, because it names a plan
-    /// with the earlier UID.
+    /// The first status of a restored task. Its result and lease are kept. Approvals are not, because they refer to a
+    /// plan with the previous UID.
     func restoredStatus(at now: Timestamp) -> AgentTaskStatus {
         let generation = metadata.generation
         var fresh = TaskMachine.beginning(

@@ -24,7 +24,7 @@ extension AgentTaskStatus {
             .set(in: &conditions, generation: generation, at: now)
     }
 
-    /// Enters a phase in which the task waits for something that passes by itself.
+    /// Enters a phase in which the task is held by a temporary condition.
     mutating func hold(
         in phase: TaskPhase, because reason: String, until end: Timestamp? = nil, needs: String? = nil, generation: Int,
         at now: Timestamp
@@ -35,7 +35,7 @@ extension AgentTaskStatus {
         held = true
     }
 
-    /// Removes the admission. Steps that are not done start again, but for those that have a Job.
+    /// Removes the admission. Unfinished steps start again, except those that have a Job.
     mutating func withdrawAdmission() {
         if let admission {
             interrupted = admission.targets.filter { $0.operation == .apply }.map { target in
@@ -75,10 +75,11 @@ extension AgentTaskStatus {
         admission.targets = targets.map { $0.resuming(interrupted) }
         interrupted = []
         admission.stuckAfter = assessment.autonomy.compactMap(\.limits.stuckAfter).min { $0.duration < $1.duration }
-        // Interlock has no earlier values of direct writes, and so could not act on a failed check.
+        // Interlock does not store the previous values of direct writes, so it could not roll back after a failed
+        // check.
         admission.checks = spec.isAppliedByRequester ? [] : CheckRules.admitted(spec, assessment.verification)
         admission.onMissingData = CheckRules.onMissingData(assessment.verification)
-        // Values from before the first change stay, if the task was planned again after it.
+        // If the task was replanned after its first change, keep the baseline values from before that change.
         resetSteps(to: targets.map(\.change))
         let done = steps.filter { $0.phase == .done }.map(\.name)
         checks = admission.checks.map { check in
@@ -94,8 +95,8 @@ extension AgentTaskStatus {
 }
 
 extension AdmittedTarget {
-    /// With the values from before an interrupted run, if that run has made this change already. The new plan shows no
-    /// difference then, and a rollback would have nothing to restore.
+    /// Keeps the previous values from an interrupted run that already made this change. The new plan then shows no
+    /// diff, so a rollback would otherwise have nothing to restore.
     fileprivate func resuming(_ interrupted: [AdmittedTarget]) -> AdmittedTarget {
         guard operation == .apply, earlierDigest == after,
             let first = interrupted.first(where: { $0.target == target && $0.after == after }),

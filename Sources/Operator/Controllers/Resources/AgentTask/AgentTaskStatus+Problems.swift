@@ -2,14 +2,14 @@ import InterlockAPI
 import KubeCore
 
 extension AgentTaskStatus {
-    /// Counts why a task was denied, or planned again after its admission. With the same problem again and again, the task is
-    /// Stalled: another try would end the same way.
+    /// Counts how often a task was denied, or replanned after its admission, for the same reason. If the problem keeps
+    /// recurring, the task becomes Stalled, because another attempt would end the same way.
     mutating func countProblem(after earlier: AgentTaskStatus, generation: Int, at now: Timestamp) {
         let isNewSession = earlier.session?.id != session?.id
         let isDenied = phase == .denied && (earlier.phase != .denied || isNewSession)
         let isPlannedAgain = phase == .planning && earlier.admission != nil && admission == nil && !isNewSession
         if phase == .succeeded { problem = nil }
-        // A refusal passes by itself, and a stalled task would wait for a person.
+        // Do not count refusals by a request limit: they end automatically, whereas a stalled task needs a user.
         guard isDenied || isPlannedAgain, refusal == nil, let message else { return }
         var next = RepeatedProblem()
         next.message = String(message.prefix(1_024))
@@ -27,7 +27,7 @@ extension AgentTaskStatus {
     /// Whether the task waits for an edit, because each try had the same problem.
     var isStuck: Bool { phase == .stalled && admission == nil }
 
-    /// Times and amounts may differ.
+    /// Compares without digits, because times and amounts may differ.
     private static func isSame(_ one: String, _ other: String) -> Bool {
         one.filter { !$0.isNumber } == other.filter { !$0.isNumber }
     }

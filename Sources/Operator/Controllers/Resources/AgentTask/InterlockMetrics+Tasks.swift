@@ -16,7 +16,7 @@ extension InterlockMetrics {
         recovery: "Time from the start of a rollback until it completed.",
     ]
 
-    /// A minute to a week: people decide more slowly than programs.
+    /// From a minute to a week, to cover the time that approvers take.
     public static let buckets = Dictionary(
         uniqueKeysWithValues: [approvalWait, recovery].map { name in
             (name, [60, 300, 900, 1_800, 3_600, 7_200, 14_400, 28_800, 86_400, 259_200, 604_800] as [Double])
@@ -31,7 +31,7 @@ extension InterlockMetrics {
     func count(refusedBy limit: RequestLimit) { increment(Self.refused, label: "limit", value: limit.rawValue) }
     func count(deleted phase: TaskPhase) { increment(Self.deleted, label: "phase", value: phase.rawValue) }
 
-    /// Records how long people and rollbacks took, when a task leaves their phase.
+    /// Records the approval wait and the rollback duration when a task leaves the corresponding phase.
     func recordTimes(from before: AgentTaskStatus, to after: AgentTaskStatus, at now: Timestamp) {
         if before.phase == .awaitingApproval, after.phase == .applying {
             record(Self.approvalWait, from: before.session?.lastProgressAt, now)

@@ -2,10 +2,10 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// The task that an agent created for a task with an objective and no changes.
+/// The task that an agent created for a task that has an objective but no changes.
 ///
-/// Agents may only create tasks, and nobody may change what somebody else asked for. So the changes are in a task of the
-/// agent's own, and the task with the objective ends as that one does.
+/// Agents may only create tasks, and no one may edit another user's request. The agent therefore puts the changes in
+/// its own task, and the task with the objective ends with the same result.
 public struct ProposedTask: Sendable {
     private let key: ObjectKey
     private let phase: TaskPhase?

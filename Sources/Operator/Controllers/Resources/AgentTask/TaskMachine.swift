@@ -26,8 +26,8 @@ enum TaskAction: Sendable, Hashable {
     }
 }
 
-/// The life of a task as a value: Planning, then Denied, AwaitingApproval or Applying, then Verifying if there are checks, then
-/// Succeeded or Failed. After a failure, RollingBack and RolledBack are possible.
+/// The task lifecycle as a pure state machine: Planning, then Denied, AwaitingApproval or Applying, then Verifying if
+/// there are checks, then Succeeded or Failed. A failure can lead to RollingBack and RolledBack.
 enum TaskMachine {
     static func action(spec: AgentTaskSpec, status: AgentTaskStatus, generation: Int, now: Timestamp) -> TaskAction {
         guard let phase = status.phase, status.session != nil else { return .begin }
@@ -36,7 +36,7 @@ enum TaskMachine {
         guard status.observedGeneration == generation else { return .begin }
         if phase.isEnd || status.restoredAt != nil { return .rest }
         if spec.suspend { return phase == .suspended ? .rest : .suspend }
-        // The checks of policies outlast the task's own end.
+        // Policy checks continue after the task itself has failed, even past its deadline.
         if status.failure != nil, status.admission != nil { return .verify }
         if let end = deadline(spec: spec, status: status), end <= now {
             let length = spec.deadline?.description ?? ""

@@ -17,7 +17,7 @@ struct TaskReconciler: Reconciler {
     var memory: TaskMemory = TaskMemory()
     /// Set while a plan is made. See `TargetAccess.dryRuns`.
     var dryRuns: DryRuns?
-    /// Set while the reconcile that admitted a task goes on to its first change.
+    /// Set while the reconcile that admitted a task continues with its first change.
     var fresh: FreshAdmission?
 
     var admission: AdmissionService { pipeline.admission }
@@ -37,7 +37,7 @@ struct TaskReconciler: Reconciler {
             case saveStatus
             /// The status is written already, or must not be written.
             case nothing
-            /// The admission is written, and has given the task this version.
+            /// The admission was written, which gave the task this resource version.
             case firstChange(version: String, FreshAdmission)
         }
 
@@ -62,7 +62,7 @@ struct TaskReconciler: Reconciler {
             return .waitForChange
         case .success(let task) where task.isNewlyRestored:
             guard context.role.contains(.carryingOut) else { return .waitForChange }
-            // Not `save`: the events and metrics of a restored result were recorded when it happened.
+            // Do not use `save`: the events and metrics of a restored result were recorded when it first happened.
             let written = try await context.write(task.restoredStatus(at: context.now()), of: task)
             return written == .outdated ? .requeue : .waitForChange
         case .success(let task):
@@ -70,8 +70,8 @@ struct TaskReconciler: Reconciler {
         }
     }
 
-    /// Takes the next action. A task that was just admitted writes its first change, too, while the answers of the API
-    /// server are fresh.
+    /// Takes the next action. A task that was just admitted also writes its first change, while the API server's
+    /// responses are still fresh. See `docs/decisions/0044`.
     private func advance(_ stored: AgentTask) async throws -> Outcome {
         var task = stored
         // The last reconcile may have written a target without recording the step.
@@ -132,7 +132,7 @@ struct TaskReconciler: Reconciler {
         return update
     }
 
-    /// Ends the Jobs and the sandbox that the task no longer needs. A halt holds that, too.
+    /// Deletes the Jobs and the sandbox that the task no longer needs. A halt also holds this cleanup.
     private func cleanUp(after task: AgentTask, _ update: inout Update) async throws {
         let now = context.now()
         var delays = [try await endJobs(of: task, in: &update.status, now: now)]
@@ -177,10 +177,11 @@ struct TaskReconciler: Reconciler {
         case .apply where task.spec.isAppliedByRequester:
             return try await followWrites(of: task, status, now: now).requeued(at: deadline, now: now)
         case .apply:
-            // A session of an earlier version lacks the digest, and a suspension would end its Job.
+            // Sessions from earlier releases lack the digest. Without it, suspending the task would delete its Job.
             if status.session?.changes == nil { status.session?.changes = task.spec.changesDigest }
             let watched = await watchPolicyChecks(of: task, status, now: now)
-            // A measurement is written before the next step, whose errors would otherwise lose it again and again.
+            // Write a new measurement before the next step. Otherwise a step that keeps failing would discard it every
+            // time.
             guard watched.status == status else { return Update(status: watched.status, outcome: .requeue) }
             return try await apply(task, status, now: now).requeued(at: deadline, now: now)
                 .requeued(at: watched.next, now: now)
@@ -265,7 +266,7 @@ struct TaskReconciler: Reconciler {
 }
 
 extension TaskReconciler.Update {
-    /// Decides what a new failure means for the changes that are made: a rollback, or a wait for the checks of policies.
+    /// Decides what a new failure means for the changes already made: roll them back, or wait for the policy checks.
     fileprivate mutating func settleFailure(of task: AgentTask, now: Timestamp) {
         let isNew = status.phase != task.status.phase || status.session?.id != task.status.session?.id
         guard isNew, let phase = status.phase, phase.isFailure || phase == .denied else { return }

@@ -6,21 +6,22 @@ import Providers
 
 /// A direct write, with its agent and with the task that would ask for its approval.
 struct AgentWrite: Sendable {
-    /// Of the only write in the task.
+    /// The name of the only write in the task.
     static let name: String = "write"
 
     let review: WriteReview
     let write: ObjectWrite
     /// Nil if no AgentConfig lists the user.
     let agent: AgentEligibility?
-    /// Not stored, unless the write needs approval. Rules see it as `task`, so that both get the same verdict.
+    /// Stored only if the write needs approval. Rules see it as `task`, so that the write and its task get the same
+    /// verdict.
     let task: AgentTask
     /// With the change as the review shows it.
     let request: ChangeRequest
 
     init(_ review: WriteReview, _ write: ObjectWrite, in cluster: ClusterCache) {
         let config = Self.config(of: review, in: cluster)
-        // A cluster-scoped object counts to the namespace of the agent.
+        // A cluster-scoped object counts toward the agent's namespace.
         let namespace = config?.metadata.namespace ?? review.key.namespace
         (self.review, self.write) = (review, write)
         agent = config.map { AgentEligibility(name: $0.metadata.name, namespace: namespace, config: .success($0)) }
@@ -75,10 +76,12 @@ struct AgentWrite: Sendable {
         )
     }
 
-    /// Equal when the API server admits one request again, as it does after a conflict. Nil where it never does.
+    /// Identifies a request that the API server sends through admission again, as it does after a conflict. Nil for
+    /// requests that are never retried.
     var retryKey: String? {
         guard let stored = write.stored, write.verb != .connect else { return nil }
-        // A stored write moves one of them. Only the status moves the version of an object that has one.
+        // A stored write changes one of these two. Use the resource version only for objects without a status, because
+        // status updates also change it.
         let version =
             stored[path: "metadata", "generation"]
             ?? (stored["status"] == nil ? stored[path: "metadata", "resourceVersion"] : nil)

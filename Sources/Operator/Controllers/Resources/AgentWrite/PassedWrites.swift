@@ -2,8 +2,8 @@ import Gate
 import KubeCore
 import Synchronization
 
-/// The writes that have just passed. The API server admits a request again after a conflict with another write, and that must
-/// use neither a second approval nor more of a rate.
+/// The writes that were just allowed. After a conflict with another write, the API server sends a request through
+/// admission again, and that must not consume a second approval or more of a rate limit.
 final class PassedWrites: Sendable {
     // A mutex: reviews are answered at the same time.
     private let ends: Mutex<[String: Timestamp]> = Mutex([:])

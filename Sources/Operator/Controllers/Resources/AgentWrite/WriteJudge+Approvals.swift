@@ -9,7 +9,7 @@ import Providers
 extension WriteJudge {
     /// An agent in a loop must not flood the approvers, or the API server with tasks that the controller creates.
     static let maximumOpenRequests: Int = 20
-    /// For how long a person's denial answers the same write.
+    /// How long a user's denial also applies to repetitions of the same write.
     private static let denialTime: Duration = .seconds(3_600)
 
     private func openTasks(of write: AgentWrite) -> [AgentTask] {
@@ -18,8 +18,8 @@ extension WriteJudge {
             .filter { $0.spec.isAppliedByRequester && write.isRequester(of: $0) }
     }
 
-    /// The task that has this write and has not let it pass yet. It comes from the API server: the agent may have heard of its
-    /// admission before the cache did.
+    /// The task that contains this write and has not allowed it yet. It is read from the API server, because the agent
+    /// may learn of the admission before the cache does.
     func openTask(for write: AgentWrite) async throws -> AgentTask? {
         let requested = write.task.spec.writes[0]
         let candidates = openTasks(of: write).filter { task in
@@ -51,7 +51,7 @@ extension WriteJudge {
             return change
         }
         var change = pipeline.admission.request(of: task, for: named)
-        // Those of this request, which may have changed since the plan.
+        // Use the user and groups of this request, which may have changed since the plan.
         (change.requester, change.requesterGroups) = (write.review.user, write.review.groups)
 
         let request = AdmissionRequest(
@@ -71,7 +71,8 @@ extension WriteJudge {
         var status = task.status
         status.steps[index].phase = .waiting
         (status.steps[index].startedAt, status.steps[index].attempts) = (now, 1)
-        // The status is written with the version that had the step pending, so that the write passes once.
+        // The status write is conditional on the version in which the step was pending, so the write is allowed only
+        // once.
         switch try await pipeline.admit(
             request, at: now, record: { _ in (status, nil) }, save: { try await context.write($0, of: task) })
         {
@@ -140,7 +141,7 @@ extension WriteJudge {
         do {
             _ = try await context.client(of: self).create(AgentTask.kind, in: task.metadata.namespace, manifest)
         } catch let status as Status where status.hasCode(.conflict) {
-            // The name follows from the write, so this is the task of an earlier try.
+            // The name is derived from the write, so the existing task is from an earlier attempt.
         }
     }
 }

@@ -34,7 +34,7 @@ extension WriteJudge {
             message: entry.summary + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
             policies: policy.map { [$0.name] } ?? [], digest: verdict.summary?.digest, details: details)
         journal.add(acts.entries)
-        // No later act is compared with these.
+        // No later event is deduplicated against these, so free their IDs.
         journal.forget(acts.object.uid)
     }
 }

@@ -3,7 +3,8 @@ import InterlockAPI
 import KubeCore
 import Logging
 
-/// Decides on a write that an agent sends to the API server, with the pipeline that admits tasks.
+/// Evaluates a write that an agent sends to the API server, using the pipeline that admits tasks. See
+/// `docs/decisions/0045`.
 struct WriteJudge: Sendable {
     let pipeline: AdmissionPipeline
     let passed: PassedWrites
@@ -98,7 +99,7 @@ struct WriteJudge: Sendable {
         if let other = pipeline.ledgers.task(raising: request) {
             return WriteVerdict(.undecided, because: "AgentTask \(other.name) is changing \(other.workload)")
         }
-        // Before the admission, whose reservation would count against the write itself.
+        // Evaluate this before the admission, whose reservation would otherwise count against the write itself.
         let enforced = isAudited ? enforcedVerdict(on: request, of: write) : nil
         var verdict = try await admit(request, of: write)
         if verdict.outcome == .allowed, var enforced {

@@ -2,9 +2,9 @@ import Gate
 import InterlockAPI
 import Summaries
 
-/// What Interlock has decided about a direct write, and the words for the agent.
+/// Interlock's decision on a direct write, and the message for the agent.
 ///
-/// Models act on the text of an error. So each message says whether anything changed, why, and what to do next.
+/// Models act on the text of an error, so each message says whether anything changed, why, and what to do next.
 struct WriteVerdict: Sendable {
     var outcome: WriteOutcome
     /// Why the write is not allowed.
@@ -23,7 +23,7 @@ struct WriteVerdict: Sendable {
         (self.outcome, self.reason, self.advice) = (outcome, reason, advice)
     }
 
-    /// - Parameter result: explained.
+    /// - Parameter result: a result that includes its explanation.
     init(_ result: GateResult, of write: AgentWrite) {
         let (plan, verdict) = (result.assessment.plan, result.assessment.verdict)
         let summary = PlanSummary(

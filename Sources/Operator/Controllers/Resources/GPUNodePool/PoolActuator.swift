@@ -24,7 +24,7 @@ struct PoolActuator: Actuator {
         }
     }
 
-    /// A pool without a provider has nothing to wait for, unless it must leave an earlier one.
+    /// A pool without a provider takes effect immediately, unless it must first release a previous provider.
     func immediateEffect(on pool: GPUNodePool, _ status: inout GPUNodePoolStatus) -> ReadyState? {
         guard let admitted = status.admitted, !admitted.hasMachines, status.provider == nil,
             pool.metadata.finalizers.contains(InterlockKey.capacityFinalizer)

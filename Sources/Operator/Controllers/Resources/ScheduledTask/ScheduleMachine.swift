@@ -14,7 +14,7 @@ enum ScheduleAction: Sendable, Hashable {
     case rest
 }
 
-/// A schedule as a value. Of several missed times, only the last one counts, as for a CronJob.
+/// A schedule as a pure state machine. Of several missed times, only the latest counts, as with a CronJob.
 enum ScheduleMachine {
     /// A task of the schedule.
     struct Run: Sendable, Hashable {

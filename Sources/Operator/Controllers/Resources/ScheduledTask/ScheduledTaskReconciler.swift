@@ -103,13 +103,13 @@ struct ScheduledTaskReconciler: Reconciler {
         return try await report(state.message, reason: state.reason, on: object, earlier: status, now: now)
     }
 
-    /// Why no task of the schedule can pass as things are. Nobody should learn that only in the morning.
+    /// Why the schedule's tasks would currently be denied, so that users find out before the next run is due.
     private func obstacle(of object: ScheduledTask, askedBy provenance: Provenance, at now: Timestamp) -> (
         reason: String, message: String
     )? {
         guard !object.spec.suspend else { return nil }
         let unproven = Self.unprovenReason(provenance)
-        // The named editor is believed only for this report, so that one mistake does not hide the next.
+        // Trust the unverified editor for this report only, so that one problem does not hide the next.
         var named = provenance
         if let editor = object.metadata.annotations[InterlockKey.changedBy] { named.assumeRequester(ifUnknown: editor) }
         let denials = named.requester == nil ? [] : denials(of: object, askedBy: named, at: now)

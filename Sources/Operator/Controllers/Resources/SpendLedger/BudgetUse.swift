@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// How much of one amount of a budget is spent.
+/// How much of one budget limit is spent.
 struct BudgetUse: Sendable, Hashable {
     var window: BudgetWindow
     var scope: SpendScope
@@ -43,7 +43,8 @@ struct BudgetUse: Sendable, Hashable {
 }
 
 extension [SpendAlert] {
-    /// An alert that is not stored would be reported again every minute, so what exceeds this is not reported either.
+    /// The maximum number of stored alerts. Further alerts are not reported, because an unstored one would repeat every
+    /// minute.
     private static let limit = 512
 
     /// Returns the alerts of the current windows, and the new ones among them. Each percentage is reported once per

@@ -2,12 +2,12 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// The closings of a budget that charges what runs, in its ledger.
+/// The closing decisions, stored in the ledger, of a budget that charges for running nodes. See `docs/decisions/0042`.
 extension LedgerUpdate {
     static let closing: String = ConditionType.closing
     static let closed: String = ConditionType.poolsClosed
 
-    /// Decides which scopes are closed. A period that is over has no closings.
+    /// Decides which scopes have their pools closed. A past period has no closings.
     mutating func decideClosings(of policy: CompiledPolicy, in context: GateContext) {
         closings =
             ledger.isOver(at: now) ? nil : BudgetClosings(of: policy, ledger: status.ofNodes, knowledge, in: context)
@@ -17,9 +17,9 @@ extension LedgerUpdate {
         mark(Self.closing, status.closings.filter { $0.isClosed ? !isEnforced : $0.warnedAt != nil && $0.at != nil })
     }
 
-    /// Those that were closed or warned of with this update.
+    /// The closings that this update started or first warned about.
     var newClosings: [BudgetClosing] {
-        // A policy that has just become enforced closes now.
+        // If a policy has just become enforced, its existing closings take effect now and count as new.
         let wasClosed = ledger.status.conditions[Self.closed] != nil || status.conditions[Self.closed] == nil
         return status.closings.filter { closing in
             let before = ledger.status.closings.first {
@@ -44,8 +44,8 @@ extension LedgerUpdate {
 }
 
 extension SpendLedgerStatus {
-    /// The measured spend, which alone can remove nodes: without assumed spend, and without the cost of model calls,
-    /// which is the agent's own word.
+    /// The measured node spend, which is the only spend that can remove nodes. It excludes assumed spend and model call
+    /// costs, which agents report themselves.
     var ofNodes: SpendLedgerStatus {
         var nodes = self
         nodes.accounts.removeAll { $0.pool == ModelCosts.account || $0.isAssumed == true }

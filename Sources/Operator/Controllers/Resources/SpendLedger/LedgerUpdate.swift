@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// Computes a ledger's status at one time. Values in, values out.
+/// Computes a ledger's status at one point in time, without side effects.
 struct LedgerUpdate: Sendable {
     let ledger: SpendLedger
     let owner: LedgerOwner
@@ -13,7 +13,7 @@ struct LedgerUpdate: Sendable {
     private(set) var uses: [BudgetUse] = []
     /// What this update added. The accounts do not show it, because old accounts are merged.
     private(set) var added: [SpendPlace: ExactAmount] = [:]
-    /// What ran and what is expected to; nil if the usage could not be counted.
+    /// Past and expected usage; nil if the usage could not be counted.
     private(set) var usage: [PoolUsage]?
     /// Nil for the whole cluster, and for a period that is over.
     var closings: BudgetClosings?
@@ -111,10 +111,10 @@ struct LedgerUpdate: Sendable {
             message: message, generation: generation, at: now)
     }
 
-    /// The amounts that are spent completely.
+    /// The budget limits that are exhausted.
     var exhausted: [BudgetUse] { uses.filter(\.isExhausted) }
 
-    /// The amounts that the measured spend of nodes alone has used up. Empty while the ledger cannot count.
+    /// The limits that measured node spend alone has exhausted. Empty while the ledger cannot count.
     var exhaustedByNodes: [BudgetUse] {
         guard let budget = owner.budget, usage != nil, !exhausted.isEmpty else { return [] }
         return BudgetUse.all(of: budget, status.ofNodes, at: now, zone: zone).filter(\.isExhausted)

@@ -3,14 +3,15 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// Closes and opens pools as the ledger of a budget that charges what runs says.
+/// Closes and reopens pools according to the ledger of a budget that charges for running nodes.
 ///
-/// The ledger has the decision, and the pools follow it after every count. So a restart between the two loses nothing.
+/// The ledger stores the decision, and the pools follow it after every count, so a restart in between loses nothing.
+/// See `docs/decisions/0042`.
 struct PoolClosures: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
 
-    /// - Parameter mayOpen: whether the spending is known.
+    /// - Parameter mayOpen: whether pools may reopen, which requires that the spend is known.
     func follow(_ closings: BudgetClosings, of policy: CompiledPolicy, mayOpen: Bool, at now: Timestamp) async throws {
         var failure: (any Error)?
         for pool in pools(of: policy) where binds(policy, pool) {
@@ -18,7 +19,8 @@ struct PoolClosures: Sendable {
             do {
                 var next = pool
                 next.status = try await take(step, on: pool, by: policy.name, at: now)
-                // The next closed owner must not wait for another count, and needs the pool as it is after this write.
+                // If another owner's leases must also end, retry immediately with the updated pool instead of waiting
+                // for the next count.
                 if case .endLeases? = closings.step(for: next, by: policy, mayOpen: false, at: now) {
                     try check(.outdated, pool)
                 }
@@ -53,7 +55,7 @@ struct PoolClosures: Sendable {
         context.cluster.pools(inNamespacesOf: policy).lazy.filter { !$0.isDeletionAdmitted }
     }
 
-    /// - Returns: the status with what the step has lowered.
+    /// - Returns: the pool's status after the step's scale-down.
     private func take(
         _ step: ClosureStep, on pool: GPUNodePool, by policy: String, at now: Timestamp
     ) async throws -> GPUNodePoolStatus {
@@ -76,7 +78,7 @@ struct PoolClosures: Sendable {
         }
     }
 
-    /// A halt may have been written just before the change that opens a pool.
+    /// Confirms the policy cache, because a halt may have been written just before the change that reopens a pool.
     private func confirmPolicies() async throws {
         guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedRead("the GuardPolicies") }
     }

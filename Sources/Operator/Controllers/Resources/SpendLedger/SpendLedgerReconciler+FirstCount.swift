@@ -11,13 +11,13 @@ extension SpendLedgerReconciler {
 }
 
 extension ControllerContext {
-    /// A budget's new ledger, with the accounts that the whole cluster's ledger has for the budget's pools this month.
-    /// They were counted while the nodes ran. Counting back later would use admitted numbers of nodes, and could
-    /// exhaust a new budget on its first day.
+    /// Seeds a budget's new ledger with this month's accounts for its pools from the cluster-wide ledger. Those were
+    /// measured while the nodes ran. Reconstructing them later would use the admitted node counts, and could exhaust a
+    /// new budget on its first day.
     ///
-    /// Budgets per agent or task count back, because the whole cluster's ledger merges those accounts too early. A
-    /// budget that charges what runs never does, because admitted sizes say nothing about its pools. In another time
-    /// zone, it takes the month and the day of UTC for its own.
+    /// Budgets per agent or task do reconstruct the past, because the cluster-wide ledger merges those accounts too
+    /// early. A budget that charges for running nodes never does, because admitted sizes say nothing about its usage.
+    /// In another time zone, it treats the UTC month and day as its own.
     func withEarlierAccounts(_ ledger: SpendLedger, for policy: CompiledPolicy) -> SpendLedger {
         guard ledger.status.through == nil, let budget = policy.spec?.budget,
             [.policy, .team, .namespace].contains(budget.division) || budget.chargesRunning,
@@ -29,7 +29,7 @@ extension ControllerContext {
             let pool = ObjectKey(namespace: account.namespace, name: account.pool)
             var labels: [String: String] = [:]
             if let pool = cluster.pools.store[pool]?.value { labels = pool.metadata.labels }
-            // The account of a workload has its kind and its name.
+            // A workload's account name contains its kind and its name.
             let parts = account.pool.split(separator: "/").map(String.init)
             let kind = parts.count == 2 ? TargetKind(rawValue: parts[0]) : nil
             if let kind, let entry = cluster.countedWorkloads.first(where: { $0.kind == kind && $0.usage.key == pool })

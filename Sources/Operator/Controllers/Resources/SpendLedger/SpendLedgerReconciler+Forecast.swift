@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// The forecast of a ledger. Clients only add up its parts, so it has to include the closings of all budgets.
+/// The forecast of a ledger. Clients only sum its components, so it must already include the closings of all budgets.
 extension SpendLedgerReconciler {
     /// Stores the forecast with its parts. An update that could not count keeps the last one.
     func storeForecast(in update: inout LedgerUpdate) {

@@ -4,11 +4,11 @@ import KubeCore
 import KubeRuntime
 
 extension SpendLedgerReconciler {
-    /// Scales the pools of an exhausted budget down to their floor, if its policy has `ScaleToFloor`. If one agent or
-    /// task has exhausted its own amount, only its nodes go.
+    /// Scales the pools of an exhausted budget down to their minimum size, if its policy has `ScaleToFloor`. If one
+    /// agent or task has exhausted its own limit, only its nodes are removed.
     ///
-    /// Assumed spend and the cost of model calls remove no nodes. This is repeated every minute, so that nodes that a
-    /// break-glass admits later go, too.
+    /// Assumed spend and model call costs never remove nodes. This runs every minute, so that nodes that a break-glass
+    /// admits later are also removed.
     func applyScaleDown(_ update: LedgerUpdate, for owner: LedgerOwner, at now: Timestamp) async throws {
         guard let name = owner.policy, let policy = context.cluster.compiledPolicy(name),
             policy.enforcement == .enforce, owner.budget?.onExhausted == .scaleToFloor
@@ -18,7 +18,7 @@ extension SpendLedgerReconciler {
         var failure: (any Error)?
         for pool in context.cluster.pools(coveredBy: policy) {
             guard !pool.isDeletionAdmitted,
-                // Such a pool is closed already, and opens again.
+                // The budget closing already handles such a pool, and reopens it later.
                 !(owner.budget?.chargesRunning == true && pool.status.isClosable)
             else { continue }
             do {

@@ -32,7 +32,8 @@ struct SpendLedgerReconciler: Reconciler {
         }
         if namespace != nil { return .done }
         let outcome = try await countLedgers(of: key)
-        // No ledger is counted for a policy that is gone, and none may be for the cluster.
+        // Reopen unbound pools under the cluster key, because a deleted policy is no longer reconciled. Do this even if
+        // the cluster has no ledger.
         guard key == LedgerOwner.clusterKey else { return outcome }
         guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         do {
@@ -53,7 +54,7 @@ struct SpendLedgerReconciler: Reconciler {
         // Do not count from caches that are behind. The next count includes this time.
         guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         let time = context.now()
-        // What runs since an admission that the cache lacks is not known yet.
+        // Count only up to the first admission that the cache lacks, because what has run since then is not known yet.
         let known = min(time, ledgers.lock.assumed.firstMissingPool ?? time)
         let now = known.withoutFraction
         guard let identity = owner.identity(at: now), let start = identity.spec.start, let end = identity.spec.end
@@ -84,7 +85,7 @@ struct SpendLedgerReconciler: Reconciler {
         return context.cluster.compiledPolicy(key.name).flatMap { LedgerOwner($0) }
     }
 
-    /// The ledgers of earlier months that are not complete yet, the oldest first.
+    /// The ledgers of earlier months that are not finalized yet, oldest first.
     private func unfinished(of owner: LedgerOwner, before start: Timestamp) -> [SpendLedger] {
         let ledgers = context.cluster.ledgers.store.objects.compactMap { object -> SpendLedger? in
             guard case .ledger(let ledger) = context.cluster.ledgerCache[object.key.name] else { return nil }
@@ -113,12 +114,13 @@ struct SpendLedgerReconciler: Reconciler {
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
         let written = try await ledgers.lock.betweenAdmissions { [update] () -> LedgerUpdate in
             var update = update
-            // An admission may have reserved money meanwhile; the counted usage is still right.
+            // Use the newest ledger: an admission may have added a reservation in the meantime, but the counted usage
+            // is still valid.
             guard case .ledger(let newest) = context.cluster.ledgerCache[ledger.metadata.name],
                 newest.metadata.uid == ledger.metadata.uid, newest.status.through == ledger.status.through
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.setReservations(try await ledgers.releaseStale(newest.status.reservations, at: now))
-            // Under the lock, an admission either is part of this decision or sees it.
+            // Decide under the lock, so that each admission is either included in this decision or sees its result.
             if let policy { update.decideClosings(of: policy, in: ledgers.lock.assumed.gateContext(for: "", at: now)) }
             guard update.isWorthWriting(over: newest.status) else { return update }
             guard

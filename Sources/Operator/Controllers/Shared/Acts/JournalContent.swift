@@ -2,18 +2,18 @@ import Gate
 import InterlockAPI
 import JSON
 
-/// What of an object goes on record: prompts and possible secrets only as digests.
+/// Redacts objects for the journal: prompts and possible secrets are recorded only as digests.
 ///
-/// A journal is copied to places that the API server does not protect. Values are hidden one by one and the structure
-/// stays, so that `replay` finds the same differences as the gate did.
+/// A journal is copied to places that the API server does not protect. Values are replaced individually and the
+/// structure is kept, so that `replay` finds the same diff as the gate did.
 enum JournalContent {
-    /// What the path to a value says about it.
+    /// How a value is treated, based on its path.
     private indirect enum Place: Equatable {
         case open
         case hidden
         /// A map of labels, whose keys are chosen freely and mean nothing.
         case labels
-        /// A member of such a map; the other place counts if it is no label after all.
+        /// An entry of such a map. `otherwise` applies if the value turns out not to be a label.
         case label(otherwise: Place)
         /// A list of names with values, such as a container's `env`.
         case variables
@@ -54,7 +54,7 @@ enum JournalContent {
         }
     }
 
-    /// Kinds whose whole content is data. In a change, no member's name says so.
+    /// Kinds whose entire content is data. In a change, this cannot be detected from the field names.
     private static let dataKinds: Set = ["ConfigMap", "Secret"]
     private static let contents: Set = ["before", "after", "spec"]
 
@@ -75,15 +75,15 @@ enum JournalContent {
         }
     }
 
-    /// The differences of a plan name fields by their paths.
+    /// Redacts a plan. Its diff names fields by path, so each path is followed to decide what to hide.
     static func json(of plan: PlanStatus) -> JSONValue {
         var plan = plan
         plan.previous = []
-        // It quotes values, and is no part of what was decided.
+        // The explanation quotes values, and is not part of the decision.
         plan.explanation = nil
         for change in plan.changes.indices {
             let root: Place = dataKinds.contains(plan.changes[change].kind.rawValue) ? .hidden : .open
-            // It has whole values, and the recorded request has its fields.
+            // The remainder contains unredacted values, and the recorded request already has its fields.
             plan.changes[change].remainder = nil
             plan.changes[change].differences = plan.changes[change].differences.map { difference in
                 var hidden = difference
@@ -99,13 +99,13 @@ enum JournalContent {
         return plan.json
     }
 
-    /// A plan has a long list or object as the beginning of its text, in which no path can be followed.
+    /// Whether this is a long list or object that the plan stores as truncated text, which cannot be redacted by path.
     private static func isShortenedStructure(_ value: JSONValue) -> Bool {
         guard let text = value.stringValue, let first = text.utf8.first else { return false }
         return (first == UInt8(ascii: "[") || first == UInt8(ascii: "{")) && text.contains(" bytes, sha256:")
     }
 
-    /// Only the Jobs of a policy can have secrets. All else must stay as it is, because `replay` decides by it.
+    /// In a policy, only Jobs can contain secrets. Everything else is kept, because `replay` evaluates it.
     static func json(ofPolicy value: JSONValue) -> JSONValue {
         switch value {
         case .object(let members):
@@ -115,7 +115,7 @@ enum JournalContent {
         }
     }
 
-    /// Without why the plan changed after the answer, which quotes the values of both plans.
+    /// Removes the explanation of how the plan changed after the approval, because it quotes values from both plans.
     static func withoutValues(_ answer: GivenApproval) -> GivenApproval {
         guard answer.outdated != nil else { return answer }
         var answer = answer

@@ -1,10 +1,10 @@
 import Evidence
 import Synchronization
 
-/// Acts that wait to be written.
+/// The audit events ("acts") that are waiting to be written to the journal. See `docs/decisions/0034`.
 final class JournalQueue: Sendable {
-    /// The acts of some minutes of a large cluster. While the disk fails for longer, later acts are dropped, and found
-    /// again on their objects.
+    /// A few minutes of events in a large cluster. If the disk fails for longer, further events are dropped and later
+    /// recovered from their objects.
     static let maximum = 100_000
 
     private static let stall = EvidenceError("its volume is not responding")
@@ -56,10 +56,10 @@ final class JournalQueue: Sendable {
 
     func wake() { signals.yield() }
 
-    /// Returns when all acts until now are on record, or could not be written.
+    /// Returns when all events so far are recorded, or could not be written.
     ///
-    /// Callers hold the admission lock, so a volume that hangs would stop all admissions and the counting of spend. One
-    /// caller waits for `limit`, and later ones do not wait until the volume responds again.
+    /// Callers hold the admission lock, so a hung volume would stop all admissions and spend accounting. Only the first
+    /// caller waits for `limit`; later ones fail immediately until the volume responds again.
     func problem(within limit: Duration = .seconds(20)) async -> EvidenceError? {
         let (answers, waiter) = AsyncStream.makeStream(of: EvidenceError?.self)
         let known: EvidenceError? = state.withLock { state in
@@ -81,7 +81,7 @@ final class JournalQueue: Sendable {
         return EvidenceError("the wait for it was canceled")
     }
 
-    /// No act is written any more.
+    /// Marks the queue as stopped: no more events are written.
     func end() { state.withLock { $0.hasEnded = true } }
 
     /// Marks acts as recorded by an earlier process.
@@ -92,7 +92,7 @@ final class JournalQueue: Sendable {
         }
     }
 
-    /// No later act of the object will come.
+    /// Forgets an object that will have no more events.
     func forget(_ object: String) { state.withLock { _ = $0.known.removeValue(forKey: object) } }
 
     /// Acts to write, and who waits for them.

@@ -4,10 +4,10 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The acts that one version of an object shows.
+/// The audit events ("acts") that can be derived from one version of an object.
 ///
-/// Each act has an ID that follows from the object. So whoever compares two versions, or reads one after a crash, finds
-/// the same acts.
+/// Each event has an ID that is computed from the object, so comparing two versions, or reading one after a crash,
+/// yields the same events. See `docs/decisions/0034`.
 struct ObjectActs {
     let object: JournalObject
     let now: Timestamp
@@ -24,7 +24,7 @@ struct ObjectActs {
         let id = "\(object.uid)/\(act)/\(key)"
         guard let occurrence else { return id }
         let digest = ContentDigest.sha256(.array(occurrence.map { $0.map(JSONValue.string) ?? .null }))
-        // Users choose parts of it, so the digest is too long for them to find two that are equal.
+        // Users control some of the input, so the digest must be long enough that they cannot find a collision.
         return "\(id)\(JournalEntry.occurrenceSeparator)\(digest.suffix(32))"
     }
 
@@ -41,9 +41,10 @@ struct ObjectActs {
                 message: message, policies: policies, digest: digest, details: details))
     }
 
-    /// What is part of a plan, whoever asked for it.
+    /// Adds the events of a plan, which are the same for tasks and direct edits.
     ///
-    /// - Parameter request: tells a request from an earlier one with the same plan, if the plan's history does not.
+    /// - Parameter request: distinguishes a request from an earlier one with the same plan, if the plan's history does
+    ///   not.
     mutating func addPlan(
         _ plan: PlanStatus?, verdict: VerdictStatus?, approvals: ApprovalStatus?, request: String?
     ) {
@@ -74,7 +75,7 @@ struct ObjectActs {
             case .breakGlass: "BreakGlass"
             }
         let effect = answer.counts ? "" : " (does not count: \(answer.reason))"
-        // The source is only the text, which others can write, too, and the same person again.
+        // The source identifies only the text, which another user, or the same user later, can also write.
         let occurrence = [answer.by, answer.digest, answer.at?.microTime, answer.method.rawValue, answer.key]
         add(
             act, key: "\(answer.source)/\(answer.counts)", occurrence: occurrence, at: answer.counts ? answer.at : nil,

@@ -7,7 +7,8 @@ import Logging
 
 /// Creates caches that follow a real API server.
 public struct APIClientInformers: InformerFactory {
-    /// Budgets read all pools and their namespaces in turn. If only some stayed decoded, each would be decoded each time.
+    /// Budgets iterate over all pools and their namespaces. If only some stayed decoded, the cache would thrash and
+    /// every object would be decoded on each pass.
     private static let decodedOfKindsReadInTurn = 10_000
 
     private let client: APIClient
@@ -52,7 +53,7 @@ public struct APIClientInformers: InformerFactory {
     }
 
     public func events(withReason reason: String) -> Informer<JSONValue>? {
-        // Kubernetes keeps the events of objects without a namespace in `default`.
+        // Kubernetes stores the events of cluster-scoped objects in `default`.
         var source = APIObjectSource(client, .event, namespace: "default", fieldSelector: "reason=\(reason)")
         if let watchTimeout { source.watchTimeout = watchTimeout }
         return Informer(

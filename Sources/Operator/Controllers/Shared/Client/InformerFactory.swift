@@ -31,7 +31,7 @@ public protocol InformerFactory: Sendable {
 }
 
 extension InformerFactory {
-    /// By default, the first version stays.
+    /// By default, the informer keeps the version that it started with.
     public func informer(
         following kind: @escaping @Sendable () -> ResourceKind, indexes: [Index<JSONValue>]
     ) -> Informer<JSONValue> {

@@ -2,7 +2,7 @@ import Text
 
 /// Names of objects in a task that its schema does not check.
 enum ObjectName {
-    /// Whether the name can be part of a request's path. No object has another one.
+    /// Whether the name is valid in a request path. No object can have any other name.
     static func isPossible(_ name: String) -> Bool {
         !["", ".", ".."].contains(name) && name.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F && !"/%".utf8.contains($0) }
     }

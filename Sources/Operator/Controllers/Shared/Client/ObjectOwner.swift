@@ -1,4 +1,4 @@
-/// Code that writes objects of Interlock itself, from admitted values or as its own records.
+/// Marks code that writes Interlock's own objects, from admitted values or as its own records.
 ///
-/// The wiring gives this right, in ObjectOwners.swift, so that one file shows who has it.
+/// All conformances are declared in ObjectOwners.swift, so that one file shows who has this permission.
 protocol ObjectOwner {}

@@ -35,7 +35,7 @@ struct OwnedObjects: Sendable {
         }
     }
 
-    /// Each write is for the version that was read, so that a delayed one cannot undo a later one.
+    /// Each write is conditional on the version that was read, so that a delayed write cannot undo a later one.
     private func correct(_ wanted: ProvidedObject, _ found: JSONValue) async throws -> JSONValue? {
         var existing = found
         if let removal = wanted.removalOfForeignData(in: existing), existing["immutable"]?.boolValue != true {

@@ -67,7 +67,8 @@ struct OwnershipConflict: Sendable, Hashable {
         return parts.joined(separator: ", ") + "; " + advice
     }
 
-    /// It must not suggest to remove the field: without `replicas`, a pool goes to its floor at once.
+    /// The advice must not suggest removing the field: without `replicas`, a pool immediately scales to its minimum
+    /// size.
     private var advice: String {
         if isBetweenTasks { return "wait until that task has finished, or delete it" }
         let isOfNodes = owners.allSatisfy { $0.isInterlockAnnotation || $0.field == "spec.replicas" }

@@ -2,9 +2,9 @@ import AWS
 import KubeClient
 
 extension CredentialSource {
-    /// The keys that the variables of AWS' tools lead to.
+    /// The credentials that the standard AWS environment variables configure.
     ///
-    /// - Parameter region: of the token service, unless the environment names one.
+    /// - Parameter region: the region of the token service, unless the environment names one.
     package static func configured(by environment: [String: String], region: String) throws(AWSError)
         -> CredentialSource
     {

@@ -13,10 +13,10 @@ struct RegisteredCache: Sendable {
     let contents: @Sendable () -> CachedCollection
 }
 
-/// Creates the caches that decisions depend on, and registers them.
+/// Creates and registers the caches that decisions depend on.
 ///
-/// If a new leader does not confirm one of them, the same money could be spent twice. So this is the only way to create
-/// such a cache.
+/// A new leader must confirm every such cache, or the same budget could be spent twice, so this is the only way to
+/// create one.
 struct CacheRegistry {
     private let factory: any InformerFactory
     private(set) var caches: [RegisteredCache] = []

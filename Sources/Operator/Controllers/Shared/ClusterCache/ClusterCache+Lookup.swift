@@ -18,7 +18,7 @@ extension ClusterCache {
         return tasks.store.objects(index: TaskIndex.target, value: value).map(\.key)
     }
 
-    /// The same without those that wait for approval.
+    /// Like `openTasks`, without the tasks that are pending approval.
     func movingTasks(for kind: TargetKind, _ key: ObjectKey) -> [ObjectKey] {
         let value = TaskIndex.targetValue(key.namespace, kind: kind, name: key.name)
         return tasks.store.objects(index: TaskIndex.movingTarget, value: value).map(\.key)

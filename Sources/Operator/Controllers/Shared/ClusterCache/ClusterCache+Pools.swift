@@ -42,8 +42,8 @@ extension ClusterCache {
 }
 
 extension ClusterCache {
-    /// Whether a policy wants every change of the pool on record. Then even a pool without machines needs a finalizer, because
-    /// its deletion is such a change.
+    /// Whether a policy requires every change of the pool to be journaled. In that case even a pool without nodes needs
+    /// a finalizer, because its deletion is such a change.
     func requiresEvidence(for pool: GPUNodePool) -> Bool {
         policySetNow.policies.contains { policy in
             policy.enforcement == .enforce && policy.spec?.evidence == .required

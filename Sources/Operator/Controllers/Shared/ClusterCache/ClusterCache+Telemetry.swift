@@ -21,7 +21,8 @@ extension ClusterCache {
             && policy.covers(agent(name, in: namespace), in: namespace, labels: labels(ofNamespace: namespace))
     }
 
-    /// As it is admitted, or as it asks to be; nil if its AgentConfig does not exist or cannot be read.
+    /// The agent with its admitted spec, or else its requested one; nil if its AgentConfig does not exist or cannot be
+    /// read.
     func agent(_ name: String, in namespace: String) -> RequestingAgent? {
         guard let config = agents.store[ObjectKey(namespace: namespace, name: name)]?.value else {
             return nil

@@ -4,7 +4,7 @@ import KubeCore
 import KubeRuntime
 
 extension ClusterCache {
-    /// The workloads to which tasks have added GPUs, with ended entries. A ledger that cannot be read stops admissions.
+    /// The workloads to which tasks have added GPUs, including ended entries. An unreadable ledger stops admissions.
     var countedWorkloads: [CountedWorkload] {
         guard case .ledger(let ledger) = ledgerCache[SpendLedger.workloadsName] else { return [] }
         return ledger.status.workloads

@@ -40,8 +40,8 @@ final class ClusterCache: Sendable {
     private let priceListeners = Mutex<[@Sendable () -> Void]>([])
     private let signerFiles: Mutex<SignerFiles>
     private let openLedgers = Mutex(OpenLedgers())
-    /// PriceBooks, pools and the list of workloads, if they cannot be read: costs are then unknown. An unreadable policy
-    /// denies changes by itself.
+    /// The PriceBooks, pools and workload ledger that cannot be decoded, which makes costs unknown. Unreadable policies
+    /// are not listed, because they deny changes on their own.
     private let unreadable = Mutex<[String: DecodingFailure]>([:])
     private let taskVersion = Mutex<UInt64>(0)
     let deletedPolicies: DeletedPolicies
@@ -164,7 +164,7 @@ final class ClusterCache: Sendable {
         committed.use(policySetNow)
         committed.use(priceTable.withLock { $0 })
         policies.onChange { [self] change in
-            // Each admission changes the status of policies, which is not compiled.
+            // Every admission changes the policies' statuses, so recompile only when the spec changes.
             if change.changesSpec { compile(change) }
             let generation = change.object.document.integer(at: "metadata", "generation").map { Int64($0) } ?? 0
             let isDeleted = if case .deleted = change { true } else { false }
@@ -235,7 +235,8 @@ final class ClusterCache: Sendable {
     /// Under the lock of `compiled`, because the watches of policies and of namespaces both call it.
     private func publish(_ policies: some Sequence<CompiledPolicy>) {
         let set = PolicySet(Array(policies))
-        // First, so that no decision under these policies takes a kind that was not read for one without objects.
+        // Do this first, so that no decision under these policies mistakes a kind that has not been read for one
+        // without objects.
         workloads.expect(Set(set.countedKinds.keys))
         policySet.withLock { $0 = set }
         committed.use(set)

@@ -15,7 +15,8 @@ final class DeletedPolicies: Sendable {
         let policies: PolicySet
         let names: [String]
         let until: Timestamp
-        /// False if a policy was deleted before this process saw it. Such a policy holds every change.
+        /// False if a policy was deleted before this process saw it. Such a policy holds every change, because its
+        /// rules are unknown.
         let isContentKnown: Bool
 
         /// - Parameter objection: what the policies before the deletion say about the change.
@@ -40,7 +41,7 @@ final class DeletedPolicies: Sendable {
         self.now = now
     }
 
-    /// Call this before the policy leaves the current ones, so that no decision misses it in both.
+    /// Call this before removing the policy from the current set, so that a decision always finds it in one of the two.
     func add(_ policy: CompiledPolicy) {
         guard settlingTime > .zero, policy.enforcement == .enforce else { return }
         state.withLock { $0.deleted[policy.name] = (policy, now() + settlingTime) }

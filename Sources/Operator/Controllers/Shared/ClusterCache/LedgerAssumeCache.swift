@@ -76,7 +76,7 @@ final class LedgerAssumeCache: Sendable {
 
     func createWorkloadLedger(through access: any ClusterClient) async throws {
         var spec = SpendLedgerSpec()
-        // The code for no currency: its entries follow the PriceBooks.
+        // The ISO 4217 code for "no currency": this ledger's entries use the currency of the PriceBooks.
         spec.currency = "XXX"
         _ = try await create(SpendLedger.workloadsName, spec, through: access)
     }
@@ -123,8 +123,8 @@ final class LedgerAssumeCache: Sendable {
 
     private func remember(_ ledger: SpendLedger) { written.withLock { $0[ledger.key] = ledger } }
 
-    /// Whether the cache has a newer version than this process wrote last. Versions of one kind of object are growing
-    /// numbers.
+    /// Whether the cache has a newer version than the last one that this process wrote. Resource versions of one kind
+    /// are increasing numbers.
     private static func isOlder(_ own: SpendLedger, than cached: CachedObject<SpendLedger>) -> Bool {
         // The ledger was deleted and created again.
         guard own.metadata.uid == cached.uid, let written = UInt64(own.metadata.resourceVersion),

@@ -8,12 +8,13 @@ import Text
 struct LedgerIdentity: Sendable, Hashable {
     /// The name of the whole cluster's ledgers, without the month.
     static let clusterName = "interlock-all"
-    /// In Kubernetes.
+    /// The Kubernetes limit for object names.
     private static let maximumNameLength = 253
 
     let spec: SpendLedgerSpec
-    /// `<policy>-2026-11`, and the same with a hash. The hash is needed if another ledger has the first name: of a
-    /// policy with such a name, or of this policy with an earlier currency or time zone. A ledger's spec cannot change.
+    /// `<policy>-2026-11`, and the same name with a hash. The second is used if another ledger already has the first:
+    /// that of a policy with such a name, or of this policy with an earlier currency or time zone. A ledger's spec is
+    /// immutable.
     let names: [String]
 
     /// - Parameters:

@@ -3,10 +3,10 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// The ledgers that have not counted their whole period, and the spending in them.
+/// The ledgers that are not finalized, and their spend.
 ///
-/// A changed ledger is decoded when somebody reads it, not when it changes: it has an account for each pool, and changes
-/// with every reservation. By then, the process that reserved knows its content already.
+/// A changed ledger is decoded when it is read rather than when it changes, because it has an account for each pool and
+/// changes with every reservation. By then, the process that made the reservation usually has it decoded already.
 struct OpenLedgers {
     private var ledgers: [ObjectKey: SpendLedger] = [:]
     /// Not decoded yet.

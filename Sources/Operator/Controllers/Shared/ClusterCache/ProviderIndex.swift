@@ -33,8 +33,8 @@ enum ProviderIndex {
 
     static let index = Index<GPUNodePool>(name) { targets(of: $0).map(\.indexValue) }
 
-    /// The targets of the admitted and the requested spec, and the one that the status records: the pool may not have
-    /// left it yet.
+    /// The targets of the admitted and the requested spec, and the one recorded in the status, which the pool may not
+    /// have released yet.
     static func targets(of object: CachedObject<GPUNodePool>) -> Set<ResourceReference> {
         guard let pool = object.value else { return [] }
         let specs = [pool.status.admitted, pool.spec].compactMap(\.self)

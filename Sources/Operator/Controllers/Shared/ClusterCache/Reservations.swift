@@ -49,7 +49,7 @@ struct Reservations: Sendable {
     /// - Parameter uid: of a task that is left out.
     func reserved(_ pool: ObjectKey, admitted: GPUNodePoolSpec?, without uid: String? = nil) -> GPUNodePoolSpec? {
         var largest: GPUNodePoolSpec?
-        // Sorted, so that the result is always the same one of several equal claims.
+        // Sort, so that ties between equal claims are resolved deterministically.
         for task in (claimants[pool] ?? []).sorted() {
             guard let holder = holders[task], holder.uid != uid else { continue }
             for claim in holder.claims where claim.pool == pool && claim.until == nil {

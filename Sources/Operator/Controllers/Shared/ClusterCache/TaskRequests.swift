@@ -5,18 +5,18 @@ import KubeCore
 import KubeRuntime
 import Synchronization
 
-/// What the limits on asking say about one request.
+/// The decision of the request limits on one request.
 enum RequestDecision: Sendable, Hashable {
-    /// With the limits of policies in Warn and Audit that it exceeds.
+    /// The request is counted. `advisories` are the limits of Warn and Audit policies that it exceeds.
     case counted(CountedRequest, advisories: [RequestExcess])
     case refused(Refusal, RuleVerdict)
 }
 
-/// Counts open tasks and recent requests, and decides on new requests, the oldest first.
+/// Counts open tasks and recent requests, and decides on new requests, oldest first.
 ///
-/// The counts follow from the statuses of the cached tasks, so every process has the same ones, also after a restart.
-/// A decision counts from the moment when it is made, and stays until the status shows it. A change of a task takes
-/// constant time, and a decision logarithmic time on average.
+/// The counts are derived from the statuses of the cached tasks, so they are the same in every process and survive a
+/// restart. A decision counts as soon as it is made, and is remembered until the status shows it. A task change takes
+/// constant time, and a decision takes logarithmic time on average.
 final class TaskRequests: Sendable {
     /// Decides on one request; nil if the task cannot be read.
     typealias Judge = (CachedObject<AgentTask>, TaskStanding, RequestTally) -> RequestDecision?
@@ -28,20 +28,20 @@ final class TaskRequests: Sendable {
         var uid: String
         var generation: Int
         var places: [RequestAccount]
-        /// Where the request waits; nil if the task asks for nothing.
+        /// The queue in which the request waits; nil if the task has no pending request.
         var line: RequestAccount?
         var decision: RequestDecision?
     }
 
-    /// The requests of one named user in one namespace that have no decision. The name only orders them, so it needs no
-    /// proof.
+    /// The undecided requests of one user in one namespace. The user name only determines their order, so it needs no
+    /// verification.
     private struct Line {
         var waiting: [ObjectKey: Turn] = [:]
-        /// Some of them, the next one last.
+        /// A sorted batch of these requests, with the next one last.
         var next: [ObjectKey] = []
     }
 
-    /// By the second, then by the version: versions of one kind of object are growing numbers.
+    /// Orders by creation second, then by resource version, which is an increasing number within one kind.
     private typealias Turn = (time: Int64, version: UInt64)
 
     private struct State {

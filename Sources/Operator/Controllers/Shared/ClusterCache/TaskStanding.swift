@@ -4,9 +4,9 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// What one version of a task means for the limits on asking. Read without decoding the task.
+/// How one version of a task counts toward the request limits. Read without decoding the task.
 ///
-/// For whom a task counts comes from its status, which only the controller writes. The spec can name any agent.
+/// The account comes from the task's status, which only the controller writes, because the spec can name any agent.
 struct TaskStanding: Sendable {
     let uid: String
     let generation: Int
@@ -16,7 +16,7 @@ struct TaskStanding: Sendable {
     let places: [RequestAccount]
     /// Whether the task is a request that has not been checked against the limits.
     let isAsking: Bool
-    /// When it was created; nil for an edit, whose time nobody records.
+    /// When the task was created; nil for an edit, whose time is not recorded.
     let askedAt: Timestamp?
 
     init(_ task: CachedObject<AgentTask>) {
@@ -40,7 +40,7 @@ struct TaskStanding: Sendable {
         if task.hasEnded || task.isBeingDeleted || isRestored {
             isAsking = false
         } else if hasPlace {
-            // People stop and resume tasks with an edit, and no limit may stand in their way.
+            // Users suspend and resume tasks by editing them, and no limit may block that.
             isAsking = observed != generation && !suspends && phase != .suspended && phase?.isInProgress != true
         } else {
             isAsking = !suspends || !(hasPlan || phase == .suspended || document["status"]?["lease"] != nil)
@@ -60,12 +60,12 @@ struct TaskStanding: Sendable {
         return counted
     }
 
-    /// A task that a release without limits has planned keeps its place, and needs no write for that.
+    /// A task that was planned by a release without request limits keeps its slot, without needing a status write.
     private static func earlierPlaces(_ task: CachedObject<AgentTask>, isCurrent: Bool) -> [RequestAccount] {
         let document = task.document
         let proof = document["status"]?["approvals"]?["proof"]
         let isProven = proof == nil || proof?.string(at: "requester") != nil
-        // The gate lets a task come this far only if its requester may act as its agent.
+        // A task reaches these states only if its requester may act as its agent, so `spec.agent` can be trusted.
         let isAgents = isCurrent && (task.phase == .awaitingApproval || document["status"]?["admission"] != nil)
         return RequestAccount.all(
             in: task.key.namespace, requester: isProven ? task.namedRequester : nil,
@@ -80,6 +80,6 @@ extension CountedRequest {
 }
 
 extension CachedObject<AgentTask> {
-    /// What the annotation says, proven or not.
+    /// The requester in the annotation, verified or not.
     var namedRequester: String? { document.string(at: "metadata", "annotations", InterlockKey.requestedBy) }
 }

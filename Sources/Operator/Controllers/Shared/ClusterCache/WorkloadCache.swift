@@ -4,12 +4,12 @@ import JSON
 import KubeCore
 import Synchronization
 
-/// The existing workloads of the kinds that policies limit, reduced to what they can cost.
+/// The existing workloads of the kinds that policies limit, reduced to what determines their cost.
 ///
-/// It keeps no object. Workloads that cost nothing leave no trace, and those that are alike share one description, so
-/// a cluster's pods take little more memory than their names. `WorkloadWatcher` fills it.
+/// No objects are kept. Workloads without a cost are omitted, and identical ones share one description, so a cluster's
+/// pods take little more memory than their names. `WorkloadWatcher` fills the cache.
 final class WorkloadCache: Sendable {
-    /// What is left of one object.
+    /// The summary that is kept of one object.
     enum Summary: Sendable, Hashable {
         /// Without names.
         case workload(ExistingWorkloads)
@@ -81,7 +81,8 @@ final class WorkloadCache: Sendable {
         }
     }
 
-    /// - Parameter isNew: false to leave out an object that has been removed since it was read.
+    /// - Parameter isNew: pass false to update only an existing entry, so that an object removed since it was read is
+    ///   not added again.
     func set(_ summary: Summary?, for key: ObjectKey, of kind: TargetKind, isNew: Bool = true) {
         let hasChanged = update { state in
             guard isNew || state.listings[kind]?.summaries[key] != nil else { return false }

@@ -3,9 +3,10 @@ import KubeCore
 import KubeRuntime
 import Synchronization
 
-/// The tasks whose changes this process is writing, as the API server had them a moment ago.
+/// The tasks whose changes this process is writing, as just confirmed by the API server.
 ///
-/// A pool or an agent that finds such a change in its spec need not read the task again.
+/// A pool or an agent that finds such a change in its spec does not need to read the task again. See
+/// `docs/decisions/0044`.
 final class ConfirmedTasks: Sendable {
     // A mutex: the reconcilers of tasks write it, and those of their targets read it.
     private let tasks = Mutex<[ObjectKey: (task: AgentTask, at: Timestamp)]>([:])
@@ -21,7 +22,7 @@ final class ConfirmedTasks: Sendable {
     /// Call it before the task's status is written.
     func forget(_ key: ObjectKey) { tasks.withLock { $0[key] = nil } }
 
-    /// Nil if more than a moment has passed, or if the cache shows that the task has changed since.
+    /// Nil if the confirmation has expired, or if the cache shows that the task has changed since.
     func task(_ key: ObjectKey, in cluster: ClusterCache, at now: Timestamp) -> AgentTask? {
         guard let (task, time) = tasks.withLock({ $0[key] }), time.isMomentAgo(at: now),
             let cached = cluster.tasks.store[key], cached.uid == task.metadata.uid,

@@ -47,7 +47,7 @@ extension ControllerContext {
         }
     }
 
-    /// A pool that the cache does not have yet may have nodes all the same.
+    /// Falls back to the API server, because a pool that is not cached yet may still have nodes.
     private func pool(_ key: ObjectKey) async throws -> GPUNodePool? {
         if let cached = cluster.pools.store[key]?.value { return cached }
         guard let json = try await client.get(ResourceReference(kind: GPUNodePool.kind, key: key)) else { return nil }

@@ -16,7 +16,8 @@ extension ControllerContext {
             request.changes[index].setEvictions(found, after: earlier)
             let owners = try await sizeOwners(of: change, in: request.namespace)
             request.changes[index].knownOwners += owners
-            // The topology controller restores its size within seconds, so a smaller one would only drain a machine.
+            // The Cluster API topology controller restores the size within seconds, so a smaller size would only drain
+            // a node needlessly.
             for owner in owners where owner.manager == FieldManager.clusterTopology {
                 request.unavailable.append(
                     "the size of \(owner.object ?? "") cannot be set, because a ClusterClass manages it; \(owner.remedy ?? "")"

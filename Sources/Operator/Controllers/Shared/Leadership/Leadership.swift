@@ -2,7 +2,8 @@ import KubeCore
 import KubeRuntime
 import Synchronization
 
-/// The terms in which this process is a leader, by shard. A term is here only after the caches were confirmed.
+/// The terms in which this process is the leader, by shard. A term is added only after the caches are confirmed. See
+/// `docs/decisions/0014`.
 final class Leadership: Sendable {
     /// A term, and the client that can write in it.
     struct Lead: Sendable {
@@ -33,10 +34,11 @@ final class Leadership: Sendable {
 
     func countReconcile() { state.withLock { $0.reconciles &+= 1 } }
 
-    /// The reconciles that have succeeded. Nil unless this process makes the admissions: another shard can be idle.
+    /// The number of successful reconciles. Nil unless this process makes the admissions, because other shards can be
+    /// idle.
     var reconciles: Int? { state.withLock { $0.leads[0] == nil ? nil : $0.reconciles } }
 
-    /// Whether this process works on a shard, or is kept from it by an obstacle.
+    /// Whether this process holds a leader lock, even if it cannot start working yet.
     var holdsLock: Bool { state.withLock { !$0.leads.isEmpty || !$0.obstacles.isEmpty } }
 
     func setObstacle(_ obstacle: String?, shard: Int) { state.withLock { $0.obstacles[shard] = obstacle } }

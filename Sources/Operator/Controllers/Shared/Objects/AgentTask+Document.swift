@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 extension AgentTask {
-    /// The task as expressions in policies see it: without fields that change by themselves.
+    /// The task as policy expressions see it, without the fields that change automatically.
     var expressionDocument: JSONValue {
         [
             "apiVersion": .string(Self.kind.apiVersion), "kind": .string(Self.kind.kind),

@@ -17,7 +17,7 @@ extension AgentTask {
 }
 
 extension TraceContext {
-    /// Identifiers that follow from a text, so that a span which is sent twice is the same one.
+    /// Derives an identifier from a text, so that a span that is sent twice has the same ID.
     static func identifier(_ text: String, digits: Int) -> String {
         String(Hexadecimal.text(Digest.sha256(text.utf8)).prefix(digits))
     }

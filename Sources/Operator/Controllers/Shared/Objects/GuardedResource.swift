@@ -10,7 +10,7 @@ protocol GuardedResource: CustomResource where Status: GuardedStatus, Status.Adm
     static var targetKind: TargetKind { get }
     /// Messages about parts of the spec that this version does not support.
     var unavailableParts: [String] { get }
-    /// What only this kind of object shows to have happened, for the journal.
+    /// The audit events that are specific to this kind of object.
     func ownActs(now: Timestamp) -> [JournalEntry]
 }
 

@@ -20,9 +20,9 @@ struct GuardedSnapshot: Sendable, Hashable {
     var unapproved: [UnapprovedStep] = []
     var nodes: Int?
     var machines: [MachineGroup] = []
-    /// Whether a pool is not Ready only because nodes that it gave up still exist.
+    /// Whether a pool is not Ready only because nodes that it is removing still exist.
     var isDraining = false
-    /// Whether something keeps such a node.
+    /// Whether the removal of such a node is blocked.
     var hasHeldNodes = false
     /// Messages about parts of the spec that this version does not support.
     var unavailable: [String]
@@ -74,17 +74,17 @@ struct GuardedSnapshot: Sendable, Hashable {
         baseDigest != specDigest && metadata.annotations[InterlockKey.task] != task.description
     }
 
-    /// Whether the whole spec is admitted and in effect. A held node is the pool's matter: a task that failed for it could be
-    /// rolled back, and admit the node again. The same applies to a closed budget.
+    /// Whether the whole spec is admitted and in effect. A blocked node removal counts as settled: if the task failed
+    /// because of it, the rollback could admit the node again. The same applies to a pool that a budget has closed.
     var isSettled: Bool {
         let isClosed = ready?.reason == ConditionReason.closedByBudget
         return isInEffect && (ready?.status == .yes || isClosed || isDraining && hasHeldNodes)
     }
 
-    /// Whether nodes are drained or replaced. That takes as long as the pool's notice, grace and size demand.
+    /// Whether nodes are being drained or replaced. The duration depends on the pool's notice, grace period and size.
     var movesNodes: Bool { isInEffect && (isDraining || ready?.reason == ConditionReason.replacing) }
 
-    /// Whether a part of an agent's sessions has the newest revision, or none has it yet.
+    /// Whether only some of an agent's sessions, or none yet, have the newest revision.
     var isRollingOut: Bool {
         isInEffect && ready.map { AgentRolloutStatus.openReasons.contains($0.reason) } ?? false
     }

@@ -33,7 +33,7 @@ protocol GuardedStatus: SchemaObject, EmergencyStatus {
     var nodes: Int? { get }
     /// The same nodes by their type and place.
     var machines: [MachineGroup] { get }
-    /// Whether nodes that were given up still exist.
+    /// Whether nodes that are being removed still exist.
     var isRemovingNodes: Bool { get }
 }
 
@@ -58,7 +58,7 @@ extension GuardedStatus {
     var admittedDigest: String? { admitted.map(SpecDigest.of) }
     var baseDigest: String? { admittedBase.map(SpecDigest.of) }
 
-    /// Removes the plan. The approvals that were seen stay, so that none of them lasts longer or counts twice.
+    /// Removes the plan. The approvals already seen are kept, so that none of them is extended or counts twice.
     mutating func withdrawPlan() {
         plan = nil
         verdict = nil

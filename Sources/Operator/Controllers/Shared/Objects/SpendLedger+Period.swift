@@ -5,7 +5,7 @@ import KubeCore
 extension SpendLedger {
     func isOver(at now: Timestamp) -> Bool { spec.end.map { $0 <= now } ?? false }
 
-    /// Whether all usage of its period is counted.
+    /// Whether the ledger is finalized: all usage of its period is counted.
     var isClosed: Bool {
         guard let end = spec.end, let through = status.through else { return false }
         return through >= end

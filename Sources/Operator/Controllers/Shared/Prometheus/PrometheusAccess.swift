@@ -1,8 +1,8 @@
 import HTTP
 import Prometheus
 
-/// The Prometheus server with the GPU utilisation. Only the controller's command line sets it: with a setting in the
-/// cluster, its author could make the controller send requests to any server.
+/// The Prometheus server that has the GPU utilization. Only the controller's command line sets it: if it were a setting
+/// in the cluster, its author could make the controller send requests to any server.
 public struct PrometheusAccess: Sendable, Hashable {
     static let maximumTokenBytes = 16 << 10
 
@@ -23,7 +23,7 @@ public struct PrometheusAccess: Sendable, Hashable {
     public var passwordFile: String?
     /// Whether queries are signed for Amazon Managed Service for Prometheus, with keys that `environment` leads to.
     public var signsForAWS: Bool = false
-    /// Of the signature; nil for the one in the address, or else in the environment.
+    /// The signing region; nil uses the one in the address, or else the one in the environment.
     public var region: String?
     /// Whether secrets may go to another machine without TLS.
     public var allowsHTTP: Bool = false

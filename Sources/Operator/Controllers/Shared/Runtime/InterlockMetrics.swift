@@ -1,6 +1,6 @@
 import Metrics
 
-/// The metrics of all controllers. Each folder declares its own in an extension.
+/// The metrics of all controllers. Each directory declares its own in an extension.
 public struct InterlockMetrics: Sendable {
     let factory: any MetricsFactory
 

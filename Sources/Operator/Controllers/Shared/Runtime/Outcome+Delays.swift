@@ -3,13 +3,13 @@ import KubeRuntime
 extension Outcome {
     /// Soon, when the cache shows the newer version of the object.
     static let requeue = Outcome.after(.requeueDelay)
-    /// The cache's next change reconciles the object; this is for a watch that is interrupted.
+    /// A fallback for an interrupted watch. Normally the cache's next change reconciles the object sooner.
     static let outdatedCache = Outcome.after(.seconds(5))
 
     /// The policy's arrival in the cache reconciles most objects earlier.
     static let outdatedPolicies = Outcome.after(.milliseconds(250))
 
-    /// This, but not later than after `delay`.
+    /// This outcome, but no later than `delay`.
     func atLatest(after delay: Duration) -> Outcome {
         switch self {
         case .done, .waitForChange: .after(delay)

@@ -1,11 +1,12 @@
 import KubeCore
 
 extension Duration {
-    /// How long an answer of the API server serves the steps that follow it. A slower step asks again.
+    /// How long a response of the API server can be reused by the following steps. A slower step sends a new request.
+    /// See `docs/decisions/0044`.
     static let moment = Duration.seconds(1)
 }
 
 extension Timestamp {
-    /// False also if the clock was set back.
+    /// Whether a response from this time can still be reused. Also false if the clock was set back.
     func isMomentAgo(at now: Timestamp) -> Bool { self <= now && now < self + .moment }
 }

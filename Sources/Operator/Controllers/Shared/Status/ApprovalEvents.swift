@@ -3,7 +3,7 @@ import InterlockAPI
 
 /// The events for new approvals of an object.
 enum ApprovalEvents {
-    /// The status contains all approvals.
+    /// The maximum number of events. The status still lists all approvals.
     private static let maximum = 16
 
     static func between(_ before: ApprovalStatus?, _ after: ApprovalStatus?) -> [ResourceEvent] {
@@ -11,7 +11,7 @@ enum ApprovalEvents {
         for approval in after?.given ?? [] {
             let old = before?.given.first { $0.by == approval.by && $0.source == approval.source }
             if old?.counts == approval.counts, (old?.outdated == nil) == (approval.outdated == nil) { continue }
-            // An approval that has admitted an earlier change stays on the object, and is no reason for a warning.
+            // An approval that admitted an earlier change remains on the object, and needs no warning.
             if !approval.counts, after?.used.contains(UsedApproval.mark(of: approval)) == true { continue }
             // The event BreakGlass reports it.
             if approval.counts, approval.answer == .breakGlass { continue }

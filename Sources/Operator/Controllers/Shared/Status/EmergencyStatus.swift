@@ -48,7 +48,7 @@ extension BreakGlassRecord {
             : "\(use); another approver must review it by \(reviewBy) by approving the plan"
     }
 
-    /// People have as long until the next reminder as they had for the review.
+    /// Reminders repeat at the interval that was allowed for the review.
     private var reminderPeriod: Duration {
         guard let at, let reviewBy else { return .seconds(86_400) }
         return max(reviewBy - at, .seconds(3_600))

@@ -16,7 +16,7 @@ struct ReadyState: Sendable, Hashable {
     var progress: Progress
     /// In CamelCase, for programs.
     var reason: String
-    /// For people.
+    /// For display.
     var message: String
     /// When to reconcile again; nil to wait for a change.
     var retry: Duration?

@@ -10,7 +10,7 @@ struct ResourceEvent: Sendable, Hashable {
 
     init(_ reason: String, _ note: String, isWarning: Bool = false) {
         self.reason = reason
-        // Tools print events unchanged, and approvers and agents write parts of them.
+        // Sanitize the text: tools print events unchanged, and approvers and agents write parts of them.
         self.note = TerminalText.line(note)
         self.isWarning = isWarning
     }

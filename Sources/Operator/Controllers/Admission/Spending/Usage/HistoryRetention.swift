@@ -5,7 +5,7 @@ import KubeCore
 /// How long `PoolHistory` remembers deleted pools and earlier owners: until every ledger has counted them.
 struct HistoryRetention: Sendable {
     static let minimum = Duration.seconds(7_200)
-    /// The month of a ledger that could not count for longer is over.
+    /// After this long, the month of any ledger that has fallen behind is over.
     static let maximum = Duration.seconds(35 * 86_400)
 
     let cluster: ClusterCache
@@ -17,7 +17,7 @@ struct HistoryRetention: Sendable {
 }
 
 extension ClusterCache {
-    /// The time up to which every current ledger has counted; nil if there is no ledger.
+    /// The time up to which all current ledgers have counted; nil if there is no ledger.
     var countedUntil: Timestamp? {
         openLedgersNow.filter { ledger in
             guard let policy = ledger.spec.policy else { return true }

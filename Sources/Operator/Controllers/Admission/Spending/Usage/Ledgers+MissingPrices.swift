@@ -21,7 +21,7 @@ extension Ledgers {
         }
         let month = owner.identity(at: now)
         let prices = stored(in: month)
-        // The ledger of a new month has none until its first count.
+        // A new month's ledger has no prices until its first count, so fall back to the previous month.
         guard prices.isEmpty, let start = month?.spec.start else { return prices }
         return stored(in: owner.identity(at: start + .seconds(-1)))
     }

@@ -18,14 +18,14 @@ extension Ledgers {
         var count = UsageCount(
             self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: prices)
         let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
-        // With its earlier labels, a namespace may have belonged to the budget.
+        // Include namespaces that the budget may have covered under their earlier labels.
         let pools = context.cluster.pools(inNamespacesOf: policy) { namespace in
             history?.pastLabels(ofNamespace: namespace).isEmpty == false
         }
         for pool in pools { try count.add(pool) }
         for deleted in history?.deletedPools ?? [] {
-            // If the pool was created again, the new pool reports the machines of both. A reference counts only for
-            // its own time.
+            // If the pool was recreated, the new pool already reports the nodes of both. A pool that references an
+            // existing NodePool counts only for its own lifetime, so it is not skipped.
             if let again = context.cluster.pools.store[deleted.pool.key], ProviderNodes.hasMachines(deleted.pool),
                 ![deleted.pool, again.value].contains(where: { $0?.status.admitted?.isReference == true })
             {
@@ -39,15 +39,15 @@ extension Ledgers {
     private func modelUsage(for owner: LedgerOwner, from start: Timestamp, to end: Timestamp) -> [PoolUsage] {
         let policy = owner.policy.map { context.cluster.compiledPolicy($0) }
         return modelCosts?.usage(from: start, to: end) { agent, namespace in
-            // No policy: the ledger of the whole cluster.
+            // Without a policy, this is the cluster-wide ledger, which covers everything.
             policy.map { $0.map { context.cluster.covers($0, callsOf: agent, in: namespace) } ?? false } ?? true
         } ?? []
     }
 
-    /// The spending up to now of all budgets that cover a request's targets: the ledgers, and the usage since they were
+    /// The spend to date of all budgets that cover a request's targets: the ledgers plus the usage since they were
     /// written.
     ///
-    /// If a ledger was not counted for too long, it stays as it is, and the gate finds that its spending is unknown.
+    /// A ledger that has not been counted for too long is left as it is, and the gate then treats its spend as unknown.
     func spendBook(for request: ChangeRequest, at now: Timestamp) -> SpendBook {
         let book = context.cluster.spendBookNow
         guard
@@ -68,7 +68,8 @@ extension Ledgers {
                 let through = ledger.status.through, through + SpendBook.freshness >= now
             else { continue }
             do throws(UnknownUsage) {
-                // No budget is per pool, and a few accounts add up faster than thousands.
+                // Merge the usage across pools: no budget is per pool, and summing a few accounts is faster than
+                // summing thousands.
                 let usage = try usage(for: owner, since: ledger, to: now).map {
                     PoolUsage(key: ObjectKey(namespace: $0.key.namespace, name: ""), nodes: $0.nodes)
                 }
@@ -76,10 +77,12 @@ extension Ledgers {
                 ledger.status = SpendMeter.advanced(
                     ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.division)
                 owner.recordTeams(in: &ledger.status)
-                // The costs of model calls are dated ahead, so that every ledger counts them. Admissions do not wait for that.
+                // Model call costs are dated slightly in the future, so that every ledger counts them. Admissions
+                // include them immediately.
                 let reported = modelUsage(for: owner, from: now.withoutFraction + .seconds(1), to: now + .seconds(600))
                 ledger.status = SpendMeter.anticipating(reported, in: ledger.status, zone: zone)
-                // If the cache does not show a pool's last admission yet, its cost counts from the last certain time.
+                // If the cache does not show a pool's latest admission yet, keep the earlier `through`, so that the
+                // gate charges its cost from the last time that is certain.
                 if lock.assumed.hasPools { ledger.status.through = through }
                 updated.append(ledger)
             } catch {

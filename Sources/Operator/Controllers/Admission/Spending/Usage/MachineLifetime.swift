@@ -6,12 +6,12 @@ import Providers
 /// One machine of a pool, and how long it existed.
 struct MachineLifetime: Sendable, Hashable {
     var machine: PoolMachine
-    /// The spec for which the machine was made. For prices, with the machine's own values. If it still has several kinds of
-    /// machines, it stands for the dearest ones of its size.
+    /// The spec for which the node was created. For pricing, it carries the node's own values. If it still allows
+    /// several instance types, it represents the most expensive ones of its size.
     var spec: GPUNodePoolSpec
-    /// Nil while the machine exists. Too late if no process watched it disappear.
+    /// Nil while the node exists. Later than the real time if no process observed the removal.
     var goneAt: Timestamp?
-    /// Whether it only stands for a machine that may have run while no process watched.
+    /// Whether this is a placeholder for a node that may have run while no process was watching.
     var isAssumed: Bool = false
 
     init(machine: PoolMachine, spec: GPUNodePoolSpec, goneAt: Timestamp?) {
@@ -20,7 +20,7 @@ struct MachineLifetime: Sendable, Hashable {
         self.goneAt = goneAt
     }
 
-    /// A machine of which only its time is known.
+    /// A node of which only the lifetime is known.
     init(name: String, spec: GPUNodePoolSpec, created: Timestamp, goneAt: Timestamp?) {
         self.init(
             machine: PoolMachine(name: name, uid: name, created: created, isReady: true, isDraining: false), spec: spec,
@@ -30,7 +30,7 @@ struct MachineLifetime: Sendable, Hashable {
     /// Whether the machine existed at this time.
     func exists(at time: Timestamp) -> Bool { machine.created <= time && goneAt.map { time < $0 } ?? true }
 
-    /// How much of a pool's size it takes.
+    /// How much of the pool's size the node accounts for, in nodes or GPUs.
     func size(in pool: GPUNodePoolSpec) -> Int {
         spec.isMixed ? max(0, spec.desiredReplicas) : pool.size(of: MachineGroup(nodes: 1, like: spec))
     }

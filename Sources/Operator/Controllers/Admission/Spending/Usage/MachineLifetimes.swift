@@ -6,7 +6,7 @@ import Providers
 /// The machines that ran for a pool.
 struct MachineLifetimes: Sendable, Hashable {
     var nodes: [MachineLifetime]
-    /// Machines that disappeared before this time may be missing; nil if none is.
+    /// Nodes that were removed before this time may be missing from the list; nil if the list is complete.
     var watched: Timestamp?
 
     /// The same machines with the specs for their prices.

@@ -38,7 +38,7 @@ final class ModelCosts: Sendable {
         }
     }
 
-    /// Each cost as the use of one second, which is how ledgers count.
+    /// Represents each cost as one second of usage, because ledgers count rates over time.
     func usage(
         from start: Timestamp, to end: Timestamp, where isCovered: (_ agent: String, _ namespace: String) -> Bool
     ) -> [PoolUsage] {
@@ -61,9 +61,11 @@ final class ModelCosts: Sendable {
 }
 
 extension AgentTask {
-    /// The status says who pays, because `spec.agent` can be any name, and can be edited after the calls.
+    /// The costs by the agent that pays. That agent comes from the status, because `spec.agent` is unverified and can
+    /// be edited after the calls.
     var modelCostsByAgent: [String: [ReportedCost]] {
-        // Earlier versions named no agent. An admission of this spec proves it, too.
+        // Earlier releases stored no agent with the calls. If the current spec is admitted, `spec.agent` is verified
+        // and is used instead.
         let admitted = status.admission != nil && status.observedGeneration == metadata.generation ? spec.agent : nil
         return status.calls.values.reduce(into: [:]) { costs, calls in
             if let agent = calls.agent ?? admitted { costs[agent, default: []] += calls.costs }

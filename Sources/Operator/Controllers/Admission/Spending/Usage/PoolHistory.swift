@@ -128,7 +128,8 @@ final class PoolHistory: Sendable {
 }
 
 extension [PoolHistory.PastState] {
-    /// If the clock was set back, earlier states end at the newest change, so that what it began counts from then on.
+    /// If the clock was set back, earlier states are truncated at the newest change, so that the new state counts from
+    /// then on.
     mutating func record(_ state: PoolHistory.PastState) {
         for index in indices where state.until < self[index].until { self[index].until = state.until }
         append(state)

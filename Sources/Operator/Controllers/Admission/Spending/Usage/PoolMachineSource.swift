@@ -6,19 +6,19 @@ import Providers
 enum PoolMachines: Sendable, Hashable {
     /// The current machines, and those that disappeared recently.
     case known([MachineLifetime])
-    /// Unknown does not mean that there are none.
+    /// The nodes are unknown, which must not be treated as having none.
     case unknown(String)
 }
 
-/// The machines of pools, for everything that computes their cost.
+/// The machines of pools, foreverything that computes their cost.
 protocol PoolMachineSource: Sendable {
     func usage(of pool: ObjectKey) -> PoolMachines
 
     /// The machines of a deleted pool. The last ones disappeared with the pool.
     func lastSeen(of pool: GPUNodePool) -> [MachineLifetime]
 
-    /// Since when every machine is known; nil while none is, for a provider without machines, and for a target that
-    /// does not exist.
+    /// The time since which every node has been observed. Nil before observation starts, for a provider without nodes,
+    /// and for a target that does not exist.
     func watched(_ pool: GPUNodePool) -> Timestamp?
 }
 

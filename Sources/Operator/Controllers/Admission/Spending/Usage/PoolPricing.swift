@@ -67,7 +67,7 @@ struct PoolPricing: Sendable {
         let seen = running.nodes.sorted {
             ($0.machine.created, $0.machine.name) < ($1.machine.created, $1.machine.name)
         }
-        // Assumed machines take the last places, so that they do not change who pays for the others.
+        // Assumed nodes come last, so that they do not change who pays for the observed ones.
         let nodes = seen + unseen
         let times = pastStates.map(\.until) + nodes.flatMap(\.times)
         let edges = [start] + Set(times.filter { start < $0 && $0 < end }).sorted() + [end]
@@ -97,9 +97,10 @@ struct PoolPricing: Sendable {
         return usage
     }
 
-    /// The cost of the machines of a pool that has several kinds.
+    /// The cost of the nodes of a pool with several instance types, divided among their owners.
     ///
-    /// - Parameter owners: the present ones, and then earlier ones, who keep what has no owner any more.
+    /// - Parameter owners: the current owners, followed by earlier ones, who pay for nodes that no current owner
+    ///   covers.
     private func shared(
         _ nodes: [MachineLifetime], among owners: [PoolOwners], of spec: GPUNodePoolSpec, in pool: ObjectKey,
         _ time: Range<Timestamp>
@@ -125,7 +126,7 @@ struct PoolPricing: Sendable {
         return usage
     }
 
-    /// Stands for the dearest machines that fit into some of a pool's size.
+    /// A placeholder for the most expensive nodes that fit into the given part of a pool's size.
     private static func machine(
         named name: String, filling size: Int, of pool: GPUNodePoolSpec, _ time: Range<Timestamp>
     ) -> MachineLifetime {
@@ -137,8 +138,8 @@ struct PoolPricing: Sendable {
     /// How long a machine may run after a scale-down.
     private static let grace = Duration.seconds(600)
 
-    /// Machines that may have run before `running.watched`: the admitted number, with `grace` after each scale-down,
-    /// minus the known machines.
+    /// The nodes that may have run before `running.watched`: the admitted number, extended by `grace` after each
+    /// scale-down, minus the known nodes.
     private func unseen(
         of pool: GPUNodePool, _ running: MachineLifetimes, from start: Timestamp, to end: Timestamp
     ) -> [MachineLifetime] {
@@ -162,8 +163,8 @@ struct PoolPricing: Sendable {
         return machines
     }
 
-    /// The cost of one node, or of all the size of a mix, in parts with one price each. Throws only if there is no
-    /// price for any node, so a missing price never stops the count of pools that have one.
+    /// The cost of one node, or of the whole size of a mixed pool, split into periods with one price each. Throws only
+    /// if no node has any price, so one missing price never stops the count for pools that have one.
     private func priced(
         _ spec: GPUNodePoolSpec, in pool: ObjectKey, from: Timestamp, until: Timestamp
     ) throws(UnknownUsage) -> [Period] {

@@ -28,7 +28,7 @@ extension GPUNodePoolStatus {
         for record in scaling {
             guard let at = record.at else { continue }
             add(at, later, nodes)
-            // If the clock was set back, count no time twice.
+            // If the clock was set back, do not count any interval twice.
             later = min(later, at)
             nodes = max(0, record.from)
         }

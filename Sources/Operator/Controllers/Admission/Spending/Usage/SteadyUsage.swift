@@ -3,10 +3,10 @@ import InterlockAPI
 import KubeCore
 import Synchronization
 
-/// What the machines of pools cost in which nothing happens. A verdict needs the usage of all pools of its budgets, and
-/// most of them cost what they did at the verdict before.
+/// Caches the usage of pools in which nothing has changed. Each verdict needs the usage of all pools in its budgets,
+/// and most of them cost the same as at the previous verdict.
 final class SteadyUsage: Sendable {
-    /// All that the usage of a pool without earlier owners depends on.
+    /// All inputs to the usage of a pool that has no earlier owners; the cache key.
     struct Facts: Sendable {
         let key: ObjectKey
         private let uid: String
@@ -46,7 +46,7 @@ final class SteadyUsage: Sendable {
         return PoolUsage(key: facts.key, nodes: nodes)
     }
 
-    /// Keeps the usage for later times, unless a machine came or went, or a price changed, after `time` began.
+    /// Caches the usage, unless a node was added or removed, or a price changed, after the start of `time`.
     func remember(_ usage: PoolUsage, with facts: Facts, during time: Range<Timestamp>) {
         let (start, end) = (time.lowerBound, facts.prices.nextChange(after: time.lowerBound))
         let events = facts.machines.nodes.flatMap(\.times) + [facts.machines.watched ?? start]

@@ -48,7 +48,7 @@ struct UsageCount {
         let usage = try pricing.usage(
             of: pool, nodes: nodes.priced(by: pricing), pastStates: [], from: span.lowerBound,
             to: span.upperBound)
-        // An upper bound also depends on the last known prices, which are not among the facts.
+        // Do not cache assumed prices: they depend on the last known prices, which are not part of `Facts`.
         if !usage.nodes.contains(where: \.isAssumed) { ledgers.steady.remember(usage, with: facts, during: span) }
         return usage
     }
@@ -84,8 +84,8 @@ struct UsageCount {
         }
     }
 
-    /// A first count goes back to the creation of the pool at most. If the API server's clock is ahead, that time is
-    /// not used. A pool that takes over nodes pays for them from its admission on.
+    /// The earliest time that a first count goes back to: the pool's creation, unless the API server's clock is ahead.
+    /// A pool that takes over nodes pays for them only from its admission.
     private func begin(of pool: GPUNodePool) -> Timestamp {
         if pool.status.admitted?.isReference == true, let since = pool.status.admittedBy.flatMap({ $0.since ?? $0.at })
         {

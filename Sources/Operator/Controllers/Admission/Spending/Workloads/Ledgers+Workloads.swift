@@ -5,10 +5,11 @@ import KubeCore
 import KubeRuntime
 import Logging
 
-/// Keeps the list of the workloads that tasks have raised, and of recent increases.
+/// Maintains the list of workloads that tasks have scaled up, and of recent increases.
 ///
-/// Tasks can be deleted, and a workload has no status of Interlock's. So the list is in a ledger, which only the controller writes.
-/// An entry is written before the admission, with the version that the decision was made from.
+/// Tasks can be deleted, and workloads have no Interlock status, so the list is stored in a ledger, which only the
+/// controller writes. An entry is written before the admission, with the resource version that the decision was based
+/// on. See `docs/decisions/0039`.
 extension Ledgers {
     /// Under the admission lock, before the verdict: the ledger that `count` will write; nil if it is missing or not needed.
     func workloadLedger(for request: ChangeRequest) throws -> SpendLedger? {
@@ -19,7 +20,8 @@ extension Ledgers {
         return ledger
     }
 
-    /// Creates the ledger for its first entry, and throws: another process may have filled it, so the decision is made again.
+    /// Creates the ledger when its first entry is needed, and then throws so that the decision is repeated: another
+    /// process may already have added entries.
     func createWorkloadLedger(ifNeededBy request: ChangeRequest, isApproved: Bool, at now: Timestamp) async throws {
         guard WorkloadList.mayRecord(request, under: context.cluster.policySetNow) else { return }
         var list = WorkloadList([])
@@ -40,16 +42,18 @@ extension Ledgers {
         try await write(list, to: ledger)
     }
 
-    /// Another task that has raised a workload of the request, and is still running. The plans of both would miss the other's part.
+    /// Another running task that has scaled up a workload of the request. If both ran, neither plan would include the
+    /// other's increase.
     func task(raising request: ChangeRequest) -> (name: String, workload: String)? {
-        // An agent must be able to undo or stop a rollout that a task waits for.
+        // Only increases have to wait: an agent must be able to revert or stop a rollout that a task is waiting for.
         let kinds = context.cluster.policySetNow.workloadKinds
         if request.changes.allSatisfy({ $0.direct != nil && !kinds.mayGrow(by: [$0]) }) { return nil }
         for entry in context.cluster.countedWorkloads where entry.taskUID != request.uid {
             guard request.changes.contains(where: { entry.isTarget(of: $0, in: request) }),
                 let task = context.cluster.task(of: entry),
                 task.phase?.isInProgress == true || lock.assumed.contains(task.uid),
-                // Its requester may never make its writes, and each passes only for the object that was planned.
+                // Do not wait for a task with direct writes: its requester may never make them, and each is allowed
+                // only on the object as it was planned.
                 task.document["spec"]?["writes"] == nil
             else { continue }
             return (task.key.name, "\(entry.kind.name) \(entry.name)")
@@ -57,7 +61,7 @@ extension Ledgers {
         return nil
     }
 
-    /// Has the counted workloads of a direct write read again, once the API server has had time to store it.
+    /// Schedules a refresh of the counted workloads of a direct write, after the API server has had time to store it.
     func requestReading(of request: ChangeRequest) {
         guard
             context.cluster.countedWorkloads.contains(where: { entry in
@@ -67,12 +71,13 @@ extension Ledgers {
         requests.requestUpdate(of: LedgerOwner.workloadsKey(of: request.namespace), after: .seconds(1))
     }
 
-    /// Reads the counted workloads again: people and autoscalers change them, too.
+    /// Refreshes the counted workloads from the API server, because users and autoscalers also change them.
     ///
     /// - Parameter namespace: nil for all.
     func followWorkloads(in namespace: String?) async throws {
         guard !context.cluster.countedWorkloads.isEmpty else { return }
-        // Asked first: a task that writes and ends in between must not leave its workload counted with the earlier size.
+        // Check the tasks before reading the workloads. Otherwise a task that writes and finishes in between would
+        // leave its workload counted at the earlier size.
         let entries = await lock.betweenAdmissions {
             let open = context.cluster.countedWorkloads.filter {
                 $0.endedAt == nil && (namespace == nil || $0.namespace == namespace)
@@ -111,7 +116,7 @@ extension Ledgers {
         }.map(\.usage)
     }
 
-    /// Whether its task may still write it.
+    /// Whether the entry's task may still write the workload.
     private func isHeld(_ entry: CountedWorkload) -> Bool {
         guard let cached = context.cluster.task(of: entry) else { return false }
         if lock.assumed.contains(cached.uid) || cached.phase == .planning { return true }

@@ -36,7 +36,7 @@ public struct NamespaceObjects: Sendable {
         return scaled(change, kinds)
     }
 
-    /// The change with the range of its autoscalers. An indirect change has its own.
+    /// The change with the replica range of its autoscalers. An indirect change already has its own range.
     package func scaled(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
         guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
         let ranges = autoscalers(of: change).compactMap { ActedTarget.scaling(by: $0)?.replicas }

@@ -7,7 +7,7 @@ import Synchronization
 
 /// Reads at the API server what the pods of workloads depend on.
 package struct WorkloadReader: Sendable {
-    /// Objects that were read, for the many workloads that name the same claim or runtime.
+    /// A cache of objects already read, because many workloads name the same claim or runtime.
     final class Memory: Sendable {
         fileprivate let objects: Mutex<[String: JSONValue?]> = Mutex([:])
 
@@ -39,7 +39,8 @@ package struct WorkloadReader: Sendable {
         let change = try await withDependencies(change)
         guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
         let (before, after) = kinds.shapes(of: change)
-        // For pods that cost nothing, the autoscalers only decide whether an approval depends on the replicas.
+        // For pods without a cost, the autoscalers only determine whether an approval covers the replica count, so they
+        // are read only when needed and a missing permission is tolerated.
         let scalers =
             before?.mayCost == true || after?.mayCost == true
             ? try await autoscalers()
@@ -47,7 +48,7 @@ package struct WorkloadReader: Sendable {
         return NamespaceObjects(scalers + [scaler].compactMap(\.self)).scaled(change, kinds)
     }
 
-    /// The change with its references, and with the claims of its pods. What is missing here is unknown to the gate, which says so.
+    /// The change with its references and the claims of its pods. The gate reports anything missing here as unknown.
     func withDependencies(_ change: TargetChange) async throws -> TargetChange {
         var change = change
         for reference in kinds.references(of: change) {
@@ -90,7 +91,7 @@ package struct WorkloadReader: Sendable {
                 ChangeTarget(apiVersion: named.apiVersion, kind: named.kind, name: named.name))
         }
         var change = TargetChange(unchanged: object)
-        // Its task waits for a suspended Job, which therefore counts.
+        // A suspended Job still counts, because its task is waiting for it to run.
         if entry.kind == .job { change.operation = .run }
         let start = object[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         return (try await described(change, scaler: scaler), start)

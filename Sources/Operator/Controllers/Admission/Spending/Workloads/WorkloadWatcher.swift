@@ -10,8 +10,8 @@ import ServiceLifecycle
 
 /// Keeps the `WorkloadCache` up to date, with one watch for each kind that a policy limits.
 ///
-/// It uses no informer, whose store would hold every object. Without the right to list and watch a kind in the whole cluster,
-/// it lists the namespaces that policies match, at each interval.
+/// It does not use an informer, whose store would keep every object in memory. Without permission to list and watch a
+/// kind cluster-wide, it periodically lists the namespaces that policies match.
 struct WorkloadWatcher: Sendable {
     static let interval: Duration = .seconds(30)
 
@@ -26,7 +26,7 @@ struct WorkloadWatcher: Sendable {
         let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         context.cluster.policies.onChange { if $0.changesSpec { continuation.yield() } }
         await cancelWhenGracefulShutdown {
-            // Otherwise a list of single namespaces would miss some.
+            // Wait for the namespace cache. Otherwise listing namespace by namespace would miss some.
             guard await context.cluster.namespaces.waitUntilSynced() else { return }
             var running: [CountedKind: Task<Void, Never>] = [:]
             var reminder: Task<Void, any Error>?
@@ -34,7 +34,7 @@ struct WorkloadWatcher: Sendable {
                 let wanted = CountedKind.all(of: context.cluster.policySetNow)
                 let isSettling = context.cluster.settlingPolicies(at: context.now()) != nil
                 for (kind, task) in running where !wanted.contains(kind) {
-                    // A deleted policy still counts its workloads until it has settled.
+                    // A deleted policy still counts its workloads until its settling time has passed.
                     if isSettling, !wanted.contains(where: { $0.kind == kind.kind }) {
                         reminder?.cancel()
                         reminder = Task {
@@ -187,12 +187,13 @@ struct WorkloadWatcher: Sendable {
                 case .failed(let status): throw status
                 }
             }
-            // A server that ends every watch at once must not be asked in a loop.
+            // Avoid a busy loop against a server that closes every watch immediately.
             try await clock.sleep(for: .milliseconds(100))
         }
     }
 
-    /// No event of a workload shows that its missing claim or runtime has been created.
+    /// Periodically retries workloads with a missing claim or runtime, because creating those causes no event on the
+    /// workload.
     private func completeAtIntervals(_ kind: CountedKind, _ resource: ResourceKind, _ memory: WorkloadReader.Memory)
         async throws
     {
@@ -218,7 +219,7 @@ struct WorkloadWatcher: Sendable {
                 .autoscaler(of: $0.target.kind, name: $0.target.name, replicas: $0.replicas)
             }
         }
-        // Most pods end here, before they are decoded.
+        // Most pods are filtered out here, before they are decoded.
         let owner = WorkloadState.owner(in: packed["metadata"]?["ownerReferences"]?.value)
         let countsThroughOwner = kind.countedOwners.allSatisfy { owners in
             owners.contains(owner) { packed.string(at: "metadata", "labels", $0) != nil }
@@ -229,7 +230,7 @@ struct WorkloadWatcher: Sendable {
         }
         var object = packed.value
         (object["apiVersion"], object["kind"]) = (.string(kind.apiVersion), .string(kind.kind.name))
-        // Otherwise the pods of each node would need a description of their own.
+        // Drop the node name, so that identical pods on different nodes share one description.
         object["spec"]?["nodeName"] = nil
         let namespace = Self.key(of: packed).namespace
         let reader = WorkloadReader(context, in: namespace, remembering: memory)

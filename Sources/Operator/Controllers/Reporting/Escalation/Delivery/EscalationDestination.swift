@@ -19,7 +19,7 @@ struct EscalationRoute: Sendable, Hashable {
     var destination: EscalationDestination
     /// How long a change waits for approval before a message is sent.
     var after: Duration
-    /// The same for a node that a pod keeps. A PodDisruptionBudget does so for a short time in most drains.
+    /// The same delay for a node whose drain a pod blocks. In most drains, a PodDisruptionBudget does so briefly.
     var afterHold: Duration = EscalationRoute.longestHold
 
     static let longestHold: Duration = .seconds(120)

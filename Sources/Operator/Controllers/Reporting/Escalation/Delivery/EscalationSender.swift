@@ -40,7 +40,7 @@ final class EscalationSender: Sendable {
         } catch {
             return (.unusable("\(error)"), nil)
         }
-        // Receivers recognise a repeated message by its id.
+        // Receivers recognize a repeated message by its id.
         request.isIdempotent = true
         guard let client = clients[url.scheme] else {
             return (.unusable("the webhook's URL has an unsupported scheme"), url.host)

@@ -78,7 +78,7 @@ struct EscalationURL: Sendable, Hashable {
     }
 
     /// Whether this is an IPv4 address in another notation than four decimal numbers, such as `0xA9FEA9FE` or
-    /// `2852039166`. Libraries accept it, but people do not recognise it.
+    /// `2852039166`. Libraries accept it, but people do not recognize it.
     private static func isUnusualNumber(_ host: String) -> Bool {
         let parts = host.split(separator: ".", omittingEmptySubsequences: false)
         guard let last = parts.last, last.first?.isNumber == true, last.allSatisfy(\.isASCII) else { return false }

@@ -16,7 +16,7 @@ struct EscalationCard: Sendable, Hashable {
         var lines: [String]
     }
 
-    /// `Waits for approval: AgentTask shop/more-h100`.
+    /// `Pending approval: AgentTask shop/more-h100`.
     var subject: String
     /// The reason with the plan's sentence, or else `subject`.
     var title: String
@@ -56,7 +56,7 @@ struct EscalationCard: Sendable, Hashable {
         add("Until", escalation.until?.description)
         add("Requested by", escalation.requester)
         add("Agent", escalation.agent)
-        // Last, and named as claims: nothing checks them.
+        // These come last and are attributed to the agent, because they are unverified.
         add(list: "The agent's objective", [escalation.objective].compactMap(\.self))
         add(list: "The agent's justification", [escalation.justification].compactMap(\.self))
     }

@@ -5,7 +5,7 @@ import KubeRuntime
 import Summaries
 
 extension AgentTask {
-    /// The escalations that the task's status asks for now or later. Values in, values out.
+    /// The escalations that the task's status asks for now or later. It has no side effects.
     ///
     /// - Parameter requester: nil if the requester is not proven.
     func escalations(to routes: [EscalationRoute], requester: String?, now: Timestamp) -> [EscalationOccasion] {

@@ -11,7 +11,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case notInForce = "AdmissionPoliciesNotInForce"
     case halted = "Halted"
     case drift = "ShadowChange"
-    /// A node that should go stays, and costs.
+    /// A node's removal is blocked, and it still incurs cost.
     case nodesHeld = "NodesHeld"
     /// The notice before the drain of busy nodes has started.
     case nodesLeaving = "NodesLeaving"

@@ -92,7 +92,7 @@ struct AgentEndpoints: Sendable {
             let key = ObjectKey(namespace: agent.metadata.namespace, name: name)
             let reference = ResourceReference(kind: kind, key: key)
             guard let route = try await context.client.get(reference) else { return "HTTPRoute \(name) does not exist" }
-            // Who may write an agent may not change any route through it.
+            // Require the label, so that permission to edit an agent does not grant control over arbitrary routes.
             guard route[path: "metadata", "labels", InterlockKey.agent]?.stringValue == agent.metadata.name else {
                 return "HTTPRoute \(name) needs the label \(InterlockKey.agent): \(agent.metadata.name)"
             }

@@ -10,11 +10,12 @@ struct EndpointMeasurement: Sendable, Hashable {
     var denial: String?
 }
 
-/// The shares of an agent's endpoints as a value.
+/// Computes the traffic shares of an agent's endpoints, without side effects.
 enum EndpointMachine {
     /// Smaller changes are not written, because each of them changes the requests of many sessions.
     static let smallestChange = 5
-    /// An endpoint that failed gets 1% again after this time. Without requests, it would have no values for ever.
+    /// A failed endpoint gets 1% of the traffic again after this time. Without requests, it would never have new
+    /// metrics.
     static let pause = Duration.seconds(300)
 
     struct Result: Sendable, Hashable {
@@ -99,7 +100,7 @@ private struct Candidate {
             status.failedAt = now
             status.message = "too many errors: \(CheckLimits.text(errors))"
         } else if maxErrors != nil {
-            // Without requests there are no values. What failed stays so until it has answered some.
+            // Without requests there are no metrics, so a failed endpoint stays failed until it has served some.
             status.failedAt = earlier?.failedAt
             status.message = earlier?.failedAt.flatMap { _ in earlier?.message }
         }

@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// Taking a content back from its sessions, and what people ask of a release.
+/// Rolling a configuration back from its sessions, and handling user commands for a release.
 extension AgentRelease {
     /// Why the newest content was rolled back at some time; nil if it never was.
     var failure: FailedContent? { rollout.failed.first { $0.content == newest.content } }
@@ -25,7 +25,8 @@ extension AgentRelease {
         rollout.failed = [failure] + others.prefix(FailedContent.maximumKept - 1)
         guard let stable else { return }
         rollout.serveOnly(stable.name, at: now)
-        // The stable content fails only for a higher risk class. The sessions keep it, with the class that they have.
+        // The stable configuration can fail only because of a higher risk class. Sessions keep it with their existing
+        // class.
         guard stable.content != content else { return takeBack(canaries) }
         // A revision whose ConfigMap is missing may have this content, too.
         let affected = rollout.servedRevisions.filter { (revision($0)?.content ?? content) == content }
@@ -45,7 +46,8 @@ extension AgentRelease {
         guard let command = agent.metadata.annotations[InterlockKey.rollout].flatMap(RolloutCommand.init),
             command.text != rollout.command
         else { return }
-        // Also a command for another revision is used up. It must not take effect when that revision comes back.
+        // Consume a command even if it is for another revision, so that it does not take effect if that revision
+        // returns.
         rollout.command = command.text
         guard command.revision == rollout.revision else { return }
         switch command.verb {

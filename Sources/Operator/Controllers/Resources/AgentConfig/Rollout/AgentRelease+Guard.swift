@@ -2,7 +2,8 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// What a release has to pass: all that was in force at any time since the stable revision. So no edit loosens it.
+/// The requirements of a release: everything that was in force at any time since the stable revision, so that no edit
+/// can loosen them.
 extension AgentRelease {
     /// Records what is in force now, for the edits that follow.
     mutating func keepGuard() {

@@ -3,10 +3,10 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// Decides which sessions of an agent get which revision. It writes nothing itself.
+/// Decides which of an agent's sessions get which revision. It writes nothing.
 ///
-/// Every revision takes the same way: `begin`, then `proceed` through evaluations and steps. Only one that gives the
-/// sessions nothing that has not passed already takes the short way (`isFree`).
+/// Every revision follows the same path: `begin`, then `proceed` through evaluations and steps. Only a revision whose
+/// content has already passed takes the shortcut (`isFree`). See `docs/decisions/0033`.
 struct AgentRelease {
     let agent: AgentConfig
     let admitted: AgentRevision
@@ -90,16 +90,16 @@ struct AgentRelease {
         let last = content(of: rollout)
         let continues = rollout.phase.isUnfinished && last == newest.content
         if continues, rollout.content == signed, keepsStep { return continueWithNewest() }
-        // Otherwise an edit just before the limit is reached would wipe out the bad values.
+        // Record the failure now. Otherwise an edit just before the limit is reached would erase the bad measurements.
         if rollout.phase.isOpen, !continues, let metric = rollout.metrics.first(where: { $0.phase == .failing }) {
             recordFailure(
                 of: last, because: "it was replaced while \(metric.name) was failing: \(metric.message ?? "")")
         }
-        // Nothing would measure the sessions of an unfinished rollout any more, so no further ones begin with it.
+        // The replaced rollout is no longer measured, so new sessions must not get its revision.
         if let stable { rollout.serveOnly(stable.name, at: now) }
         if last != newest.content { rollout.metrics = [] }
         if rollout.content != signed { rollout.evaluations = [] }
-        // The names of Jobs contain this time, so a Job goes on through edits that it does not depend on.
+        // Job names contain this time, so keeping it lets a Job continue through unrelated edits.
         if rollout.phase != .evaluating || rollout.content != signed { rollout.startedAt = now }
         rollout.revision = newest.name
         rollout.content = signed
@@ -182,7 +182,7 @@ struct AgentRelease {
     }
 
     private mutating func completeFreely() {
-        // Whoever takes a change back in Git wants no session to keep it.
+        // A user who reverts a change in Git wants no session to keep it.
         takeBack(canaries)
         rollout.evaluations.removeAll { $0.phase != .passed }
         // The last step of the stable revision may not have begun yet.
@@ -195,7 +195,8 @@ struct AgentRelease {
         rememberPrevious()
         if isHeld { stable = newest }
         rollout.guards = []
-        // Labels are not admitted. Those that come with a new content are seen before it, and must not count for it.
+        // Labels take effect without admission. Labels that arrive with a new configuration are seen before it is
+        // admitted, and must not remove the evaluations that it requires.
         let isEdited = AgentRevision(agent.spec, of: agent.key).content != newest.content
         let kept = isEdited || holds.unknownPolicies != nil ? rollout.required : []
         rollout.required = Set(kept + facts.evaluations(of: newest.spec)).sorted()

@@ -22,7 +22,7 @@ extension AgentRollouts {
         do {
             return try await result(of: job, evaluation: evaluation, rollout: rollout, agent: agent, hold: hold)
         } catch let refusal as Status {
-            // The pointer must be written all the same: it may have to take a revision back.
+            // Do not throw: the pointer must still be written, because it may have to roll a revision back.
             var status = EvaluationStatus(name: evaluation.name)
             status.message = "the API server refused a request for its Job, and the controller will retry: \(refusal)"
             return status
@@ -59,7 +59,8 @@ extension AgentRollouts {
             .string(rollout.startedAt?.description ?? ""),
         ]
         let name = "\(evaluation.evaluation.suite)-\(ContentDigest.sha256(id).suffix(10))"
-        // If this reconcile's status is not written, the next one begins at another time, and would start another Job.
+        // Create the Job only after the start time is stored. Otherwise a failed status write would give the next
+        // reconcile a different time, and it would start a second Job.
         let stored = agent.status.rollout
         guard stored?.revision == rollout.revision, stored?.startedAt?.description == rollout.startedAt?.description
         else {

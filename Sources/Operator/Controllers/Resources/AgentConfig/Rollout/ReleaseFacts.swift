@@ -15,7 +15,7 @@ protocol ReleaseFacts {
     func value(of metric: RolloutMetric, for revision: String) async -> MeasuredValue
 }
 
-/// Why no session may get anything new. What takes something away goes on.
+/// Why sessions may not get anything new. Rollbacks and other removals still proceed.
 struct ReleaseHolds: Sendable {
     /// A policy has a halt.
     var halt: String?

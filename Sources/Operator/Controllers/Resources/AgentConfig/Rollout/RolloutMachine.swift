@@ -1,7 +1,7 @@
 import InterlockAPI
 import KubeCore
 
-/// The steps of a rollout as a value.
+/// The steps of a rollout as a pure state machine.
 enum RolloutMachine {
     /// Mounted ConfigMaps can be this old. A share begins later than it is published, so that it begins for all
     /// runtimes at the same time, and no session changes its revision.

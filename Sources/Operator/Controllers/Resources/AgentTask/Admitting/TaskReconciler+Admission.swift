@@ -63,9 +63,9 @@ extension TaskReconciler {
         return update
     }
 
-    /// The status of a task that waits for approval; nil if the gate has another answer. Records nothing.
+    /// The status of a task that is pending approval; nil if the gate's verdict is different. Records nothing.
     ///
-    /// - Parameter keepsExplanation: whether the stored words serve for the same plan and verdict.
+    /// - Parameter keepsExplanation: whether to reuse the stored explanation if the plan and verdict are unchanged.
     func waitForApproval(
         of task: AgentTask, _ status: AgentTaskStatus, request: AdmissionRequest, targets: [AdmittedTarget],
         keepsExplanation: Bool, now: Timestamp
@@ -77,7 +77,7 @@ extension TaskReconciler {
         return recorded(result, of: task, earlier: status, targets: targets, now: now)
     }
 
-    /// Records which bounds the targets violate already, so that only newer ones stop a rollback.
+    /// Records the limits that the targets already violate, so that only new violations block a rollback.
     private func noteViolations(before request: ChangeRequest, in targets: inout [AdmittedTarget], now: Timestamp) {
         let context = admission.lock.assumed.gateContext(for: request.uid, at: now)
         for index in targets.indices where targets[index].earlierDigest != nil {

@@ -3,8 +3,8 @@ import InterlockAPI
 import KubeCore
 
 extension TaskReconciler {
-    /// Lets a request that changes a workload wait for another task that raises it, and otherwise brings the ledger's
-    /// workloads of its namespace up to date.
+    /// Makes a request wait if another task is scaling up one of its workloads. Otherwise refreshes the ledger's
+    /// workloads in its namespace.
     func withWorkloads(_ planning: TaskPlanning) async throws -> TaskPlanning {
         let kinds = context.cluster.policySetNow.workloadKinds
         guard case .request(let request, _) = planning, request.changes.contains(where: { kinds.mayRunPods($0.kind) })

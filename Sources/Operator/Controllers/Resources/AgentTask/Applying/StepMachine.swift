@@ -29,7 +29,7 @@ enum StepAction: Sendable, Hashable {
     }
 }
 
-/// One step of a task as a value: write the target once, then wait until it is ready.
+/// One step of a task as a pure state machine: write the target once, then wait until it is ready.
 enum StepMachine {
     static let timeout = DurationString.minutes(10)
 
@@ -47,7 +47,7 @@ enum StepMachine {
             case .delete: deleteAction(admitted: admitted, live: live)
             case .run: StepAction.fail("\(admitted.title) is no Job")
             }
-        // A rollout has pauses and limits of its own.
+        // Do not apply the timeout to a rollout, which has its own pauses and time limits.
         if live?.isRollingOut == true { return action }
         if live?.movesNodes == true, change.timeout == nil { return action }
         return action.limited(to: change.timeout ?? timeout, of: step, admitted.title, live?.ready, now: now)

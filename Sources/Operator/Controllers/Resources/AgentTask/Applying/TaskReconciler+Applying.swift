@@ -62,8 +62,8 @@ extension TaskReconciler {
         if task.spec.lease == nil { update.outcome = .done }
     }
 
-    /// Measures what checks compare with. Nil if there is nothing to measure; otherwise the status is written before the
-    /// change, so that a restarted controller does not measure after it.
+    /// Measures the baselines of checks; nil if there is nothing to measure. Otherwise the status is written before the
+    /// change, so that a restarted controller does not measure a baseline after it.
     private func measuring(before change: String?, _ task: AgentTask, _ update: Update, now: Timestamp) async -> Update?
     {
         var next = update
@@ -77,7 +77,7 @@ extension TaskReconciler {
         return isMeasured ? next : nil
     }
 
-    /// Counts a change as begun whose write the status does not show, because the status could not be written then.
+    /// Marks a change as started if its target was written but the status update failed.
     func noteUnrecordedWrite(of task: AgentTask, in status: inout AgentTaskStatus) async throws {
         guard task.spec.lease == nil, let index = status.steps.firstIndex(where: { $0.phase != .done }),
             !status.steps[index].hasBegun,
@@ -88,7 +88,7 @@ extension TaskReconciler {
             let live = try await targets(of: task).live(target.target, fields: target.spec)
             if live?.specDigest == target.after { status.steps[index].attempts += 1 }
         } catch let answer as Status where answer.hasCode(.forbidden) {
-            // Then it could not be written, either.
+            // If the target cannot be read, it could not have been written either.
             return
         } catch is UnavailableTarget {
             return
@@ -134,13 +134,15 @@ extension TaskReconciler {
         return true
     }
 
-    /// From the cache where a newer version could not make the step's action wrong; nil if the target does not exist.
+    /// Reads the target, from the cache when a newer version could not change the step's action; nil if it does not
+    /// exist.
     private func target(of step: TaskStep) async throws -> GuardedSnapshot? {
         let access = targets(of: step.task)
         if let cached = access.cached(step.change.target) {
-            // The API server had this version when the task was admitted, a moment ago.
+            // The API server had this version when the task was admitted, earlier in this reconcile.
             if fresh?.dryRuns.answer(to: step.change, on: cached) != nil { return cached }
-            // The cache has the write. It was ready then, or its next change continues the step.
+            // The cache shows the write. Either the target was ready at that version, or its next change continues the
+            // step.
             if step.status.phase == .waiting, step.isMarked(cached) {
                 switch step.action(on: cached) {
                 case .done, .wait: return cached

@@ -61,7 +61,7 @@ struct TaskStep: Sendable {
         return false
     }
 
-    /// Records how the checks after this change stand.
+    /// Records the state of the checks that follow this change.
     mutating func record(_ state: ChecksState, _ next: AgentTaskStatus) {
         update.status = next
         switch state {
@@ -89,18 +89,18 @@ struct TaskStep: Sendable {
             fail(reason)
         case .held(let reason): hold(reason)
         case .differs(let reason): replan(reason, suffix: "; the task is planned again")
-        // Not a reason to plan again, which would cost the approvals.
+        // Retry instead of replanning, which would discard the approvals.
         case .outdated: throw ControllerError.outdatedRead(admitted.title)
         }
     }
 
-    /// Has the status written, and the step go on at once.
+    /// Writes the status and continues the step immediately.
     mutating func continueSoon() { update.outcome = .requeue }
 
-    /// Lets the status wait for the answer of the pool or agent that was just written.
+    /// Defers the status write until the pool or agent that was just written has responded.
     mutating func awaitAnswer() { update.writtenTarget = admitted }
 
-    /// Has the encrypted earlier values written, and the step continue after that.
+    /// Stores the encrypted previous values in the status, and continues the step afterward.
     mutating func record(sealed data: String) {
         guard let index = admission.targets.firstIndex(where: { $0.change == admitted.change }) else { return }
         update.status.admission?.targets[index].sealed?.data = data
@@ -116,7 +116,7 @@ struct TaskStep: Sendable {
         status.message = message
         enter(.applying, message)
         let end = (status.startedAt ?? now) + (change.timeout ?? StepMachine.timeout).duration
-        // No cache shows changes of other kinds.
+        // Other kinds are not watched, so they must be polled.
         let isWatched = change.target.kind.isOwn
         update.outcome = .after(!isWatched ? .seconds(5) : end > now ? end - now : .seconds(60))
     }
@@ -131,7 +131,8 @@ struct TaskStep: Sendable {
 
     /// Withdraws the admission and plans the task again.
     mutating func replan(_ message: String, suffix: String = "") {
-        // A task that is planned again can wait, and its agent can delete it. Changes that are made would then stay unchecked.
+        // A replanned task may have to wait, and its agent could delete it in the meantime. Changes already made would
+        // then never be checked or rolled back, so such a task fails instead.
         let isWatched = task.spec.onFailure == .rollback || admission.checks.contains(where: \.isOfPolicy)
         if isWatched, update.status.steps.contains(where: { $0.phase == .done }) {
             fail(message)

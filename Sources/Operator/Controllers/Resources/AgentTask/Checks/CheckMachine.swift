@@ -8,10 +8,10 @@ enum MeasuredValue: Sendable, Hashable {
     case unknown(String)
 }
 
-/// One check as a value: what a measurement means for it.
+/// One check as a pure state machine that interprets each measurement.
 ///
-/// A check passes when its value has been within the limits for long enough, and fails as soon as it cannot pass in time.
-/// Without a value it does neither, and the time does not count.
+/// A check passes when its value has stayed within the limits for long enough, and fails as soon as it can no longer
+/// pass in time. Without a value it does neither, and that time does not count.
 enum CheckMachine {
     static let defaultTime = Duration.seconds(600)
 
@@ -26,11 +26,11 @@ enum CheckMachine {
         return next
     }
 
-    /// The check, started if it has not begun, or has passed before the task went on.
+    /// Starts the check if it has not started, or restarts it if it passed before the task made further changes.
     ///
-    /// One that still runs is not started again: with many steps, a task could put its end off.
+    /// A running check is not restarted, because a task with many steps could otherwise postpone its result.
     ///
-    /// - Parameter progress: of the task, for a check of a policy; otherwise nil.
+    /// - Parameter progress: the task's progress for a policy check; otherwise nil.
     static func current(_ status: CheckStatus, _ check: Verification, progress: Int?, at now: Timestamp) -> CheckStatus
     {
         let isOutdated = status.phase == .passed && status.progress != nil && status.progress != progress
@@ -83,7 +83,7 @@ enum CheckMachine {
         _ measured: CheckStatus, earlier: CheckStatus, check: Verification, at now: Timestamp
     ) -> CheckStatus {
         var next = measured
-        // Nothing is known about a time without measurements, as when no controller ran.
+        // A gap in the measurements, for example while no controller ran, does not count as time within the limits.
         let isContinuous = earlier.measuredAt.map { now - $0 <= max(interval(of: check) * 3, .seconds(120)) } ?? false
         if earlier.phase != .passing || !isContinuous { next.since = now }
         let since = next.since ?? now

@@ -5,14 +5,14 @@ import Text
 
 /// Measures the values of checks.
 ///
-/// It asks only the server of the controller's command line: anybody who may create a task could otherwise make the
-/// controller send requests to any address.
+/// It queries only the server given on the controller's command line. Otherwise anyone who can create a task could make
+/// the controller send requests to any address.
 struct CheckMeasurement: Sendable {
     /// Nil if the controller has no Prometheus server.
     var prometheus: (any InstantQuerying)?
     var address: String?
     private let outage = PrometheusOutage()
-    /// Apart, because an agent could write a query that times out, and so keep the checks of policies from being asked.
+    /// Tracked separately, because an agent could otherwise block policy checks with a query that times out.
     private let outageOfTasks = PrometheusOutage()
     private let validQueries = ValidQueries()
 
@@ -23,7 +23,8 @@ struct CheckMeasurement: Sendable {
 
     private static let missing = "the controller has no Prometheus server; start it with --prometheus-url"
 
-    /// Why the controller can never measure checks of a task. Each query is asked once, because only Prometheus knows its syntax.
+    /// Why the controller can never measure a task's checks. Each query is sent once, because only Prometheus can
+    /// validate its syntax.
     func problems(of spec: AgentTaskSpec, at now: Timestamp) async -> [String] {
         var messages: [String] = []
         for check in spec.changes.flatMap(\.verify) + spec.verify {
@@ -36,9 +37,9 @@ struct CheckMeasurement: Sendable {
         return messages
     }
 
-    /// Nil also for a query without data, and while Prometheus is down: both may pass.
+    /// Also nil if the query has no data or Prometheus is down, because both can be temporary.
     private func problem(withQuery query: String, at now: Timestamp) async -> String? {
-        // `CheckRules` denies a long range, which would be expensive to ask.
+        // Do not run a query with a long range: it would be expensive, and `CheckRules` denies it anyway.
         guard let prometheus, !validQueries.contains(query), outageOfTasks.reason(at: now) == nil,
             QueryRange.lookback(of: query) <= CheckRules.longestPeriod.duration
         else { return nil }

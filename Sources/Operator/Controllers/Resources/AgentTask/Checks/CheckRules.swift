@@ -67,6 +67,6 @@ enum CheckRules {
 }
 
 extension AdmittedCheck {
-    /// Admins write the checks of policies, and only their names contain a slash.
+    /// Whether this check comes from a policy. Only the names of policy checks contain a slash.
     var isOfPolicy: Bool { name.utf8.contains(UInt8(ascii: "/")) }
 }

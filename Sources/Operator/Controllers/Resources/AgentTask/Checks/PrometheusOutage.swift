@@ -1,8 +1,8 @@
 import KubeCore
 import Synchronization
 
-/// Remembers for a moment that Prometheus does not answer. Otherwise every check would wait for it again, and other tasks would
-/// wait for these checks.
+/// Briefly remembers that Prometheus is not responding. Otherwise every check would wait for its own timeout, and delay
+/// other tasks.
 final class PrometheusOutage: Sendable {
     static let pause = Duration.seconds(30)
 

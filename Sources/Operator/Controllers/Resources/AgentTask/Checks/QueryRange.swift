@@ -1,6 +1,6 @@
 /// How far a PromQL query looks back. After a change, values from before it have an effect for this long.
 enum QueryRange {
-    /// Also of queries without a range: the last sample may be older than the change.
+    /// Also applies to queries without a range, because the latest sample may be older than the change.
     static let minimum = Duration.seconds(60)
 
     /// The longest range, plus those of subqueries and offsets, which look back from within it.

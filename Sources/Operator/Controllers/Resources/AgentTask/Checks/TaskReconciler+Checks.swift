@@ -3,15 +3,15 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// How the checks after one change, or after all changes, stand.
+/// The state of the checks after one change, or after all changes.
 enum ChecksState: Sendable, Hashable {
     case passed
     case failed(String)
     /// - Parameter lackingSince: since when no check is outside its limits and one has no data; nil otherwise.
     case waiting(String, lackingSince: Timestamp?, next: Timestamp)
 
-    /// Several groups of checks together. Each keeps its own time without data, so that a failing check of the task does not hide
-    /// that one of a policy has none.
+    /// Combines several groups of checks. Each keeps its own time without data, so that a failing task check does not
+    /// hide a policy check that has no data.
     init(_ states: [ChecksState]) {
         var messages: [String] = []
         var lacking: [Timestamp] = []

@@ -6,9 +6,10 @@ import KubeRuntime
 import Providers
 
 extension TaskReconciler {
-    /// Whether the expression of a check is true for its object now: 1 or 0.
+    /// Evaluates a check's expression on its object: 1 if it is true, otherwise 0.
     ///
-    /// The controller may read more than the requester of a task, who could otherwise ask it about objects step by step.
+    /// The requester must be allowed to read the object. The controller may have more permissions, and checks could
+    /// otherwise be used to extract an object's content bit by bit.
     func value(of check: ObjectCheck, for task: AgentTask, isOfPolicy: Bool) async -> MeasuredValue {
         let title = "\(check.kind) \(check.name)"
         guard check.kind != ResourceKind.secret.kind else { return .unknown("a check cannot read Secrets") }
@@ -31,8 +32,8 @@ extension TaskReconciler {
         }
     }
 
-    /// The task's own checks of objects that nobody could read. They would have no value after the change, and so could neither
-    /// pass nor roll it back.
+    /// The task's own object checks that can never be read. They would have no value after the change, so they could
+    /// neither pass nor trigger a rollback.
     func unreadableChecks(of task: AgentTask, requestedBy provenance: Provenance) async throws -> [String] {
         var messages: [String] = []
         for check in task.spec.changes.flatMap(\.verify) + task.spec.verify {
@@ -58,7 +59,7 @@ extension TaskReconciler {
         {
             return reason
         }
-        // A preview does not have the controller's rights.
+        // A preview does not have the controller's permissions.
         guard checks != nil else { return nil }
         do {
             _ = try await context.client.get(ResourceReference(kind: kind, key: key))

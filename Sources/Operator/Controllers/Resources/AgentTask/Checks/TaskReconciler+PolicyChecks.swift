@@ -2,7 +2,8 @@ import InterlockAPI
 import KubeCore
 
 extension TaskReconciler {
-    /// Measures the checks of policies while the task still makes changes. Its own checks, Jobs and timeouts can take days.
+    /// Measures policy checks while the task is still making changes, because its own checks, Jobs and timeouts can
+    /// take days.
     ///
     /// - Returns: the new status, and when to measure next.
     func watchPolicyChecks(of task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async
@@ -28,15 +29,15 @@ extension AgentTaskStatus {
     /// A number that grows whenever a change begins or takes effect.
     var progress: Int { steps.count(where: \.hasBegun) + steps.count(where: isInEffect) }
 
-    /// Whether something was changed that the checks of policies have not judged.
+    /// Whether there are changes that the policy checks have not evaluated yet.
     var owesPolicyChecks: Bool {
         let statuses = checks.filter { status in policyChecks.contains { $0.name == status.name } }
         return rollback == nil && !begunChanges.isEmpty && !statuses.contains { $0.phase == .failed }
             && statuses.contains { $0.phase != .passed || $0.progress != progress }
     }
 
-    /// When the first change took effect. A target gets the default timeout for that, whatever the task says. Nil if nothing
-    /// has begun.
+    /// When the first change took effect; nil if none has started. A change that is not in effect yet counts from the
+    /// end of the default timeout, regardless of the task's own timeout.
     fileprivate var policyChecksStart: Timestamp? {
         steps.filter(\.hasBegun).compactMap { step in
             step.startedAt.map { isInEffect(step) ? $0 : $0 + StepMachine.timeout.duration }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Queries that Prometheus has accepted. A task that waits is planned again and again, and need not ask each time.
+/// Queries that Prometheus has accepted. A pending task is replanned repeatedly, and need not validate them each time.
 final class ValidQueries: Sendable {
     private static let maximumKept = 1_024
 

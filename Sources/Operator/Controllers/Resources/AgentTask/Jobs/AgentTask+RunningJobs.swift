@@ -3,7 +3,7 @@ import KubeCore
 import Providers
 
 extension AgentTask {
-    /// A task that rests does not follow its Jobs, so only they show whether they have ended.
+    /// Reads the Jobs from the API server, because an inactive task no longer tracks them in its status.
     func hasRunningJob(by client: ReadingClient) async throws -> Bool {
         for job in status.steps.compactMap(\.job) where job.endedAt == nil && !job.name.isEmpty {
             let key = ObjectKey(namespace: metadata.namespace, name: job.name)

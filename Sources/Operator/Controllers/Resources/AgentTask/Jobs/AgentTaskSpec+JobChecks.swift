@@ -4,14 +4,14 @@ import JSON
 import KubeCore
 
 extension AgentTaskSpec {
-    /// The changes, with the Jobs that check them as changes of their own: policies bound these like all Jobs.
+    /// The changes, plus the Jobs of their checks as separate changes, so that policies limit those like any other Job.
     var allChanges: [TaskChange] {
         changes.flatMap { change in
             [change] + change.verify.compactMap { $0.jobChange(after: [change.name]) }
         } + verify.compactMap { $0.jobChange(after: changes.map(\.name)) }
     }
 
-    /// Of what the task does. Its reasons, its deadline, its lease and a suspension are no part of it.
+    /// A digest of what the task does. It excludes the objective, justification, deadline, lease and suspension.
     var changesDigest: String { String(ContentDigest.sha256([changes.json, verify.json]).suffix(16)) }
 }
 

@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// A Job of a task as a value: create it once, then wait for its end.
+/// A task's Job as a pure state machine: create it once, then wait for it to finish.
 enum JobMachine {
     /// - Parameters:
     ///   - step: with what is known of the Job's result.
@@ -29,14 +29,15 @@ enum JobMachine {
         if job[path: "spec", "suspend"]?.boolValue == true {
             return .wait("waiting for \(title): it is suspended, as is normal for a queued Job")
         }
-        // An image that cannot be pulled is no failure of the Job, which would wait for ever.
+        // Report why the pod is waiting: an image that cannot be pulled does not fail the Job, which would wait
+        // indefinitely.
         let state =
             pods.isEmpty ? "it has no pod yet" : result.ranFrom == nil ? "its pod has not started" : "it is running"
         return .wait("waiting for \(title): \(result.reason ?? state)")
     }
 
-    /// The result as far as it is known. Kubernetes deletes the pods of a Job that runs out of time, so what they showed
-    /// earlier stays.
+    /// The result so far. Kubernetes deletes the pods of a Job that exceeds its deadline, so details seen earlier are
+    /// kept.
     ///
     /// - Parameter events: those of the Job, if it has no pods.
     static func result(of job: JSONValue, _ pods: [JSONValue], _ earlier: JobResult, events: [JSONValue] = [])
@@ -68,7 +69,7 @@ enum JobMachine {
         return result
     }
 
-    /// The pods whose logs the task may show. Pods are found by a label, which a stranger's pod can have, too.
+    /// The pods whose logs the task may show. Pods are found by a label, which an unrelated pod can also have.
     static func ownPods(among pods: [JSONValue], of job: JSONValue, task uid: String) -> [JSONValue] {
         guard isOwned(job, by: uid), let jobUID = job[path: "metadata", "uid"]?.stringValue else { return [] }
         return pods.filter { isOwned($0, by: jobUID) }
@@ -93,12 +94,12 @@ enum JobMachine {
 
     private static func hasStarted(_ container: JSONValue) -> Bool {
         let terminated = container[path: "state", "terminated"]
-        // A container that is stopped before it has started gets an invented end.
+        // Kubernetes reports a synthetic termination for a container that was stopped before it started.
         return container[path: "state", "running"] != nil
             || (terminated != nil && terminated?["reason"] != "ContainerStatusUnknown")
     }
 
-    /// As much of a text as a status holds; nil if it is blank.
+    /// The end of a text, truncated to fit in a status; nil if it is blank.
     static func lastLines(of text: String) -> String? {
         var text = text[...]
         while text.last?.isWhitespace == true { text.removeLast() }
@@ -111,7 +112,7 @@ enum JobMachine {
         func time(_ event: JSONValue) -> String { event[path: "metadata", "creationTimestamp"]?.stringValue ?? "" }
         let last = events.filter { $0["reason"] == "FailedCreate" }.max { time($0) < time($1) }
         guard let note = last?["note"]?.stringValue else { return nil }
-        // Each attempt has a pod of another name.
+        // Drop the prefix with the pod's name, which differs for each attempt.
         let cause = note.firstRange(of: " is forbidden: ").map { note[$0.upperBound...] } ?? note[...]
         return "its pod was rejected: \(cause.prefix(512))"
     }

@@ -68,7 +68,7 @@ extension TargetAccess {
 }
 
 extension PlannedTarget {
-    /// - Parameter spec: with all that the change leaves open.
+    /// - Parameter spec: the Job's spec, with defaults foreverything that the change omits.
     static func job(_ change: TaskChange, _ spec: JSONObject) -> PlannedTarget {
         var admitted = AdmittedTarget()
         admitted.change = change.name

@@ -10,7 +10,7 @@ extension TaskReconciler {
     func runJob(_ step: inout TaskStep) async throws {
         let task = step.task
         guard let name = step.status.job?.name else {
-            // The status names the Job before it exists, so that no crash and no edit loses it.
+            // Record the Job's name in the status before creating it, so that a crash or an edit cannot orphan it.
             let session = step.update.status.session?.id ?? ""
             step.record(
                 JobResult(name: TargetAccess.jobName(of: step.change, task: task.metadata.uid, session: session)))
@@ -38,7 +38,8 @@ extension TaskReconciler {
         let waiting: String? =
             switch action {
             case .wait(let message): message
-            // The timeout below deletes the Job. If the status could not be written then, the Job is missing now.
+            // The timeout below deletes the Job. If the status write failed at that point, the Job is now missing, and
+            // the failure must still be reported as a timeout.
             case .fail where job == nil: step.status.message
             default: nil
             }
@@ -56,7 +57,8 @@ extension TaskReconciler {
         try step.record(result, written: "waiting for \(title): it was created")
     }
 
-    /// None if the controller's role is older than this version: the Job goes on, and its cause is not known.
+    /// Empty if the controller's role predates the permission to list events. The Job continues, but its cause is
+    /// unknown.
     private func events(of job: JSONValue, in namespace: String) async throws -> [JSONValue] {
         do {
             let uid = job[path: "metadata", "uid"]?.stringValue ?? ""
@@ -66,7 +68,8 @@ extension TaskReconciler {
         }
     }
 
-    /// Whether the Job has ended, or may run out of time before the next look. Its pods are then deleted with their logs.
+    /// Whether the Job has finished, or may exceed its deadline before the next poll, which deletes its pods and their
+    /// logs.
     private static func isEnding(_ job: JSONValue, _ result: JobResult, of step: TaskStep) -> Bool {
         if result.endedAt != nil { return true }
         let seconds = job[path: "spec", "activeDeadlineSeconds"]?.integerValue.map { min(max(0, $0), 1 << 31) }
@@ -93,7 +96,7 @@ extension TaskReconciler {
         }
     }
 
-    /// The time of the Job itself, and an hour in which its nodes start.
+    /// The Job's own time limit, plus an hour for its nodes to start.
     private static func longest(_ change: TaskChange) -> DurationString {
         let seconds = JobTemplate.prepared(change.spec ?? [:], on: nil)["activeDeadlineSeconds"]?.integerValue ?? 0
         return .seconds(min(max(0, seconds), 1 << 31) + 3_600)

@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// One step of a task with a lease as a value: the pool adopts the lease, then the step waits for the nodes.
+/// One step of a leased task as a pure state machine: the pool adopts the lease, then the step waits for the nodes.
 enum LeaseMachine {
     /// - Parameter live: the pool; nil if it does not exist.
     static func action(
@@ -39,9 +39,10 @@ enum LeaseMachine {
         let ready = live.status.conditions[ConditionType.ready]
         // A pool with an edit that waits for approval is not Ready, although its nodes are.
         let hasNodes = (live.status.readyReplicas ?? 0) >= (live.status.admitted?.desiredReplicas ?? .max)
-        // Nodes of an earlier lease may still be on their way out.
+        // Nodes of an earlier lease may still be draining.
         let isDraining = ready?.reason == ConditionReason.draining && live.status.isRemovingNodes
-        // Where pods decide the nodes, the lease is its limit, whatever older nodes are being replaced.
+        // In an autoscaled pool, the lease only raises the limit, so it is complete even while older nodes are being
+        // replaced.
         let hasLimit =
             ready?.reason == ConditionReason.replacing && live.status.admitted?.isKarpenterLimit == true
             && live.status.provider?.replicas ?? 0 >= lease.replicas

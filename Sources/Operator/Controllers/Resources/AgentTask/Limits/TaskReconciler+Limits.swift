@@ -4,14 +4,15 @@ import KubeCore
 import KubeRuntime
 
 extension TaskReconciler {
-    /// Checks a new or edited task against the limits on asking. Asks the API server nothing.
+    /// Checks a new or edited task against the request limits, without calling the API server.
     ///
-    /// - Returns: what to do instead of `action`; nil if the task goes on. `status` then says for whom it counts.
+    /// - Returns: what to do instead of `action`; nil if the task continues. `status` then records whom it counts
+    ///   against.
     func applyLimits(
         to task: AgentTask, before action: TaskAction, _ status: inout AgentTaskStatus, now: Timestamp
     ) throws -> Update? {
         guard action == .plan || action == .suspend else { return nil }
-        // In the first moment of a process, no requester is proven, and all would share one allowance.
+        // Just after the process starts, no requester is verified yet, so all of them would share one allowance. Wait.
         if approvals.isStarting(), context.cluster.tasks.store[task.key].map(TaskStanding.init)?.isAsking == true {
             return Update(status: task.status, outcome: .after(.milliseconds(100)), next: .nothing)
         }
@@ -61,7 +62,7 @@ extension TaskReconciler {
         return .counted(counted, advisories: excesses)
     }
 
-    /// Who asks. Anybody can write any name into `spec.agent`, so the agent counts only if the requester may act as it.
+    /// The requester for the limits. `spec.agent` can name any agent, so it counts only if the requester may act as it.
     private func asker(of task: AgentTask, _ provenance: Provenance) -> ChangeRequest {
         let namespace = task.metadata.namespace
         let agent = context.cluster.agent(task.spec.agent, in: namespace).flatMap { agent in
@@ -76,7 +77,7 @@ extension TaskReconciler {
             requesterGroups: provenance.requesterGroups, agent: agent, changes: [])
     }
 
-    /// For the status of the rule's policy.
+    /// Logs the refusal for the status of the rule's policy.
     private func log(_ rule: RuleVerdict, as enforcement: Enforcement, of task: AgentTask, at now: Timestamp) {
         guard context.cluster.compiledPolicy(rule.policy) != nil else { return }
         let denial = PolicyDenial(rule, enforcement: enforcement, of: AgentTask.kind, task.metadata, at: now)
@@ -85,7 +86,7 @@ extension TaskReconciler {
 }
 
 extension AgentTask {
-    /// Whether it asks for the same changes as its running lease. A refusal would take the nodes from their workloads.
+    /// Whether the task requests the same changes as its active lease. Refusing it would remove nodes that are in use.
     fileprivate func renewsLease(at now: Timestamp) -> Bool {
         guard let lease = status.lease, lease.endedAt == nil, lease.term?.hasEnded(at: now) == false else {
             return false
@@ -107,7 +108,7 @@ extension AgentTaskStatus {
         earlier.refusal == nil || earlier.session?.id != session?.id ? refusal : nil
     }
 
-    /// For the one event and notification that stand for many refusals.
+    /// The text of the single event and notification that represent many refusals.
     var refusalReport: String? {
         guard refusal?.reportedAt != nil else { return nil }
         return "\(message ?? "refused"); further refusals for this requester are not reported for an hour"

@@ -3,9 +3,10 @@ import JSON
 import KubeCore
 import Synchronization
 
-/// What the API server answered to the dry runs of one plan, for pools and agents that exist.
+/// Caches the API server's responses to the dry runs of one plan, for existing pools and agents.
 ///
-/// An answer serves only for the same change of the same version of its target. The write names that version, too.
+/// A response is reused only for the same change to the same version of its target. The real write is conditional on
+/// that version, too. See `docs/decisions/0044`.
 final class DryRuns: Sendable {
     struct Answer: Sendable {
         let change: TaskChange
@@ -14,7 +15,7 @@ final class DryRuns: Sendable {
         let after: GuardedSnapshot
         let isForced: Bool
 
-        /// About the memory that it takes. A snapshot has the spec three times, and an agent's spec has its prompt.
+        /// Approximate memory use. A snapshot contains the spec three times, and an agent's spec includes its prompt.
         fileprivate var bytes: Int {
             4_000 + 3 * after.spec.text().utf8.count
                 + after.metadata.annotations.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
@@ -24,7 +25,7 @@ final class DryRuns: Sendable {
     // A mutex, only because later reconciles of the task read it.
     private let answers = Mutex<[String: Answer]>([:])
 
-    /// About the memory that all answers take.
+    /// Approximate memory use of all responses.
     var bytes: Int { answers.withLock { $0.values.reduce(0) { $0 + $1.bytes } } }
 
     func record(_ change: TaskChange, on live: GuardedSnapshot, after: GuardedSnapshot, isForced: Bool) {

@@ -1,11 +1,12 @@
 import InterlockAPI
 import KubeCore
 
-/// What the reconcile that admits a task has heard from the API server: it has listed the policies, tried the changes, and
-/// written the task. The same reconcile writes the first change without asking all that again.
+/// What the reconcile that admits a task has just learned from the API server by listing the policies, dry-running the
+/// changes and writing the task. The same reconcile writes the first change without repeating those requests. See
+/// `docs/decisions/0044`.
 struct FreshAdmission: Sendable {
     let dryRuns: DryRuns
-    /// Before the first of those requests.
+    /// The time before the first of those requests.
     let at: Timestamp
 
     func covers(_ write: GatedWrite, at now: Timestamp) -> Bool {

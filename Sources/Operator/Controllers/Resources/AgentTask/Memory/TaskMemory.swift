@@ -2,9 +2,10 @@ import InterlockAPI
 import KubeCore
 import Synchronization
 
-/// What the reconciles of tasks remember, to save requests. Losing it costs requests, and changes no decision.
+/// State that task reconciles keep to save API requests. Losing it causes extra requests, but changes no decision. See
+/// `docs/decisions/0044`.
 final class TaskMemory: Sendable {
-    /// Enough for 10,000 tasks that change a pool. Further tasks that wait have dry runs in each reconcile.
+    /// Enough for 10,000 tasks that change a pool. Further pending tasks repeat their dry runs in each reconcile.
     private static let mostBytesOfPlans: Int = 64_000_000
 
     private struct WaitingPlans {
@@ -14,7 +15,7 @@ final class TaskMemory: Sendable {
 
     private struct Confirmation {
         let versions: PolicyVersions
-        /// Every version of a task up to this one was written before the question.
+        /// Every task version up to this one was written before the confirmation request was sent.
         let newestTask: UInt64
         let at: Timestamp
     }
@@ -46,9 +47,11 @@ final class TaskMemory: Sendable {
         self[waitingPlan: key] = nil
     }
 
-    /// Has the API server confirm the ValidatingAdmissionPolicies behind a task's requester and approvals; throws if they changed.
+    /// Confirms with the API server the ValidatingAdmissionPolicies behind a task's requester and approvals, and throws
+    /// if they have changed.
     ///
-    /// An answer proves everything that was written before the question. So tasks that arrive together share one.
+    /// A confirmation covers everything that was written before it was requested, so tasks that arrive together share
+    /// one.
     func confirm(_ versions: PolicyVersions?, for task: AgentTask, with approvals: ApprovalVerifier) async throws {
         guard let versions else { return }
         let now = approvals.context.now()

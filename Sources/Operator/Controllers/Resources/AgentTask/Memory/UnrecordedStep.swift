@@ -2,17 +2,17 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// A step that has written its pool or agent, which the task's status does not say yet.
+/// A step that has written its pool or agent, but is not recorded in the task's status yet.
 ///
-/// The target answers within a moment, and one status then says both. After a crash, the target's annotations show that it
-/// was written.
+/// The target normally responds quickly, so one status write can record both the step and the response. After a crash,
+/// the target's annotations show that it was written.
 struct UnrecordedStep: Sendable {
     let target: AdmittedTarget
     let at: Timestamp
     private let step: StepStatus
     private let admission: [JSONValue?]
 
-    /// Nil if `next` has other news than this step, which must not wait.
+    /// Nil if `next` contains changes other than this step, because those must be written immediately.
     init?(writing target: AdmittedTarget, of task: AgentTask, next: AgentTaskStatus, at now: Timestamp) {
         let stored = task.status
         guard let index = next.steps.firstIndex(where: { $0.name == target.change }),
@@ -42,7 +42,7 @@ struct UnrecordedStep: Sendable {
         return status
     }
 
-    /// As stored, so that a status that was written equals the one that is read.
+    /// The admission in its stored form, so that a written status compares equal to the one that is read back.
     private static func admission(of task: AgentTask) -> [JSONValue?] {
         let admission = task.status.admission
         return [task.metadata.uid.json, task.status.session?.id.json, admission?.digest.json, admission?.at?.json]

@@ -2,9 +2,9 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// What the plan of a task that waits for approval was made from.
+/// The inputs to the plan of a task that is pending approval.
 ///
-/// It serves only to find that nothing is new. Whatever is written comes from new dry runs.
+/// They are used only to detect that nothing has changed. Anything that is written comes from new dry runs.
 struct WaitingPlan: Sendable {
     /// Read before the plan is made, so that a change in between counts as new.
     struct Inputs: Sendable {
@@ -20,13 +20,13 @@ struct WaitingPlan: Sendable {
     }
 
     let dryRuns: DryRuns
-    /// About the memory that it takes.
+    /// Approximate memory use.
     let bytes: Int
     private let uid: String
     private let generation: Int
     private let inputs: Inputs
 
-    /// Approvers read the budgets in the explanation, and those are looked at again after this time at the earliest.
+    /// The minimum time before the budget figures in the explanation are refreshed.
     private static let explanationLife = Duration.seconds(30)
 
     init(of task: AgentTask, dryRuns: DryRuns, from inputs: Inputs) {
@@ -39,7 +39,7 @@ struct WaitingPlan: Sendable {
 
     func isPlan(of task: AgentTask) -> Bool { uid == task.metadata.uid && generation == task.metadata.generation }
 
-    /// Whether the same plan and verdict would get the same words.
+    /// Whether the same plan and verdict would get the same explanation.
     func keepsExplanation(in cluster: ClusterCache, at now: Timestamp) -> Bool {
         inputs.at <= now && now < inputs.at + Self.explanationLife && cluster.prices(at: now).isSame(as: inputs.prices)
             && cluster.policySetNow.policies.elementsEqual(inputs.policies.policies) { $0.isSame(as: $1) }

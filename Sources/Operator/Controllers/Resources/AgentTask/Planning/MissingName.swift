@@ -34,7 +34,7 @@ extension ApprovalVerifier {
     func message(
         _ plain: String, ofMissing name: String, _ kind: ResourceKind, in namespace: String, to provenance: Provenance
     ) async -> String {
-        // With an unproven requester, a user could learn what another user may read.
+        // Suggest names only to a verified requester. Otherwise a user could learn what another user may read.
         guard plain.hasPrefix(MissingName.title(kind.kind, name: name, namespace: namespace)),
             provenance.trust == .apiServer,
             let user = provenance.requester
@@ -44,7 +44,7 @@ extension ApprovalVerifier {
             ? context.cluster.agents.store.objects(in: namespace).map(\.key.name)
             : context.cluster.pools.store.objects(in: namespace).map(\.key.name)
         var readable: [String] = []
-        // A limit on access reviews, also for a user who may read none of the objects.
+        // Bound the number of access reviews, even for a user who may read none of the objects.
         for other in SimilarNames.sorted(all, by: name).prefix(4 * SimilarNames.maximumListed) {
             let question = AccessReviewer.Question(
                 user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: kind,

@@ -7,7 +7,7 @@ import KubeCore
 enum PlannedTarget: Sendable, Hashable {
     /// - Parameter denials: reasons to deny the change although its outcome is known.
     case planned(TargetChange, AdmittedTarget, denials: [String])
-    /// A change of an object that the planned one acts on. Nothing writes it.
+    /// An indirect change to an object that the planned target acts on. It is evaluated, but never written.
     case indirect(TargetChange)
     case waiting(String)
     case denied(String)

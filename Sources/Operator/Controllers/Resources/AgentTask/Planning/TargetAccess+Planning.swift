@@ -7,7 +7,8 @@ import Providers
 extension TargetAccess {
     /// Finds out what a change would do, with a server-side dry run.
     func plan(_ change: TaskChange) async throws -> PlannedTarget {
-        // The dry run fails if the cached version is not the newest. Without its answer, the cache decides nothing.
+        // Try the cached version first. The dry run fails if that version is stale, so no decision rests on the cache
+        // alone.
         if change.operation == .apply, let cached = cached(change.target), cached.isObserved,
             !cached.metadata.isBeingDeleted, !cached.hasPendingEdit(besidesTask: task)
         {
@@ -78,7 +79,8 @@ extension TargetAccess {
         "\(title) has another change that is not admitted (\(live.ready?.reason ?? ConditionReason.waiting)); this task is waiting for it"
     }
 
-    /// The change will be denied, but with a plan all other reasons are known at once, too.
+    /// Plans a change that will be denied for a field conflict, so that all other reasons for a denial are reported,
+    /// too.
     private func planDespiteConflict(
         _ change: TaskChange, live: GuardedSnapshot?, message: String
     ) async throws -> PlannedTarget {

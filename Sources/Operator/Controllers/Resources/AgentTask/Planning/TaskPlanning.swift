@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// What to ask the gate about a task, or why not.
+/// The gate request for a task, or the reason why there is none.
 enum TaskPlanning: Sendable, Hashable {
     case waiting(String)
     case denied(VerdictStatus)
@@ -66,7 +66,7 @@ extension TaskPlanning {
             place: VerdictPlace(taskField: field))
     }
 
-    /// For a request that is only looked at, and so cannot wait for its target.
+    /// The verdict for a preview, which cannot wait for its target.
     static func refusal(_ message: String) -> VerdictStatus { verdict([denial("target", message)]) }
 
     private static func verdict(_ rules: [RuleVerdict]) -> VerdictStatus {

@@ -17,8 +17,8 @@ extension TaskReconciler {
         let evidence = await approvals.evidence(on: task, .creator, status.approvals)
         let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
         if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
-        // Also in a task that waits for something else: its requester stays proven when the admission policies are
-        // replaced.
+        // Store the proof even if the task is waiting for something else, so that its requester stays verified when the
+        // admission policies are replaced.
         status.remember(evidence.provenance.proof)
         if task.spec.targets.isEmpty, let proposed = ProposedTask(for: task, in: context.cluster) {
             return proposed.follow(status, generation: generation, now: now)
@@ -59,13 +59,13 @@ extension TaskReconciler {
         }
     }
 
-    /// No watch shows changes of other kinds, so their waiting plans are made again. Together, the waiting tasks cause at
-    /// most one plan a second.
+    /// Other kinds are not watched, so their pending plans are refreshed periodically. Together, the pending tasks
+    /// cause at most one plan per second.
     private var renewalInterval: Duration {
         .seconds(max(15, context.cluster.tasks(in: [.awaitingApproval]).count))
     }
 
-    /// Finds without a request that a task still waits as its status says. Nil if that is not certain.
+    /// Determines, without an API request, that a task is still pending as its status says. Nil if that is not certain.
     private func sameWait(
         of task: AgentTask, _ status: AgentTaskStatus, evidence: ApprovalEvidence, now: Timestamp
     ) async throws -> Update? {
@@ -125,7 +125,7 @@ extension TaskReconciler {
         return .request(request, admitted)
     }
 
-    /// Adds since when the agent has leased each pool without a break, so that `maxLease` limits renewals, too.
+    /// Adds since when the agent has leased each pool continuously, so that `maxLease` also limits renewals.
     private func withEarlierLeases(_ request: ChangeRequest) -> ChangeRequest {
         guard request.lease != nil, let agent = request.agent?.name else { return request }
         var request = request
@@ -142,7 +142,8 @@ extension TaskReconciler {
         guard ObjectName.isPossible(key.name) else {
             return .denied("spec.agent: " + ObjectName.problem(with: key.name))
         }
-        // People create both with one command, and a denial would last until somebody edits the task.
+        // Users often apply the agent and the task together, so the cache may not have the agent yet. Check the API
+        // server, because a denial would last until the task is edited.
         if context.cluster.agents.store[key] == nil,
             try await context.client.get(ResourceReference(kind: AgentConfig.kind, key: key)) != nil
         {
@@ -179,7 +180,7 @@ extension TaskReconciler {
         return [.denied(explained)]
     }
 
-    /// Who asks for what, without the changes.
+    /// The request with its requester and purpose, but without the changes.
     private func request(
         of task: AgentTask, by agent: AgentEligibility, _ provenance: Provenance
     ) -> ChangeRequest {

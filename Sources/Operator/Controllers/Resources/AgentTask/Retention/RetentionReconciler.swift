@@ -14,7 +14,7 @@ struct RetentionReconciler: Reconciler {
     /// Whether a notification about the task with this UID may still have to be sent.
     let owesNotification: @Sendable (ObjectKey, _ uid: String) -> Bool
 
-    /// For what ends without a change of the task.
+    /// The polling interval for conditions that clear without a change to the task.
     private static let later: Outcome = .after(.seconds(30))
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
@@ -27,7 +27,8 @@ struct RetentionReconciler: Reconciler {
         guard context.cluster.notReadyReason() == nil, !isInUse(task),
             try await !task.hasRunningJob(by: context.client), await context.journal?.problem() == nil
         else { return Self.later }
-        // A policy that keeps the task longer may have been written together with the one that is in the cache.
+        // Confirm the policy cache: a policy with a longer retention may have been written together with the cached
+        // one.
         guard try await admission.knowsAllPolicies() else { return .outdatedPolicies }
         guard context.cluster.settlingPolicies(at: now) == nil else { return Self.later }
         guard let (policy, confirmed) = deletion(of: task), confirmed <= now else { return .requeue }
@@ -51,7 +52,7 @@ struct RetentionReconciler: Reconciler {
 
     private func isInUse(_ task: AgentTask) -> Bool {
         let cluster = context.cluster
-        // The task with the objective ends as this one did.
+        // A task with an objective takes its result from this one, so keep this one until that task has finished.
         if let objective = ProposedTask.objective(of: task.key), cluster.tasks.store[objective]?.hasEnded == false {
             return true
         }
@@ -68,7 +69,8 @@ struct RetentionReconciler: Reconciler {
             || objective.status.observedGeneration != objective.metadata.generation
     }
 
-    /// Whether a ledger still has to count one of its Jobs, which go with the task, or one of its calls of models.
+    /// Whether a ledger still has to count one of the task's Jobs, which are deleted with it, or one of its model
+    /// calls.
     private func isUncounted(_ task: AgentTask) -> Bool {
         let cluster = context.cluster
         if task.status.steps.contains(where: { $0.job != nil }),

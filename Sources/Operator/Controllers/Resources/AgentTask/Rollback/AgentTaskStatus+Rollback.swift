@@ -27,7 +27,7 @@ extension AgentTaskStatus {
         }
     }
 
-    /// Ends the rollback: a change that stays needs a person.
+    /// Finishes the rollback. A change that could not be reverted needs a user's attention.
     mutating func endRollback(at now: Timestamp) {
         guard let rollback else { return }
         let kept = rollback.steps.filter { $0.phase == .failed }.map { $0.message ?? $0.name }
@@ -38,7 +38,7 @@ extension AgentTaskStatus {
         enter(kept.isEmpty ? .rolledBack : .failed, message: message, generation: observedGeneration, at: now)
     }
 
-    /// What the changes would have cost, for people.
+    /// What the changes would have cost, for display.
     private var saved: String {
         guard let cost = plan?.cost, cost.hourlyDelta > .zero else { return "" }
         let hourly = cost.hourlyDelta
@@ -55,7 +55,8 @@ extension AgentTaskStatus {
                 + (admission?.targets ?? []).filter { $0.isResumed == true }.map(\.change))
     }
 
-    /// Whether a failure rolls back what was changed. Without data, nothing shows that the changes are wrong.
+    /// Whether a failure triggers a rollback. Missing data does not, because it is no evidence that the changes are
+    /// wrong.
     func shouldRollBack(on failure: OnFailure) -> Bool {
         guard rollback == nil, let admission else { return false }
         let failed = Set(checks.filter { $0.phase == .failed }.map(\.name))
@@ -65,7 +66,8 @@ extension AgentTaskStatus {
         }
         let lacksData =
             checks.contains { $0.phase == .unknown } && !checks.contains { $0.phase == .failed || $0.phase == .failing }
-        // A Job that never ran or never ended, as with an image that cannot be pulled, has shown nothing, either.
+        // A Job that never ran or never finished, for example because its image cannot be pulled, is no evidence
+        // either.
         let lacksResult = steps.contains { step in
             step.phase == .failed && step.attempts > 0
                 && step.job.map { $0.endedAt == nil || $0.ranFrom == nil } == true

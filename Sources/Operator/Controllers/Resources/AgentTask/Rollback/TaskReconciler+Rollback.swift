@@ -31,7 +31,7 @@ extension TaskReconciler {
             }
         }
         update.status.endRollback(at: now)
-        // An edit that came meanwhile begins a new session.
+        // An edit made during the rollback starts a new session.
         update.outcome = earlier.observedGeneration == task.metadata.generation ? .waitForChange : .requeue
         return update
     }
@@ -39,7 +39,7 @@ extension TaskReconciler {
     private func advance(
         _ step: inout StepStatus, target: AdmittedTarget, digest: String, of task: AgentTask, now: Timestamp
     ) async throws -> Outcome {
-        // What a Job did cannot be undone; one that still runs was deleted before.
+        // A Job's effects cannot be reverted. A Job that was still running has already been deleted.
         guard target.operation != .run else {
             step.phase = .done
             step.message = nil
@@ -52,7 +52,7 @@ extension TaskReconciler {
             case .written, .outdated: return .requeue
             case .held(let reason): return step.hold(reason)
             case .refused(let reason), .differs(let reason):
-                // The values are back, which is what counts.
+                // Only log this: the values are restored, which matters more than field ownership.
                 context.logger.warning(
                     "fields could not be returned to their managers",
                     metadata: ["target": "\(target.title)", "error": "\(reason)"])
@@ -73,7 +73,8 @@ extension TaskReconciler {
         return .after(.seconds(30))
     }
 
-    /// The managed fields with which the fields of a restored object belong to their earlier managers again; nil if they do.
+    /// The managed fields that return a restored object's fields to their previous managers; nil if they already have
+    /// them.
     private func returnedFields(of target: AdmittedTarget, _ live: GuardedSnapshot, by task: AgentTask) -> JSONValue? {
         guard !target.kind.isOwn, let earlier = target.earlier, live.specDigest == earlier.digest,
             live.metadata.uid == target.uid
@@ -101,12 +102,12 @@ extension StepStatus {
                 "\(target.title) "
                 + (action == .delete
                     ? "is being deleted" : "was restored to its previous values; waiting for it to be ready")
-            // No cache shows changes of other kinds.
+            // Other kinds are not watched, so they must be polled.
             return target.kind.isOwn ? .after(.seconds(30)) : .after(.seconds(1))
         }
     }
 
-    /// The time in which the target has to become ready begins after the hold.
+    /// Holds the rollback step. The timeout for the target to become ready starts only after the hold.
     fileprivate mutating func hold(_ reason: String) -> Outcome {
         phase = .pending
         message = "held: \(reason)"

@@ -22,7 +22,7 @@ enum SandboxClaim {
         ResourceReference(kind: kind, key: ObjectKey(namespace: task.metadata.namespace, name: name(of: task)))
     }
 
-    /// Without an end of its own, a forgotten claim would live for ever.
+    /// The claim has its own expiry, so that a forgotten one does not exist forever.
     static func manifest(_ request: SandboxRequest, of task: AgentTask, until end: Timestamp) -> JSONValue {
         [
             "apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind),

@@ -46,7 +46,7 @@ extension TaskReconciler {
         return update
     }
 
-    /// A margin after the deadline, because the controller may not run at that time.
+    /// Adds a margin after the deadline, because the controller may not be running at that time.
     private func sandboxEnd(of task: AgentTask, now: Timestamp) -> Timestamp {
         let deadline = TaskMachine.deadline(spec: task.spec, status: task.status)
         return (deadline ?? now + .seconds(86_400)) + .seconds(3_600)
@@ -72,7 +72,7 @@ extension TaskReconciler {
         }
     }
 
-    /// Returns the sandbox of an ended task. Returns when to try again; nil if the task has none any more.
+    /// Releases the sandbox of a finished task. Returns when to try again; nil if the task no longer has one.
     func releaseSandbox(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration?
     {
         guard let sandbox = status.sandbox, sandbox.endedAt == nil else { return nil }

@@ -2,7 +2,8 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// The configurations that an agent's sessions have or are about to get. `status.unused` is no input: it can be minutes old.
+/// The configurations that an agent's sessions use or are about to use. `status.unused` is ignored, because it can be
+/// minutes old.
 struct AgentUse: Sendable {
     /// Includes an edit that is not admitted, because it can be admitted at any moment.
     let specs: [AgentConfigSpec]
@@ -15,7 +16,7 @@ struct AgentUse: Sendable {
         var names: Set<String> = Self.revisionsInUse(by: agent, grace: grace, at: now)
         if let earlier = agent.status.earlier {
             let isNamed: Bool = names.remove(AgentRevision(earlier, of: agent.key).name) != nil
-            // It is the stable revision until a rollout is complete, and again after a rollback.
+            // The previous spec is the stable revision until a rollout completes, and again after a rollback.
             if isNamed || agent.status.rollout?.phase != .completed { specs.append(earlier) }
         }
         if let admitted = agent.status.admitted {

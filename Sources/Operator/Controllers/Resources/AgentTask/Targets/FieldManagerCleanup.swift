@@ -3,13 +3,13 @@ import KubeCore
 import Logging
 import Providers
 
-/// Returns fields to their manifests, and keeps the managed fields of a target from growing with the number of tasks. It
-/// changes no value.
+/// Returns fields to the managers of their manifests, and keeps a target's managed fields from growing with the number
+/// of tasks. It changes no values. See `docs/decisions/0031`.
 struct FieldManagerCleanup: Sendable {
     let context: ControllerContext
     let client: any ClusterClient
 
-    /// The controller of the target writes its status at the same time.
+    /// Conflicts are expected, because the target's own controller writes its status concurrently.
     private static let attempts: Int = 5
 
     /// A failure is only logged, because the next task on the target cleans up, too.

@@ -39,7 +39,7 @@ extension GuardedSnapshot {
         unavailable = []
     }
 
-    /// Removes values that a dry run invents for a new object: they would differ in each plan.
+    /// Removes the values that a dry run generates for a new object, because they would differ in each plan.
     func withoutInventedValues(_ kind: TargetKind) -> GuardedSnapshot {
         var snapshot = self
         snapshot.plannedSpec = WrittenContent.withoutInventedValues(plannedSpec, of: kind)

@@ -15,7 +15,7 @@ enum ObjectReadiness {
         let status = object["status"]
         let generation = object[path: "metadata", "generation"]?.integerValue ?? 0
         if let seen = status?["observedGeneration"]?.integerValue, seen < generation {
-            return "its controller has not observed the change yet"
+            return "its controller has not seen the change yet"
         }
         func condition(_ type: String, _ state: Condition.Value) -> String? {
             object.condition(type, is: state).map { $0.message ?? $0.reason ?? "\(type) is \(state.rawValue)" }

@@ -31,10 +31,10 @@ struct ServerProtection: Sendable {
         do {
             agents = try await context.client.list(AgentConfig.kind, in: "", labelled: nil)
         } catch let status as Status where status.hasCode(.forbidden) {
-            // A preview has only the permissions of its user. The write has no such fallback.
+            // A preview has only its user's permissions, so it falls back to the cache. The real write does not.
             agents = context.cluster.agents.store.objects.compactMap { $0.value?.json }
         }
-        // A task may move an agent to another model first. The write finds out whether it did.
+        // Skip the agents that this task changes: it may first move them to another model. The write checks again.
         let changed: [ObjectKey] = task.spec.allChanges.filter { $0.target.kind == .agentConfig }.map {
             ObjectKey(namespace: task.metadata.namespace, name: $0.target.name)
         }
@@ -76,7 +76,8 @@ struct ServerProtection: Sendable {
 
     private func specsInUse(by json: JSONValue) async throws -> [JSONValue] {
         guard let agent = try? AgentConfig(json: json) else {
-            // Its sessions keep running, so every configuration that it has counts.
+            // The agent cannot be decoded, but its sessions keep running, so every configuration that it contains
+            // counts.
             let all: [JSONValue?] = [json["spec"], json[path: "status", "admitted"], json[path: "status", "earlier"]]
             return all.compactMap { $0 }
         }
@@ -105,7 +106,7 @@ struct ServerProtection: Sendable {
         }
     }
 
-    /// The agent's `retireUnusedAfter`, which made the deletion safe for sessions that keep an old revision.
+    /// The agent's `retireUnusedAfter`: how long sessions may keep using an old revision.
     private func grace(of agent: AgentConfig, at now: Timestamp) -> Duration {
         guard let admitted = agent.status.admitted, (agent.status.rollout?.shares.count ?? 0) > 1 else { return .zero }
         let object = AdmittedObject(
@@ -137,7 +138,7 @@ struct ServerProtection: Sendable {
     }
 
     private func mayRead(_ agent: ObjectKey, _ provenance: Provenance) async -> Bool {
-        // With an unproven requester, a user could learn what another user may read.
+        // Name agents only to a verified requester. Otherwise a user could learn what another user may read.
         guard provenance.trust == .apiServer, let user = provenance.requester else { return false }
         let question = AccessReviewer.Question(
             user: user, groups: provenance.requesterGroups ?? [], verb: "get", kind: AgentConfig.kind, key: agent)

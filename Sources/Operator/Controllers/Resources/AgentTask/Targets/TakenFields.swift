@@ -1,9 +1,10 @@
 import Gate
 import JSON
 
-/// Who owns which fields of an object, in the form of `metadata.managedFields`.
+/// Computes field ownership in the format of `metadata.managedFields`.
 ///
-/// A task takes fields from their owners. Those of manifests are returned immediately, and all others by a rollback.
+/// A task takes fields from their owners. Fields that belong to a manifest are returned immediately, and all others by
+/// a rollback. See `docs/decisions/0031`.
 enum TakenFields {
     /// The entries of `before`, with only those fields that `manager` has in `after`.
     static func of(fieldsOf manager: String, before: JSONValue?, after: JSONValue?) -> [JSONObject] {

@@ -2,8 +2,8 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// Pools and agents as the caches have them. The API server may have a newer version, so each use needs a reason why that
-/// does no harm.
+/// Pools and agents from the caches. The API server may have a newer version, so each caller must be safe with stale
+/// data.
 extension TargetAccess {
     /// Nil for other kinds, and if the cache lacks the target or this process's last write of it.
     func cached(_ target: ChangeTarget) -> GuardedSnapshot? {
@@ -34,7 +34,7 @@ extension TargetAccess {
         return try await livePool(target)
     }
 
-    /// Whether the reconciler of a target that was just written has not said yet what became of it.
+    /// Whether the reconciler of a target that was just written has not reported a result yet.
     func awaitsAnswer(from admitted: AdmittedTarget) -> Bool {
         func awaits<Resource: GuardedResource>(_ informer: Informer<Resource>) -> Bool {
             let key = ObjectKey(namespace: task.namespace, name: admitted.name)

@@ -33,7 +33,8 @@ extension TargetAccess {
         }
     }
 
-    /// Nil if a policy allows tasks to change the kind. A denial is final, so it waits for a deleted policy to settle.
+    /// Nil if a policy allows tasks to change the kind. A denial is final, so the task waits while a deleted policy is
+    /// settling.
     private func refusal(
         of target: ChangeTarget, for request: ChangeRequest, by policies: PolicySet, after beginning: String = ""
     ) -> PlannedTarget? {
@@ -60,7 +61,7 @@ extension TargetAccess {
     /// The changes of the objects on which the target of a change acts.
     func indirectChanges(of change: TargetChange) async throws -> [TargetChange] {
         var changes: [TargetChange] = []
-        // The gate refuses the others, and the controller may not even read them.
+        // Skip protected targets: the gate denies them, and the controller may not even be allowed to read them.
         for acted in ActedTarget.all(of: change) where acted.protection(from: change) == nil {
             guard ObjectName.isPossible(acted.target.name) else {
                 throw UnavailableTarget(message: ObjectName.problem(with: acted.target.name))

@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 extension TargetAccess {
-    /// A workload that is not ready, with what keeps its pods from running. Its own status only counts pods.
+    /// Adds the reason why a workload's pods are not running. The workload's own status only counts pods.
     func withCause(_ live: GuardedSnapshot, of target: ChangeTarget) async throws -> GuardedSnapshot {
         guard target.kind.group == "apps", var ready = live.ready, ready.status != .yes,
             let selector = live.spec["selector"]

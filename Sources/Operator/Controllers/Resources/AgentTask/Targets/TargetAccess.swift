@@ -118,14 +118,15 @@ struct TargetAccess: Sendable {
         switch status.namedCode {
         case .conflict: return .outdated
         case .invalid where live == nil && status.isMissingFields:
-            // A rule requires one of the two, and the API server evaluates rules only when no other field is missing.
+            // A CRD rule requires `gpuClass` or `gpuClasses`, but the API server evaluates rules only when no required
+            // field is missing, so add it to the list here.
             let hasClass = ["gpuClass", "gpuClasses"].contains { change.content?[$0] != nil }
             let required = change.target.kind == .gpuNodePool && !hasClass ? ["spec.gpuClass"] : []
             let fields = (required + status.missingFields).joined(separator: ", ")
             return .rejected(
                 "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
         case .notFound where live != nil: return .outdated
-        // No role helps against an admission policy or a webhook.
+        // A denial by an admission policy or a webhook is not an RBAC problem, so do not suggest a role.
         case .forbidden where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
             return .rejected(rejection)
         case .forbidden where !change.target.kind.isOwn: return .rejected(Self.missingRight(to: change.target, status))
@@ -152,7 +153,7 @@ struct TargetAccess: Sendable {
         MissingName.title(target.kind.name, name: target.name, namespace: task.namespace)
     }
 
-    /// An admin opens a kind with a ClusterRole that the controller's role includes.
+    /// The message for a missing permission. An administrator grants access to a kind with an aggregated ClusterRole.
     static func missingRight(to target: ChangeTarget, _ status: Status) -> String {
         """
         the controller is not allowed to change \(target.title); grant the permission in a ClusterRole with the label \
@@ -178,7 +179,7 @@ struct TargetAccess: Sendable {
     }
 }
 
-/// A target that no task can have. Nothing changes that by itself.
+/// A target that no task can change. Retrying does not help.
 struct UnavailableTarget: Error, Sendable, Hashable, CustomStringConvertible {
     var message: String
     var description: String { message }

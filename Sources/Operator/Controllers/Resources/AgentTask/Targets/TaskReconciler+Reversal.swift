@@ -10,8 +10,8 @@ extension TaskReconciler {
 
     /// Reports on a succeeded task when the owner of a field has reverted the change.
     ///
-    /// The controller may have no permission to watch the target, so it polls, less often as the task gets older. The phase
-    /// stays, because the task did what it was asked.
+    /// The controller may not have permission to watch the target, so it polls, less often as the task gets older. The
+    /// phase does not change, because the task did what was requested.
     func watchForReversal(of task: AgentTask, _ status: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var update = Update(status: status)
         let changes = (status.plan?.changes ?? []).filter { change in
@@ -43,7 +43,7 @@ extension TaskReconciler {
             let digest = try live.map { try access.snapshot(admitted.target, $0, fields: admitted.spec).specDigest }
             return Reversal(of: change, live: live, hasEarlierValues: digest != nil && digest == admitted.before)
         } catch  where error is Status || error is UnavailableTarget {
-            // An error in the status would replace the result of the task.
+            // Only log this: an error in the status would replace the task's result.
             context.logger.info(
                 "cannot check whether a change was reverted", metadata: ["task": "\(task.key)", "error": "\(error)"])
             return nil

@@ -8,7 +8,7 @@ extension TargetAccess {
     /// The change of a direct write, and then those of the objects that it acts on.
     func changes(of write: ObjectWrite, named name: String, isForApproval: Bool) async throws -> [TargetChange] {
         let change = write.change(named: name)
-        // The gate refuses it, and nothing that it refers to is read.
+        // The gate denies a protected kind, so do not read anything that it refers to.
         guard ProtectedKinds.reason(change.kind) == nil else { return [change] }
         return [try await described(change, isForApproval: isForApproval)] + (try await indirectChanges(of: change))
     }

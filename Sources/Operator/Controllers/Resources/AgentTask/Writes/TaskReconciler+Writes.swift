@@ -8,7 +8,7 @@ extension TaskReconciler {
     func followWrites(of task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var status = earlier
         let generation = task.metadata.generation
-        // While the requester's tool is at work, only the targets that it has just written are read.
+        // While the requester is making its writes, read only the targets that it has just written.
         let phase: StepPhase = status.steps.contains { $0.phase == .waiting } ? .waiting : .pending
         for (index, step) in status.steps.enumerated() where step.phase == phase {
             guard let write = task.spec.writes.first(where: { $0.name == step.name }), let admission = status.admission,

@@ -2,8 +2,8 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// The life of a write that the requester of a task makes itself: Pending until the webhook lets it pass, then Waiting until the
-/// API server has stored it.
+/// The lifecycle of a write that a task's requester makes itself: Pending until the webhook allows it, then Waiting
+/// until the API server has stored it. See `docs/decisions/0045`.
 enum WriteMachine {
     /// How long after the admission the requester can make its writes. Their cost is reserved for that long.
     static let timeout: DurationString = .hours(1)
@@ -20,7 +20,7 @@ enum WriteMachine {
         }
         let title = write.target.title
         if step.phase == .waiting {
-            // No object shows these.
+            // These writes leave no trace on any object.
             let leavesNoTrace = write.verb == .connect || write.target.name.hasSuffix(ObjectWrite.generatedSuffix)
             if progress != .unchanged || leavesNoTrace { return ended(.done) }
             let isLate = step.startedAt.map { $0 + WorkloadList.writeTime <= now } ?? true

@@ -17,7 +17,7 @@ enum GatedWrite: Sendable {
     case remove(AdmittedTarget, live: GuardedSnapshot)
     /// Returns the fields of a restored target to their managers.
     case owners(AdmittedTarget, live: GuardedSnapshot, managedFields: JSONValue)
-    /// Gives a target the key for its earlier values.
+    /// Stores on a target the key that encrypts its previous values.
     case rollbackKey(AdmittedTarget, live: GuardedSnapshot, RollbackKey)
     /// Deletes a Job or the sandbox of the task.
     case end(ResourceReference, uid: String)

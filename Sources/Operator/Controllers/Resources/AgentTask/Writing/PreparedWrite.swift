@@ -16,9 +16,9 @@ struct PreparedWrite: Sendable {
     let reference: ResourceReference
     let changes: [TargetChange]
     let purpose: WritePurpose
-    /// What the stored object means; it is nil after a deletion.
+    /// Interprets the stored object, which is nil after a deletion.
     var result: @Sendable (JSONValue?) -> WriteResult = { _ in .written }
-    /// What an error means. It throws those that may pass.
+    /// Interprets an error, and throws those that may be temporary.
     var failure: @Sendable (Status) throws -> WriteResult = { status in
         if status.hasCode(.conflict) { return .outdated }
         guard status.hasCode(.badRequest, .forbidden, .notFound, .invalid) else { throw status }

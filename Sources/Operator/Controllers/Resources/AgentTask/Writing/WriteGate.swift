@@ -4,7 +4,8 @@ import JSON
 import KubeCore
 import Providers
 
-/// The one way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client that can.
+/// The only way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client
+/// that can write. See `docs/decisions/0037`.
 struct WriteGate: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
@@ -29,7 +30,8 @@ struct WriteGate: Sendable {
             case nil: nil
             }
         }
-        // A halt comes first: it needs no dry run, and a dry run that differs would cost the approvals.
+        // Check for a halt first: that needs no dry run, and a dry run that differs from the plan would discard the
+        // approvals.
         if let halt = objection(to: preparation.targets(of: write), for: .upkeep) { return halt }
         let prepared: PreparedWrite
         switch try await preparation.prepare(write) {
@@ -42,7 +44,7 @@ struct WriteGate: Sendable {
         // Last, so that as little time as possible passes before the deletion.
         if let result = try await obstacle(toDeleting: write, for: task) { return result }
         let isGuarded = [GPUNodePool.kind, AgentConfig.kind].contains(prepared.reference.kind)
-        // Before the write, whose watch event can be faster than its answer.
+        // Record this before the write, because its watch event can arrive before its response.
         if isGuarded, case .change = write { context.confirmedTasks.record(task, confirmedAt: confirmedAt) }
         do {
             let stored = try await send(prepared, as: TaskFieldManager.name(of: task.key))
@@ -60,7 +62,8 @@ struct WriteGate: Sendable {
         }
     }
 
-    /// The caches may be outdated: nothing is written past a new halt, or for a task that was edited, suspended or deleted.
+    /// Confirms the task and the policies with the API server. The caches may be stale, and nothing may be written
+    /// after a new halt, or for a task that was edited, suspended or deleted.
     private func confirm(_ task: AgentTask, for purpose: WritePurpose) async throws {
         guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
         guard purpose != .upkeep else { return }

@@ -14,7 +14,7 @@ struct WritePreparation: Sendable {
     let task: AgentTask
     let access: TargetAccess
 
-    /// What a write is about, unchanged. That is enough to find the policies that match.
+    /// The targets of a write as no-op changes, which is enough to find the matching policies.
     func targets(of write: GatedWrite) -> [TargetChange] {
         switch write {
         case .change(let change, _, let live): [TargetChange(change, live: live, after: live?.withoutLeases)]
@@ -172,14 +172,14 @@ struct WritePreparation: Sendable {
         }
     }
 
-    /// The target is not read, so a policy for any labels may match.
+    /// The target is not read, so its labels are unknown and any label selector may match.
     private func unchanged(_ change: TaskChange) -> TargetChange {
         var target = TargetChange(change, live: nil, after: nil)
         target.unprovenLabels.others = "\(change.target.title) was not read"
         return target
     }
 
-    /// So that a policy for all kinds matches a task without changes, too.
+    /// The sandbox as a change, so that a policy for all kinds also matches a task without changes.
     private var sandbox: TargetChange {
         TargetChange(name: "spec.sandbox", kind: .sandboxClaim, target: task.metadata.name, before: [:], after: [:])
     }

@@ -102,7 +102,8 @@ extension PoolDeletion {
             do {
                 let task = try AgentTask(json: json)
                 if let digest = TaskAdoption.deletion(of: pool, by: task) {
-                    // The plan of a task that is rolled back showed no evictions from the pool that it created.
+                    // A deletion by rollback does not count as approved, because the task's plan showed no evictions
+                    // from the pool that it created.
                     let isApproved = task.status.phase == .applying && task.status.verdict?.decision == .requireApproval
                     return (key, digest, isApproved)
                 }

@@ -6,11 +6,11 @@ import KubeRuntime
 import Logging
 import Providers
 
-/// Continues the deletion of a pool with Interlock's finalizer. The deletion is a change that the gate must admit.
+/// Continues the deletion of a pool that has Interlock's finalizer. The deletion is a change that the gate must admit.
 ///
-/// Until then, the admitted spec stays in force. Afterwards, the provider drains the nodes, and Interlock removes the
-/// finalizer when no node is left. A reference only lets go of its object. The pool's status records the admission, so the gate
-/// decides only once.
+/// Until then, the admitted spec stays in effect. Afterward, the provider drains the nodes, and Interlock removes the
+/// finalizer when none remain. A pool that references an existing object only releases it. The pool's status records
+/// the admission, so the gate decides only once.
 struct PoolDeletion: Sendable {
     let actuator: PoolActuator
     let pool: GPUNodePool
@@ -19,9 +19,9 @@ struct PoolDeletion: Sendable {
     var admission: AdmissionService { actuator.providers.admission }
     var writer: GuardedStatusWriter<PoolActuator> { GuardedStatusWriter(admission: admission, actuator: actuator) }
 
-    /// The existing object that the pool lets go of; nil where its nodes go with it.
+    /// The existing object that the pool releases; nil if the pool's nodes are removed with it.
     var reference: String? { (pool.status.admitted ?? pool.spec).referenceTitle }
-    /// Of the condition Ready, after the admission.
+    /// The reason of the Ready condition after the admission.
     var reason: String { reference == nil ? ConditionReason.draining : ConditionReason.lettingGo }
     private var outcome: String { reference.map { "Interlock has stopped managing \($0)" } ?? "no nodes remain" }
 
@@ -35,11 +35,11 @@ struct PoolDeletion: Sendable {
             admitted.hasMachines || pool.status.provider != nil || context.cluster.requiresEvidence(for: pool)
         else {
             guard context.role.contains(.carryingOut) else { return .waitForChange }
-            // No provider has anything of the pool.
+            // The pool has no objects at any provider, so there is nothing to clean up.
             try await removeFinalizer()
             return .waitForChange
         }
-        // A lease ends in time, even while the deletion waits.
+        // Leases must end on time, even while the deletion is pending.
         if let outcome = try await actuator.advanceLeases(of: pool, now: now) { return outcome }
         let outcome = try await applyAndDecide(admitted, now)
         return actuator.nextEvent(of: pool, after: now).map { outcome.atLatest(after: $0) } ?? outcome
@@ -106,7 +106,7 @@ struct PoolDeletion: Sendable {
         return written == .outdated ? .requeue : .after(state.retry ?? ProviderCache.interval)
     }
 
-    /// Takes the next step to remove all nodes, or to let go of them; nil if that is done.
+    /// Takes the next step to remove or release all nodes; nil when that is done.
     private func removeNodes(_ status: inout GPUNodePoolStatus) async throws -> ReadyState? {
         guard pool.status.admitted != nil || pool.status.provider != nil else { return nil }
         let spec = pool.status.admitted ?? pool.spec
@@ -124,13 +124,13 @@ struct PoolDeletion: Sendable {
         }
     }
 
-    /// Only the pool records a deletion that used break-glass, so it stays until another person reviewed the deletion, or
-    /// until its namespace is deleted. Nil if nothing waits for a review.
+    /// The pool is the only record of a deletion that used break-glass, so it is kept until another approver has
+    /// reviewed the deletion or its namespace is deleted. Nil if no review is pending.
     private func waitForReview(_ status: inout GPUNodePoolStatus, _ now: Timestamp) async -> ReadyState? {
         let next = await writer.breakGlass.review(of: pool, .editor, &status, now: now)
         guard !context.cluster.isTerminating(namespace: pool.metadata.namespace) else { return nil }
         if let open = status.breakGlass.first(where: { $0.reviewed == nil && isOfDeletion($0) }) {
-            // The record needs neither money nor nodes.
+            // The pool remains only as a record, so it no longer reserves budget or has nodes.
             status.admitted = nil
             status.base = nil
             status.provider = nil
@@ -142,7 +142,7 @@ struct PoolDeletion: Sendable {
             return ReadyState(
                 progress: .reconciling, reason: ConditionReason.reviewPending,
                 message: "\(outcome); the pool remains as the record of its deletion: \(open.message(at: now))",
-                // No event shows that the namespace is being deleted.
+                // Poll, because no event signals that the namespace is being deleted.
                 retry: min(next ?? ProviderCache.interval, ProviderCache.interval))
         }
         // Write the review before the pool is gone, so that its event is recorded.

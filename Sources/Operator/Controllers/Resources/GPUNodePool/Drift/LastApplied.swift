@@ -1,16 +1,17 @@
 import JSON
 import Providers
 
-/// The copy of its manifest that `kubectl apply` keeps on an object.
+/// The copy of the manifest that `kubectl apply` stores on an object.
 ///
-/// A later apply deletes each field that the copy has and the new manifest lacks, whoever else owns it. So a user who hands
-/// `replicas` over by removing it from the manifest would reset it, and Cluster API would delete all machines but one.
+/// A later apply deletes each field that the copy has and the new manifest lacks, regardless of its other owners. A
+/// user who hands `replicas` over to Interlock by removing it from the manifest would therefore reset it, and Cluster
+/// API would delete all Machines but one.
 enum LastApplied {
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
     /// A merge patch that removes these fields from the copy; nil if it has none of them.
     static func patch(of object: JSONValue, without fields: [[String]]) -> JSONValue? {
-        // kubectl refuses a copy that is no JSON, so that one deletes nothing.
+        // kubectl rejects a copy that is not valid JSON, so such a copy deletes nothing.
         guard let text = object[path: "metadata", "annotations", annotation]?.stringValue,
             let copy = try? JSONValue(parsing: text), copy.objectValue != nil,
             let version = object[path: "metadata", "resourceVersion"]
@@ -20,7 +21,8 @@ enum LastApplied {
         return ["metadata": ["resourceVersion": version, "annotations": [annotation: .string(rest.text() + "\n")]]]
     }
 
-    /// An object in the spec that this empties goes too. Otherwise a manifest without it would delete it whole.
+    /// Also removes a parent object in the spec that becomes empty. Otherwise a manifest without that object would
+    /// delete it entirely.
     private static func removing(_ field: [String], from copy: JSONValue) -> JSONValue {
         let rest = copy.setting(nil, at: field[...])
         guard rest != copy, field.count == 3, field[0] == "spec", rest[path: "spec", field[1]] == [:] else {

@@ -5,7 +5,7 @@ enum ProviderDrift: Sendable, Hashable {
     /// The API server does not record who removes a field.
     case removed(String, [String])
 
-    /// A manager may have changed hundreds of fields. The first ones are enough to find it.
+    /// A manager may have changed hundreds of fields. The first few are enough to identify it.
     private static let maximumFields = 8
 
     var message: String {

@@ -14,7 +14,7 @@ struct ProviderFields: Sendable, Hashable {
         var owners: [Owner]
         var isOurs: Bool
 
-        /// For people: `spec.replicas`.
+        /// For display: `spec.replicas`.
         var name: String { path.joined(separator: ".") }
     }
 

@@ -3,7 +3,7 @@ import KubeCore
 import Prometheus
 import Providers
 
-/// Reads the GPU utilisation of a pool from Prometheus.
+/// Reads the GPU utilization of a pool from Prometheus.
 struct GPUUsageQuery: Sendable {
     /// More names would make the query too long.
     static let maximumNodes = 5_000

@@ -17,10 +17,10 @@ struct IdlenessCriteria: Sendable, Hashable {
     }
 
     static let defaultBelow = FixedDecimal(millionths: 50_000)
-    /// The time that a query covers. Checks are more frequent, so that nothing lies between them.
+    /// The time range of a query. Checks run more often than this, so that there are no gaps.
     static let window = Duration.seconds(300)
-    /// The busiest GPU of each node, from NVIDIA's DCGM exporter. Additional series with these names can only make a
-    /// node busier.
+    /// The busiest GPU of each node, from NVIDIA's DCGM exporter. Extra series with these names can only make a node
+    /// look busier.
     static let defaultQuery =
         #"max by (Hostname) (avg_over_time(DCGM_FI_DEV_GPU_UTIL{Hostname=~"$nodes"}[$window])) / 100"#
     /// One check covers five minutes, so a shorter idle time has no meaning.
@@ -30,7 +30,7 @@ struct IdlenessCriteria: Sendable, Hashable {
 
     /// The pool must be idle by every query.
     var queries: [Query]
-    /// GPUs are idle below this utilisation.
+    /// GPUs are idle below this utilization.
     var below: FixedDecimal
     var retireAfter: DurationString
 

@@ -4,11 +4,11 @@ import Providers
 
 /// Decides whether a pool is idle, since when, and whether it must scale down.
 ///
-/// The idle time starts with the first check that finds the pool idle, and ends with the first one that does not. It
-/// starts again after five minutes without a check.
+/// The idle time starts with the first check that finds the pool idle, and ends with the first that does not. It
+/// restarts after five minutes without a check.
 ///
-/// The size of an autoscaled pool is only a limit, and lowering it would keep later pods from getting nodes. Such a pool
-/// keeps its size, and retires its idle machines instead.
+/// The size of an autoscaled pool is only a limit, and reducing it would prevent later pods from getting nodes. Such a
+/// pool keeps its size and retires its idle nodes instead.
 struct IdlenessMachine: Sendable, Hashable {
     /// The values of one check.
     struct Check: Sendable, Hashable {
@@ -23,7 +23,7 @@ struct IdlenessMachine: Sendable, Hashable {
         /// The last check of this process that did not find the pool idle.
         var lastNotIdle: Timestamp?
         var at: Timestamp
-        /// What the size counts, for people.
+        /// What the size counts, for display.
         var unit: String = "nodes"
         /// The machines of an autoscaled pool; nil if the pool has a fixed size.
         var autoscaled: [PoolMachine]?
@@ -68,8 +68,8 @@ struct IdlenessMachine: Sendable, Hashable {
         return finding
     }
 
-    /// The machines without which the pool still runs its floor. Earlier choices come first, because their pods have had
-    /// a notice, and then the youngest.
+    /// The nodes that can be removed without going below the minimum size. Nodes that were already chosen come first,
+    /// because their pods have been notified, followed by the youngest.
     private static func removable(
         _ machines: [PoolMachine], downTo floor: Int, preferring listed: Set<String>
     ) -> [PoolMachine] {

@@ -1,7 +1,7 @@
 import KubeCore
 import Synchronization
 
-/// The last checks of this process. After a restart, each pool is only checked earlier.
+/// The latest checks of this process. Losing them in a restart only causes each pool to be checked earlier.
 final class IdlenessMemory: Sendable {
     struct Entry: Sendable, Hashable {
         var uid: String

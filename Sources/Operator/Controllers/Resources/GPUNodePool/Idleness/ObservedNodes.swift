@@ -31,8 +31,8 @@ enum ObservedNodes: Sendable, Hashable {
 }
 
 extension CapacityContents {
-    /// Without the machines that the pool does not count. One without GPUs reports no utilisation, and would keep the pool from
-    /// ever being idle.
+    /// Excludes the nodes that the pool does not count. A node without GPUs reports no utilization, and would keep the
+    /// pool from ever being idle.
     func ownPart(for pool: AdmittedPool, of provider: any CapacityProvider) -> CapacityContents {
         guard case .known(let machines, let nodes) = self else { return self }
         let all = CapacityObservation(capabilities: ProviderCapabilities(), machines: machines, nodes: nodes)

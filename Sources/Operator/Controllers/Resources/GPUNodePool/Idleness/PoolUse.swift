@@ -3,14 +3,14 @@ import KubeCore
 import Prometheus
 import Providers
 
-/// The GPU utilisation of a pool, from 0 to 1, or why it is unknown.
+/// The GPU utilization of a pool, from 0 to 1, or why it is unknown.
 enum PoolUse: Sendable, Hashable {
     /// With the name of the busiest node, if the query returns one value per node.
     case used(Double, by: String?)
-    /// Unknown does not mean idle.
+    /// Unknown utilization is never treated as idle.
     case unknown(String)
 
-    /// The utilisation from the answer to one query.
+    /// The utilization from the answer to one query.
     ///
     /// - Parameter nodes: the nodes that must all have a value; nil if the query returns one value for the whole pool.
     init(_ samples: [PrometheusSample], nodes: [PoolMachine]?) {
@@ -44,13 +44,13 @@ enum PoolUse: Sendable, Hashable {
                 "Prometheus has no GPU utilization for node \(first)\(others); check that it scrapes the node's exporter"
             )
         }
-        // A scale-down removes any node, so one busy node makes the pool busy.
+        // A scale-down can remove any node, so one busy node makes the pool busy.
         let busiest = nodes.compactMap { node in uses[node.name].map { (node.name, $0) } }.max { $0.1 < $1.1 }
         guard let busiest else { return .unknown("the pool has no nodes") }
         return .used(busiest.1, by: busiest.0)
     }
 
-    /// The higher utilisation; unknown if one of both is.
+    /// The higher utilization; unknown if one of both is.
     func orMore(_ other: PoolUse) -> PoolUse {
         switch (self, other) {
         case (.unknown, _): self

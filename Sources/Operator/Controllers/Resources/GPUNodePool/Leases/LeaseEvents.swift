@@ -20,7 +20,7 @@ enum LeaseEvents {
         ResourceEvent(EventReason.leaseEnding, endingMessage(lease, term: term, status: status), isWarning: true)
     }
 
-    /// Nil unless the pool's own lease ends soon and nodes go with it.
+    /// Nil unless the pool's own lease ends soon and that removes nodes.
     static func ownEnding(_ status: GPUNodePoolStatus, at now: Timestamp) -> ResourceEvent? {
         guard let term = status.ownLease, term.isEnding(at: now), let base = status.admittedBase,
             (status.admitted?.desiredReplicas ?? 0) > base.floor

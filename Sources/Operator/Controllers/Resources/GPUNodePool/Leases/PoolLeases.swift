@@ -89,7 +89,8 @@ struct PoolLeases: Sendable {
         return ObjectKey(namespace: namespace, name: String(lease.task.dropFirst(namespace.count + 1)))
     }
 
-    /// Whether the task no longer has the lease. Before nodes go, the API server confirms what the cache shows.
+    /// Whether the task no longer has the lease. The cache's answer is confirmed with the API server before nodes are
+    /// removed.
     private func isWithdrawn(_ lease: ActiveLease, from pool: GPUNodePool) async throws -> Bool {
         let name = pool.metadata.name
         guard let key = taskKey(of: lease, in: pool) else { return true }
@@ -99,7 +100,7 @@ struct PoolLeases: Sendable {
         guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
             return true
         }
-        // An unreadable task keeps its lease, which ends by itself.
+        // An unreadable task keeps its lease, which expires automatically.
         return decodedTask(json, key).map { lease.isOver(by: $0, on: name) } ?? false
     }
 
@@ -154,7 +155,7 @@ struct PoolLeases: Sendable {
 }
 
 extension GPUNodePoolStatus {
-    /// Sets the pool's message, unless an edit of its spec waits: its message stays.
+    /// Sets the pool's message, unless a spec edit is pending, whose message takes priority.
     fileprivate mutating func report(_ event: ResourceEvent, on pool: GPUNodePool, now: Timestamp) {
         guard baseDigest == SpecDigest.of(pool.spec) else { return }
         set(

@@ -24,7 +24,8 @@ struct MachineHistory: Sendable {
 
     init(since now: Timestamp) { watched = now }
 
-    /// The machines, if an update from `source` would change nothing. Time alone changes a history with past machines.
+    /// The nodes, if an update from `source` would change nothing. A history with removed nodes is never unchanged,
+    /// because they expire over time.
     func unchanged(since source: Source) -> [MachineLifetime]? {
         guard let last = self.source, last.pool === source.pool, last.capacity.isSame(as: source.capacity),
             sorted.allSatisfy({ $0.goneAt == nil })
@@ -58,10 +59,10 @@ struct MachineHistory: Sendable {
         }
     }
 
-    /// The machine with its known UID.
+    /// The node with its known UID.
     ///
-    /// A machine and its Node come from two caches. If one cache is ahead, the Node is there without its machine for a
-    /// moment, with another UID, and would count as a second machine.
+    /// The provider's object and its Node come from two caches. If one is ahead, the Node briefly appears alone under a
+    /// different UID, and would be counted as a second node.
     private mutating func identified(_ machine: PoolMachine) -> PoolMachine {
         guard machines[machine.uid] == nil else { return machine }
         let same = machines.first { _, known in

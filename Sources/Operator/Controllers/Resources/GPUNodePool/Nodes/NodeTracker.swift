@@ -33,7 +33,7 @@ final class NodeTracker: PoolMachineSource {
         }
         for informer in Array(watch.informers.values) + [watch.nodes] {
             informer.onChange { [weak self] change in
-                // `usage(of:)` records arrivals and departures, so it must run at each of them.
+                // `usage(of:)` records added and removed nodes, so it must run on every such change.
                 guard let object = change.object.value,
                     let target = MachineProviders.target(ofMachine: object), Self.movesMachine(change, target)
                 else { return }
@@ -109,7 +109,7 @@ final class NodeTracker: PoolMachineSource {
                 guard let found = record(source, of: provider, at: target) else {
                     return .unknown("GPUNodePool \(key) cannot be read")
                 }
-                // Not copied, because an array compares with itself at no cost.
+                // Avoid a copy: arrays that share their storage compare in constant time.
                 machines = machines.isEmpty ? found : machines + found
             }
         }

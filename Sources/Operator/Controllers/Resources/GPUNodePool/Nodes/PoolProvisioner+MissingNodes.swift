@@ -10,7 +10,8 @@ extension PoolProvisioner {
         return max(providers.provisioningTimeout - (now - since), .zero)
     }
 
-    /// Scales the pool down by the nodes that are missing after the deadline, so that no money stays reserved for them.
+    /// Scales the pool down by the nodes that are still missing after the deadline, so that no budget stays reserved
+    /// for them.
     func releaseMissingNodes(_ status: GPUNodePoolStatus, missing: Int) async throws {
         guard missing > 0, provisioningEnd(status) == .zero, !pool.isDeletionAdmitted else { return }
         let wanted = admitted.spec.desiredReplicas

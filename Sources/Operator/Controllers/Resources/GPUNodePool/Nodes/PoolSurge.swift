@@ -7,7 +7,7 @@ extension EventReason {
 }
 
 extension GPUNodePoolStatus {
-    /// What runs and costs money beyond the admitted size, in its unit.
+    /// The capacity that is running and incurring cost above the admitted size, in the pool's unit.
     var surge: Int {
         guard let nodes, let replicas, replicas >= 0 else { return 0 }
         guard let admitted, admitted.countsGPUs else { return max(0, nodes - replicas) }

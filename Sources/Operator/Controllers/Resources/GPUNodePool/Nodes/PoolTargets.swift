@@ -6,7 +6,8 @@ import Synchronization
 
 /// The objects of providers that may have machines of one pool.
 struct PoolTargets: Sendable {
-    /// The target of the admitted spec, and the one that the pool has not left yet. The machines of both cost money.
+    /// The target of the admitted spec, and the previous one if it has not been released yet. The nodes of both incur
+    /// cost.
     let paid: [(provider: any CapacityProvider, target: ResourceReference)]
     /// The same, and before the first admission the target of the requested spec.
     let all: [ResourceReference]
@@ -30,8 +31,8 @@ struct PoolTargets: Sendable {
     }
 }
 
-/// The targets of the cached pools. The name of a target takes a digest to find, and a budget asks for those of all its
-/// pools at each verdict.
+/// Caches the targets of pools. Computing a target's name requires a digest, and each verdict needs the targets of all
+/// pools in its budgets.
 final class PoolTargetsCache: Sendable {
     private let pools: Informer<GPUNodePool>
     // A mutex: the informer writes while ledgers read.

@@ -10,7 +10,7 @@ struct CachedCapacity: Sendable {
     let provider: any MachineProvider.Type
     let target: CachedObject<JSONValue>?
     var machines: [CachedObject<JSONValue>] = []
-    /// Also those of other targets with the same alias.
+    /// May include Nodes of other targets with the same alias.
     var nodes: [CachedObject<JSONValue>] = []
 
     var decodedMachines: [JSONValue] { machines.compactMap(\.value) }

@@ -57,7 +57,7 @@ extension PoolProvisioner {
         if object != nil || status.provider != nil || record.replicas != nil || record.waitingSince != nil {
             status.provider = record
         }
-        // Kept nodes have their own report.
+        // Nodes that were kept in a takeover are reported separately, and are not drift.
         if record.takeover?.kept == nil { markNodeDrift(state, of: &status, &ready) }
         return ready
     }
@@ -124,7 +124,7 @@ extension PoolProvisioner {
             progress: progress, reason: error.reason.rawValue, message: error.message, retry: ProviderCache.interval)
     }
 
-    /// Interlock tries again after as long as the conflict has lasted, from 5 seconds to 5 minutes.
+    /// Retries after as long as the conflict has lasted so far, between 5 seconds and 5 minutes.
     private func conflictState(_ message: String, _ status: inout GPUNodePoolStatus) -> ReadyState {
         status.conditions.mark(
             ConditionType.conflict, reason: ConditionReason.fieldManagerConflict, message: message,
@@ -156,7 +156,8 @@ extension GPUNodePoolStatus {
 }
 
 extension ReadyState {
-    /// Adds what keeps nodes that should go. A pool is not Ready until its surplus is gone, or while a node is held.
+    /// Adds what blocks the removal of nodes. A pool is not Ready until its surplus is removed, or while a removal is
+    /// blocked.
     mutating func follow(leavingOf status: GPUNodePoolStatus, again next: Duration?, at now: Timestamp) {
         if let next { retry = min(retry ?? next, next) }
         if let note = status.heldMessage ?? status.noticeMessage(at: now) { message += "; \(note)" }

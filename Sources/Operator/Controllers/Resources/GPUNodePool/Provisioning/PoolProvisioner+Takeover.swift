@@ -42,7 +42,7 @@ extension PoolProvisioner {
         return true
     }
 
-    /// Updates how many nodes the pool keeps above its admitted size.
+    /// Updates how many nodes from a takeover the pool keeps above its admitted size.
     func followTakeover(_ observed: CapacityObservation, _ status: inout GPUNodePoolStatus) {
         // A restored pool can create its NodePool before the backup tool gets to the NodePool and its machines.
         if provider is KarpenterProvider, observed.target == nil, status.provider?.uid == nil,
@@ -52,11 +52,12 @@ extension PoolProvisioner {
             status.provider?.takeover = takeover
         }
         guard let takeover = status.provider?.takeover else { return }
-        // A machine that was restored without its status is not known to run, and must be kept all the same.
+        // A node that was restored without its status is not known to be running, but must still be kept.
         let objects = observed.machines.count { $0[path: "metadata", "deletionTimestamp"] == nil }
         let running = provider.machines(of: admitted, observed: observed).count { !$0.isDraining }
         let requested = observed.target?[path: "spec", "replicas"]?.integerValue.map { Int(Int32(clamping: $0)) }
-        // With a fixed size, the provider adds a machine for a while to replace another one.
+        // With a fixed size, the provider temporarily adds a node to replace another, so prefer the target's replicas
+        // to the node count.
         let existing = requested.map { admitted.writtenSize == nil ? $0 : min($0, takeover.kept ?? 0) }
         let next = takeover.following(status, existing: existing ?? max(objects, running), at: now)
         status.provider?.takeover = next
@@ -76,7 +77,7 @@ extension PoolProvisioner {
             """)
     }
 
-    /// Asks for a decision on the nodes that are not admitted.
+    /// The state that asks the user to decide about nodes that are not admitted.
     func state(keeping nodes: Int) -> ReadyState {
         ReadyState(
             progress: .stalled, reason: ConditionReason.nodesKept,

@@ -128,7 +128,8 @@ struct PoolProvisioner: Sendable {
         return ready
     }
 
-    /// Writes a lower size alone, when the whole content cannot be written: no other field may keep nodes running.
+    /// Writes only a smaller size when the full content cannot be written, so that an error in another field never
+    /// keeps nodes running.
     ///
     /// - Returns: the target afterwards; nil if nothing was written.
     private func lower(

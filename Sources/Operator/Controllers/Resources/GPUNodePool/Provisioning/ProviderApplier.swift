@@ -3,8 +3,8 @@ import JSON
 import KubeCore
 import Providers
 
-/// Writes the admitted content to a pool's target. It takes fields from other managers only to correct drift, to
-/// lower the size, and where they merely repeat the value that Interlock wrote.
+/// Writes the admitted content to a pool's target. It takes fields from other managers only to correct drift, to scale
+/// down, or where they merely repeat the value that Interlock wrote.
 struct ProviderApplier: Sendable {
     enum Result: Sendable {
         /// The target has the admitted content.
@@ -43,7 +43,8 @@ struct ProviderApplier: Sendable {
             let client = provisioner.providers.context.client(of: provisioner)
             return .applied(try await client.merge(wanted.reference, patch, into: .object))
         } catch let answer as Status where answer.hasCode(.conflict) {
-            // The pool must not be Ready yet: its author takes that as the sign to drop the fields.
+            // The pool must not become Ready yet, because its author treats that as the signal to remove the fields
+            // from the manifest.
             return .outdated(.requeueDelay)
         }
     }
@@ -74,18 +75,21 @@ struct ProviderApplier: Sendable {
 
     private var isRestored: Bool { wanted.ownership == .restored }
 
-    /// On its own target, Interlock was the first to write. On that of a user, a manager that applies on the server gives a
-    /// field up when its manifest drops it. All others would keep it for ever.
+    /// On a target that Interlock created, it was the first writer and may take any field. On a user's target, a
+    /// manager that uses server-side apply releases a field when its manifest drops it, so only other managers, which
+    /// would keep it forever, lose the field.
     private func mayTakeField(from owner: ProviderFields.Owner) -> Bool { createsTarget || !owner.isApplying }
 
-    /// Whether others have come to share fields that Interlock changes, such as by an edit that they undid.
+    /// Whether to force ownership of fields that Interlock changes and that other managers have come to share, for
+    /// example through an edit that they reverted.
     private func takesBack(_ fields: ProviderFields) -> Bool {
         let contested = fields.differences.filter { !$0.owners.isEmpty }
         return contested.contains(where: \.isOurs)
             && contested.allSatisfy { lowersSharedSize($0) || $0.owners.allSatisfy(mayTakeField) }
     }
 
-    /// A manifest that still has the earlier size must not keep machines that are no longer admitted.
+    /// Whether this reduces a size that another manager shares. A manifest with the previous size must not keep nodes
+    /// that are no longer admitted.
     private func lowersSharedSize(_ difference: ProviderFields.Difference) -> Bool {
         func number(_ value: JSONValue?) -> Int64? { value?.integerValue ?? value?.stringValue.flatMap { Int64($0) } }
         guard difference.isOurs, wanted.sizeFields.contains(difference.path), let new = number(difference.wanted),
@@ -108,7 +112,8 @@ struct ProviderApplier: Sendable {
             provisioner.clearDrift(&status)
             if fields.isSettled { return .applied(found) }
             let result = try await apply(isForced: isRestored || wasApplied(status) && takesBack(fields))
-            // Without its size a target has no limit, or a default. So it gets the size first, and is reported afterwards.
+            // Without its size field, a target has no limit or a default one. So the size is restored first, and the
+            // drift is reported afterward.
             let removed = fields.differences.filter { wanted.sizeFields.contains($0.path) && !$0.isOurs }
             if result.isApplied, wasApplied(status), !removed.isEmpty {
                 provisioner.markDrift(.removed(title, removed.map(\.name)), isCorrected: true, &status)

@@ -79,9 +79,9 @@ final class ProviderCache: Sendable {
         }
     }
 
-    /// Why the machines of a recorded target are unknown although they may still run: the provider was removed from the
-    /// cluster. Nil if they are known. Nodes of this cluster are known without their provider, unless
-    /// only the target says which they are.
+    /// Why the nodes of a recorded target are unknown although they may still be running: the provider was uninstalled.
+    /// Nil if they are known. Nodes of this cluster remain known without their provider, unless only the target
+    /// identifies them.
     func lossReason(of target: ResourceReference, recorded: ProviderObservation?) -> String? {
         guard let recorded, recorded.names(target), recorded.replicas != nil,
             let provider = MachineProviders.provider(ofTargets: target.kind),

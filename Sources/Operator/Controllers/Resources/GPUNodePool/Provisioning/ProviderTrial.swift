@@ -4,15 +4,15 @@ import JSON
 import KubeCore
 import Providers
 
-/// Asks the API server whether the provider would take a spec, before that is admitted. Each cloud adds rules of its own to
-/// Karpenter's definitions, so no list in Interlock can be complete.
+/// Dry-runs a spec against the provider's CRD before the spec is admitted. Each cloud adds its own rules to Karpenter's
+/// CRDs, so no list in Interlock could be complete.
 struct ProviderTrial: Sendable {
     let context: ControllerContext
 
-    /// Why the provider would refuse the spec. Empty also if the provider is not installed, or if the user of a preview may
-    /// not ask: the pool reports a refusal later then, and its size can still fall.
+    /// Why the provider would reject the spec. Also empty if the provider is not installed, or if the user of a preview
+    /// lacks permission. The pool then reports a rejection later, and can still scale down.
     func refusals(of spec: GPUNodePoolSpec, for pool: GPUNodePool) async throws -> [String] {
-        // A new size must pass even where an earlier field was refused.
+        // A change of size alone must be allowed even if another field was rejected earlier.
         guard spec.unavailableParts.isEmpty, pool.status.admittedBase?.hasSameNodes(as: spec) != true,
             let provider = ProviderChoice(for: spec).machineProvider, type(of: provider).createsTargets
         else { return [] }

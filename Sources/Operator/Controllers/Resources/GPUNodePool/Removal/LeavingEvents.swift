@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// The events about nodes that leave a pool.
+/// The events about nodes that are being removed from a pool.
 enum LeavingEvents {
     static func between(_ before: GPUNodePoolStatus, _ after: GPUNodePoolStatus) -> [ResourceEvent] {
         var events: [ResourceEvent] = []
@@ -31,14 +31,15 @@ enum LeavingEvents {
 }
 
 extension GPUNodePoolStatus {
-    /// Whether nodes that the pool gave up still exist. The provider's routine replacements count only if they are held.
+    /// Whether nodes that the pool is removing still exist. The provider's routine replacements count only if they are
+    /// blocked.
     var isRemovingNodes: Bool {
         leaving.contains {
             $0.reason == .surplus && $0.admittedUntil == nil || $0.reason == .draining && $0.heldBy != nil
         }
     }
 
-    /// What keeps nodes that should go; nil if nothing does.
+    /// What blocks the removal of nodes; nil if nothing does.
     var heldMessage: String? {
         let held = leaving.filter { $0.heldBy != nil }
         guard !held.isEmpty else { return nil }
@@ -50,7 +51,7 @@ extension GPUNodePoolStatus {
             + (held.count > 3 ? "; \(held.count - 3) more nodes cannot be removed" : "")
     }
 
-    /// When the pods of the next node have had their notice; nil if none waits for that.
+    /// When the next node's notice period ends; nil if no node is in its notice period.
     func noticeMessage(at now: Timestamp) -> String? {
         leaving.compactMap(\.drainAt).filter { $0 > now }.min().map { "the drain begins at \($0.withoutFraction)" }
     }

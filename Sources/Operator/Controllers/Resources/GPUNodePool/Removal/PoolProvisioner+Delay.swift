@@ -3,7 +3,8 @@ import KubeCore
 import Providers
 
 extension PoolProvisioner {
-    /// A smaller size that a provider which chooses the nodes does not get yet.
+    /// A scale-down that is withheld from a provider that chooses the nodes itself, until the pods have had their
+    /// notice.
     struct Delay: Sendable {
         var leaving: [LeavingNode] = []
         /// What the provider gets now.

@@ -5,12 +5,12 @@ import KubeCore
 import KubeRuntime
 import Providers
 
-/// Removes the nodes that are no longer admitted, and reports those that stay.
+/// Removes the nodes that are no longer admitted, and reports those that cannot be removed. See `docs/decisions/0038`.
 extension PoolProvisioner {
-    /// Records which nodes leave, keeps new pods off them, and deletes the machines whose time has come.
+    /// Records which nodes are being removed, keeps new pods off them, and deletes those whose notice has ended.
     ///
-    /// A machine is deleted only after the pool's status has named it. Otherwise a reconcile with an old cache, or after a
-    /// restart, could choose a second one for the same surplus.
+    /// A node is deleted only after the pool's status has named it. Otherwise a reconcile with a stale cache, or after
+    /// a restart, could choose a second node for the same surplus.
     ///
     /// - Parameters:
     ///   - earlier: the nodes that were leaving, if their notices continue.
@@ -58,7 +58,8 @@ extension PoolProvisioner {
     var removalTerms: RemovalTerms {
         let (cluster, metadata) = (providers.context.cluster, pool.metadata)
         var terms = RemovalTerms(of: pool.status)
-        // After a downtime, the nodes may have been in use for long.
+        // Ignore a stale idleness result: after a controller outage, the nodes may have been back in use for a long
+        // time.
         if let idle = pool.status.idle, idle.observedAt.map({ now - $0 <= IdlenessMachine.longestGap }) == true {
             terms.retiring = Set(idle.retiring)
         }

@@ -57,19 +57,21 @@ extension PoolProvisioner {
         emptied.spec.replicas = 0
         let removal = provider.removal(of: admitted, observed: observed)
         var delay = Delay(size: 0)
-        // A target that the pool lets go of keeps its nodes.
+        // A target that the pool only releases keeps its nodes.
         if removal.isWrite, pool.status.provider?.isReference != true {
             let terms = removalTerms.removingAll(of: pool.status, isDeleted: pool.isDeletionAdmitted)
             delay = try await self.delay(of: emptied.spec, written: .max, terms: terms, observed, at: target)
         }
-        // The machines of a target that somebody else has deleted get no notice: Kubernetes is deleting them.
+        // If someone else deleted the target, its nodes get no notice, because Kubernetes is already deleting them.
         emptied.spec.removal = NodeRemoval()
         emptied.spec.removal?.notice = .seconds(0)
         emptied.spec.removal?.deadline = .seconds(0)
         var fleet = provider.fleet(of: emptied, observed: observed)
-        // The target takes its machines with it, unless somebody deleted it without them.
+        // Deleting the target removes its nodes. Interlock removes them itself only if someone deleted the target and
+        // orphaned them.
         if current != nil { fleet.removesSurplus = false }
-        // A node that was only chosen loses its taint, because a target that the pool releases keeps it.
+        // Remove the taint from nodes that were only chosen, because it would remain on a target that the pool
+        // releases.
         let deleted = Set(fleet.machines.filter(\.isDraining).map(\.uid))
         let earlier = pool.status.leaving.filter { fleet.removesSurplus || !$0.isChosen || deleted.contains($0.uid) }
         let next = try await removeLeaving(

@@ -18,7 +18,8 @@ extension ProviderCache: FleetSource {
                 capabilities: capabilities, target: capacity.target?.value, machines: capacity.decodedMachines,
                 nodes: capacity.decodedNodes())
             let fleet = provider.fleet(of: admitted, observed: observed).machines
-            // A provider that removes nodes itself has no fleet, and a target that cannot be seen has none either.
+            // The fleet is empty if the provider removes nodes itself or the target is not visible, so fall back to the
+            // plain node list.
             return fleet.isEmpty
                 ? provider.machines(of: admitted, observed: observed).map { Fleet.Machine($0, of: target) } : fleet
         }

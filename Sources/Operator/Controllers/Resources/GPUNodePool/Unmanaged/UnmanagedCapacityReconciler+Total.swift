@@ -17,7 +17,8 @@ extension UnmanagedCapacityReconciler {
             else { continue }
             for key in informer.store.keys {
                 let target = ResourceReference(kind: kind, key: key)
-                // The nodes of an object in deletion are about to be removed, also those of a deleted pool.
+                // Skip an object that is being deleted, including that of a deleted pool, because its nodes are about
+                // to be removed.
                 guard let object = cache.cached(target), object[path: "metadata", "deletionTimestamp"] == nil,
                     context.cluster.pools(at: target).isEmpty
                 else { continue }

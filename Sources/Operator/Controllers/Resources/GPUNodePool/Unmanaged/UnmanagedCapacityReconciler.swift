@@ -7,11 +7,11 @@ import Logging
 import Providers
 import Synchronization
 
-/// Reports provider objects that make GPU machines without a GPUNodePool. Interlock did not admit these machines, and
-/// no budget includes them.
+/// Reports provider objects that provision GPU nodes without a GPUNodePool. Interlock did not admit these nodes, and no
+/// budget includes them.
 ///
-/// No pool exists whose status could contain this, so it is an event on the object and a metric: once when it starts,
-/// and once when the first machine runs.
+/// There is no pool status to report this in, so it becomes a metric and an event on the object: once when it is found,
+/// and once when its first node runs.
 struct UnmanagedCapacityReconciler: Reconciler {
     static let kinds = MachineProviders.targetKinds
     /// A user may create an object and its pool together, in any order.
@@ -87,7 +87,7 @@ struct UnmanagedCapacityReconciler: Reconciler {
         }
     }
 
-    /// For people: what the running machines cost per hour. Nil unless all of them have a price.
+    /// For display: what the running machines cost per hour. Nil unless all of them have a price.
     private static func cost(of machines: [JSONValue], count: Int, at prices: PriceTable) -> String? {
         let costs = hourlyCosts(of: machines, at: prices)
         guard count > 0, costs.count == count, let currency = prices.currency else { return nil }
