@@ -8,7 +8,7 @@ import Summaries
 struct HealthMachine: Sendable {
     struct Observation: Sendable {
         var now: Timestamp
-        /// Of a monotonic clock.
+        /// Measured by a monotonic clock.
         var uptime: Duration
         var isLeading = false
         var areCachesUsable = true
@@ -25,7 +25,7 @@ struct HealthMachine: Sendable {
         init(_ item: StuckItem) { (reason, subject) = (item.reason, item.subject) }
     }
 
-    /// The leader counts spend every minute, also in an empty cluster.
+    /// The leader counts spend every minute, even in an empty cluster, so a longer silence means that it is stuck.
     static let longestSilence = Duration.seconds(150)
     static let clockTolerance = Duration.seconds(30)
 

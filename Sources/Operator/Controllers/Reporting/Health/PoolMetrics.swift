@@ -8,7 +8,7 @@ struct PoolMetrics {
     private static let ready = "interlock_pool_ready"
     private static let admitted = "interlock_pool_admitted_size"
     private static let existing = "interlock_pool_existing_size"
-    /// The registry would merge further series into one.
+    /// The metrics registry would merge any further series into one.
     static let mostPools = 500
 
     static let help = [

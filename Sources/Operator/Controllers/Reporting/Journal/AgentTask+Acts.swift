@@ -5,10 +5,10 @@ import JSON
 import KubeCore
 
 extension AgentTask {
-    /// What the task shows to have happened.
+    /// The audit events that can be derived from the task.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
-        // The journal has that run under the earlier UID, and reports would count it twice.
+        // The journal already has that run under the previous UID, and reports would count it twice.
         guard !showsRestoredRun else {
             acts.add("Restored", key: "", message: "the task was restored from a backup")
             acts.addEmergencies(status.breakGlass.filter { $0.reviewed.map(isAfterRestore) ?? false })
@@ -22,7 +22,7 @@ extension AgentTask {
             at: isFirst ? metadata.creationTimestamp.flatMap(Timestamp.init(parsing:)) : nil,
             by: metadata.annotations[InterlockKey.requestedBy], message: spec.objective, details: request)
         let session = status.session?.id ?? ""
-        // A new session keeps the plan of the last one, which is no new act.
+        // A new session keeps the plan of the previous one, which is not a new audit event.
         acts.addPlan(
             status.plan, verdict: status.verdict, approvals: status.approvals,
             request: status.plan == nil ? session : nil)

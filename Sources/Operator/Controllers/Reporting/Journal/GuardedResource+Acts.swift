@@ -6,7 +6,7 @@ import KubeCore
 import Summaries
 
 extension GuardedResource {
-    /// What a pool or an agent shows to have happened.
+    /// The audit events that can be derived from a pool or an agent.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
         acts.addPlan(

@@ -10,8 +10,8 @@ import Synchronization
 
 /// Records what happened to tasks, pools, agents, policies and prices.
 ///
-/// The acts follow from the objects (`ObjectActs`). So a controller that starts again after a crash finds the acts that
-/// are missing. Reconcilers do not wait for the journal.
+/// The audit events are derived from the objects (`ObjectActs`), so a controller that restarts after a crash finds the
+/// missing ones. Reconcilers do not wait for the journal. See `docs/decisions/0034`.
 final class Journal: Service {
     private let files: JournalFiles
     private let publisher: JournalPublisher
@@ -63,7 +63,8 @@ final class Journal: Service {
 
     private var collections: [JournaledObjects] { [tasks] + lasting }
 
-    /// The policies, prices and admitted specs of now. With them, a file can be replayed after older ones were removed.
+    /// The current policies, prices and admitted specs. With them, a file can be replayed after older files are
+    /// removed.
     private func inForce() -> [JournalEntry] {
         let now = now()
         return lasting.flatMap { $0.shown() }.filter {
@@ -87,7 +88,7 @@ final class Journal: Service {
     func run() async {
         await cancelWhenGracefulShutdown { [self] in
             for cache in cluster.caches where await !cache.waitUntilSynced() { return }
-            // The first line of the new file signs what a crash left unsigned, so it does not wait for an act.
+            // Flush immediately: the first line of the new file signs whatever a crash left unsigned.
             _ = await flush(signed: true)
             let checkpoints = AsyncStream.makeStream(of: JournalHead?.self, bufferingPolicy: .bufferingNewest(1))
             await withDiscardingTaskGroup { group in
@@ -98,7 +99,7 @@ final class Journal: Service {
             }
         }
         queue.end()
-        // What happened until now is on record before the process ends.
+        // Record all remaining events before the process exits.
         await publisher.publish(await flush(signed: true), isLast: true)
     }
 

@@ -9,7 +9,7 @@ import Synchronization
 final class JournalFiles: Sendable {
     let folder: JournalFolder
     private let queue = DispatchQueue(label: "interlock.journal")
-    // A mutex only for the compiler: one append runs at a time.
+    // A mutex only to satisfy `Sendable`: appends never run concurrently.
     private let writer: Mutex<JournalWriter>
     // A mutex: the health monitor reads it, and must not wait for the disk.
     private let measured = Mutex<ControllerReport.Volume?>(nil)

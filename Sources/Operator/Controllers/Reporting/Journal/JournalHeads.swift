@@ -4,7 +4,7 @@ import KubeCore
 import Logging
 import Providers
 
-/// Remembers in the cluster how long each file was. So a journal whose end was cut off does not look whole.
+/// Records the length of each journal file in the cluster, so that a truncated journal can be detected.
 struct JournalHeads: Sendable {
     static let name = "interlock-journal"
     /// One file for each start of a controller.

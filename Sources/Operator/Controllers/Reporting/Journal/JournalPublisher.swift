@@ -5,10 +5,11 @@ import KubeRuntime
 import Logging
 import Providers
 
-/// Brings signed lines to the places outside the folder: the bucket, and the cluster's record of the file's end.
+/// Publishes signed lines outside the journal's directory: to the bucket, and to the cluster's record of the file's
+/// end.
 ///
-/// With a bucket, the cluster names only lines that the bucket had one checkpoint earlier. Otherwise a copy that was
-/// taken a moment ago, or one of a pod that was lost, would look as if its end had been cut off.
+/// With a bucket, the cluster records only lines that the bucket already had one checkpoint earlier. Otherwise a recent
+/// copy, or that of a lost pod, would appear truncated.
 actor JournalPublisher {
     private let files: JournalFiles
     private let copies: JournalCopies?

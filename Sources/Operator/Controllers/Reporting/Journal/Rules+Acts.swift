@@ -5,7 +5,7 @@ import JSON
 import KubeCore
 
 extension GuardPolicy {
-    /// The API server proves nobody as the author of a policy, so its audit log has to say who changed it.
+    /// The author of a policy is not verified, so only the API server's audit log shows who changed it.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
         let name = metadata.name

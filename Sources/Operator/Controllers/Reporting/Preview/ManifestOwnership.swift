@@ -2,9 +2,9 @@ import Gate
 import InterlockAPI
 import JSON
 
-/// Foresees from `managedFields` that a change of a pool or agent would take a field from a manifest.
+/// Predicts from `managedFields` that a change of a pool or agent would take a field from a manifest.
 ///
-/// The controller finds that with a dry run, which users who may only read cannot make.
+/// The controller detects this with a dry run, which read-only users cannot make.
 public enum ManifestOwnership {
     /// The controller's message; nil if no manifest owns a field that the change gives another value.
     public static func denial(of change: TaskChange, on live: JSONValue) -> String? {

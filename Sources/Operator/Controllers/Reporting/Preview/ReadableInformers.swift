@@ -15,7 +15,7 @@ struct ReadableInformers: InformerFactory {
     private var namespaces: [ResourceKind: String] = [:]
     private var readsConfigMaps = true
 
-    /// Caches retry forever, so each right is tried here, and a missing one is an error at once.
+    /// Informers retry forever, so each permission is tested here, and a missing one fails immediately.
     ///
     /// - Parameter namespace: the only one that the preview is about; nil if there are several.
     init(_ client: APIClient, kinds: [ResourceKind], namespace: String?, logger: Logger) async throws(APIError) {

@@ -2,7 +2,7 @@ import Evidence
 import InterlockAPI
 import KubeCore
 
-/// Collects the acts of tasks, and has the trace of each that ends.
+/// Collects the audit events of tasks, and builds a trace for each task that finishes.
 struct PendingTraces {
     /// Traces that wait for the collector.
     private static let maximumWaiting = 1_000
@@ -17,7 +17,7 @@ struct PendingTraces {
     mutating func follow(_ task: AgentTask, isLeading: Bool, at now: Timestamp) -> Bool {
         let uid = task.metadata.uid
         let hasEnded = task.status.phase?.isEnd == true
-        // A task that had ended before this process saw it was sent by another one.
+        // If the task finished before this process saw it, another process has sent its trace.
         if hasEnded, open[uid] == nil { return false }
         let known = Set((open[uid] ?? []).map(\.id))
         open[uid, default: []] += task.acts(now: now).filter { !known.contains($0.id) }

@@ -9,9 +9,10 @@ import ServiceLifecycle
 import Synchronization
 import Text
 
-/// Sends a trace of each task that ends to an OpenTelemetry collector.
+/// Sends a trace of each finished task to an OpenTelemetry collector.
 ///
-/// Traces are for looking at, so they are dropped when the collector is gone for long. The journal loses nothing.
+/// Traces are best-effort, and are dropped if the collector is unavailable for long. The journal is the complete
+/// record.
 final class TraceExporter: Service {
     /// Traces in one request.
     private static let maximumSent = 100

@@ -22,7 +22,7 @@ extension TraceSettings {
         readOptions(of: variables)
     }
 
-    /// Other programs in the pod may understand more values, so those that Interlock cannot follow are only remarked on.
+    /// Other programs in the pod may support more values, so unsupported ones are only logged.
     private mutating func readOptions(of variables: Variables) {
         func remark(_ name: String, _ text: String) {
             remarks.append("\(name) is \(TerminalText.line(variables[name] ?? "", limit: 40)), \(text)")

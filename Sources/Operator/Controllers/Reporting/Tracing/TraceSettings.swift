@@ -13,7 +13,7 @@ public struct TraceSettings: Sendable {
     /// The attributes of the program that sends the traces.
     public var resource: [String: String] = ["service.name": "interlock"]
     var encoding: ExportRequest.Encoding = .json
-    /// For the log: what the environment asked for in vain.
+    /// Log messages about environment settings that are ignored.
     var remarks: [String] = []
 
     public init(url: String, headers: HTTPHeaders = [:], proxy: HTTPProxy? = nil) {

@@ -39,7 +39,7 @@ extension GuardedResource {
     private func editEscalations(to routes: [EscalationRoute], requester: String?, now: Timestamp)
         -> [EscalationOccasion]
     {
-        // Otherwise the status is about an older spec, and changes in a moment.
+        // If the generations differ, the status describes an older spec and is about to change.
         guard status.observedGeneration == metadata.generation, let ready = status.conditions[ConditionType.ready]
         else { return [] }
         func occasion(
@@ -50,7 +50,7 @@ extension GuardedResource {
                 reason, of: ObjectReference(Self.kind, metadata), at: time, message: message, plan: status.plan,
                 needs: status.needs, requester: requester, until: until,
                 command: EscalationCommand.line(verb, kind: Self.definition.singular, key: key))
-            // A rollback is about the admitted revision, and a plan about the next one.
+            // A rollback concerns the admitted revision, whereas the plan concerns the next one, so do not attach it.
             if let plan = status.plan, reason != .rolledBack {
                 escalation.summary = PlanSummary(
                     PlanSummary.Source(

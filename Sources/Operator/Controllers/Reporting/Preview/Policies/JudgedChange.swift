@@ -12,7 +12,7 @@ struct JudgedChange: Sendable {
     var request: ChangeRequest
     var assessment: Assessment
     var outcome: Outcome
-    /// Whether it waits today, and would not any more.
+    /// Whether the change is pending today, and would not be under the proposed policies.
     var isReleased: Bool = false
     var at: Timestamp?
 

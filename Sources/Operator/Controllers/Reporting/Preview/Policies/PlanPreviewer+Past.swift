@@ -6,10 +6,10 @@ import KubeRuntime
 import Previews
 
 extension PlanPreviewer {
-    /// Judges admitted tasks again, at the time of their admission.
+    /// Re-evaluates admitted tasks as of their admission.
     ///
-    /// Their own targets are as their plans recorded them, and all else is as today. No status has what was spent until
-    /// then, so days and months begin empty.
+    /// Their targets are taken from their recorded plans, and everything else is as it is today. No status records the
+    /// spend at that time, so daily and monthly spend start at zero.
     func pastChanges(under proposal: ProposedPolicies, since: Timestamp) -> JudgedChanges {
         let cluster = context.cluster
         var changes = JudgedChanges()

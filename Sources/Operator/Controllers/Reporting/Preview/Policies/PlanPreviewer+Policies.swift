@@ -52,7 +52,7 @@ extension PlanPreviewer {
             return rules.isEmpty ? nil : PolicyPreview.Violation(kind: object.kind.name, key: object.key, rules: rules)
         }
         preview.overruns = policy.totals(in: gateContext.commitments, prices: gateContext.prices)?.overruns ?? []
-        // One object of each namespace is enough: no amount of a budget is for less.
+        // One object per namespace is enough, because no budget limit that applies here has a smaller scope.
         var namespaces: Set<String> = []
         for object in pools + agents where namespaces.insert(object.key.namespace).inserted {
             let request = object.unchangedRequest

@@ -26,7 +26,7 @@ struct ProposedPolicies: Sendable {
         spend = context.cluster.spendBookNow.with(Array(ledgers.values))
     }
 
-    /// The same surroundings under these policies.
+    /// The same gate context with these policies.
     func applied(to context: GateContext) -> GateContext {
         GateContext(
             policies: all, prices: context.prices, commitments: context.commitments, spend: spend,

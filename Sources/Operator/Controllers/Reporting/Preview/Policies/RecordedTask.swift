@@ -100,7 +100,7 @@ struct RecordedTask: Sendable {
             after: planned.operation == .delete ? nil : try state(\.to, fields.after))
     }
 
-    /// A plan shortens long values and long lists of fields. What is left of them does not fit the schema.
+    /// A plan truncates long values and long lists of fields, and the truncated result does not match the schema.
     private static func isSpec(_ json: JSONValue, of kind: TargetKind) -> Bool {
         kind == .gpuNodePool ? (try? GPUNodePoolSpec(json: json)) != nil : (try? AgentConfigSpec(json: json)) != nil
     }
