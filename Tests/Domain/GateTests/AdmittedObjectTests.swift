@@ -79,6 +79,6 @@ struct AdmittedObjectTests {
         let totals = try #require(policy.totals(in: context.commitments))
         #expect(totals.pools == 2 && totals.gpus == 72 && totals.hourlyAdmitted == Money(560))
         #expect(
-            totals.overruns == ["72 GPUs are committed, more than the 64 of spec.bounds.maxGPUs"])
+            totals.overruns == ["72 GPUs are committed, which exceeds the limit of 64 set by spec.bounds.maxGPUs"])
     }
 }

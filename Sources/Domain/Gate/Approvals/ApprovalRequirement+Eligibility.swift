@@ -2,12 +2,12 @@ import InterlockAPI
 import KubeCore
 
 extension ApprovalRequirement {
-    /// The approvers for a seat, for people.
+    /// The approvers for a seat, as display text.
     func approvers(of seat: Seat) -> String {
         separationOfDuties && seat.from == ApproverSet() ? "anybody but the requester" : seat.from.title
     }
 
-    /// For people: `2 approvals of group owners and the approval of user bob`.
+    /// Display text: `2 approvals of group owners and the approval of user bob`.
     package var title: String {
         seats.map { seat in
             let what = seat.quorum == 1 ? "the approval" : "\(seat.quorum) approvals"
@@ -15,16 +15,16 @@ extension ApprovalRequirement {
         }.joined(separator: " and ")
     }
 
-    /// Why the author of an approval is no approver for this rule.
+    /// Why the author of an approval is not an approver for this rule.
     func reasonNotApprover(_ approval: ParsedApproval, _ files: SignerFiles, now: Timestamp) -> String {
         if approval.isByServiceAccount, seats.contains(where: { $0.from == ApproverSet() }) {
             return """
-                \(approval.given.by.shown) is a service account, and \(rule) needs a person; to let it approve, name it in \
+                \(approval.given.by.shown) is a service account, and \(rule) requires a human approver; to let it approve, add it to \
                 from.users of an approval rule
                 """
         }
         let who = seats.map { approvers(of: $0) }.withoutRepetition.joined(separator: " or ")
-        let message = "\(approval.given.by.shown) is not an approver for \(rule), which needs \(who)"
+        let message = "\(approval.given.by.shown) is not an approver for \(rule), which requires \(who)"
         guard case .signer(let statement) = approval.author else { return message }
         let sets = seats.map(\.from)
         let reason = statement.reasonNotAccepted(
@@ -32,29 +32,30 @@ extension ApprovalRequirement {
         return reason.map { "\(rule) does not accept it: \($0)" } ?? message
     }
 
-    /// Why no approval can count for this rule, and what to do; nil where one can.
+    /// Why no approval can count for this rule, and what to do; nil if one can.
     func reasonAgainstAll(requester: String?) -> String? {
         if separationOfDuties, requester == nil, !hasOneForRequester {
             return "the requester is unknown, so an approver could be the requester; request the change again"
         }
         if secondFactor != .none, !seats.contains(where: \.from.hasSigners) {
-            return "\(rule) needs a signature by a hardware key and names no signers or allowedSigners"
+            return "\(rule) requires a signature from a hardware key, but lists no signers or allowedSigners"
         }
         return nil
     }
 
-    /// What an approval lacks where the rule needs a second factor; nil where it lacks nothing.
+    /// What an approval lacks where the rule needs a second factor; nil if it lacks nothing.
     func missingSecondFactor(of author: ParsedApproval.Author) -> String? {
         let statement: VerifiedStatement? = if case .signer(let statement) = author { statement } else { nil }
         switch secondFactor {
         case .none: return nil
         case .securityKey:
             if statement?.isSecurityKey == true { return nil }
-            return "\(rule) needs a signature by a hardware key that is touched; sign with such a key"
+            return
+                "\(rule) requires a signature from a hardware key that verifies presence by touch; sign with such a key"
         case .securityKeyVerified:
             if statement?.isSecurityKeyVerified == true { return nil }
             return """
-                \(rule) needs a signature by a hardware key that asks for a PIN or fingerprint; sign with a key made with \
+                \(rule) requires a signature from a hardware key that verifies a PIN or fingerprint; sign with a key created with \
                 -O verify-required
                 """
         }

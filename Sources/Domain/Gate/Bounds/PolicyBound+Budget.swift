@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 extension PolicyBound {
-    /// The amounts of a budget. A change that costs nothing more is never denied by them.
+    /// The budget limits. They never deny a change that adds no cost.
     static let amounts: [PolicyBound] = [
         PolicyBound(budget: "maxPerTask", \.maxPerTask, kind: .hourlyBudget) { limit, budget in
             limited(
@@ -26,7 +26,7 @@ extension PolicyBound {
     private static func window(_ kind: BudgetWindow.Kind, _ limit: Money, _ budget: Budget) -> BoundLimit {
         let zone = budget.timeZone ?? "UTC"
         let window = "calendar \(kind.rawValue.lowercased()) (\(zone))"
-        let charge = budget.chargesRunning ? ", counting the nodes that run in autoscaled pools" : ""
+        let charge = budget.chargesRunning ? ", counting the nodes that are running in autoscaled pools" : ""
         return limited(
             limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.division.pools)\(charge)",
             per: budget.division,
@@ -55,7 +55,7 @@ extension PolicyBound {
         return [
             .denied(
                 """
-                the change adds \(increase.text) \(budget.currency) per hour, \((increase - limit).text) more than the \(limit.text) of \
+                the change adds \(increase.text) \(budget.currency) per hour, \((increase - limit).text) over the limit of \(limit.text) set by \
                 \(bound)
                 """)
         ]
@@ -64,7 +64,7 @@ extension PolicyBound {
     private static func rateFindings(
         _ limit: Money, _ budget: Budget, _ total: PolicyTotal, _ bound: String
     ) -> [TotalCheck.Finding] {
-        // Beneath a lease, the permanent cost can rise while the total does not.
+        // While a lease is active, the permanent cost can rise even though the total does not.
         let lasting = (total.costBefore.lasting, total.costAfter.lasting)
         guard total.raise > 0 || lasting.1 > lasting.0 else { return [] }
         if let problem = total.problem { return [unknownCost(problem, of: total, bound)] }
@@ -74,12 +74,13 @@ extension PolicyBound {
             .denied(
                 """
                 the change raises the cost of \(total.title) from \(Money(clamping: before).text) to \(Money(clamping: after).text) \
-                \(budget.currency) per hour, \((Money(clamping: after) - limit).text) more than the \(limit.text) of \(bound)
+                \(budget.currency) per hour, \((Money(clamping: after) - limit).text) over the limit of \(limit.text) set by \(bound)
                 """)
         ]
     }
 
-    /// What is admitted alone counts for the policy as a whole: a task that waits for its nodes costs nothing yet.
+    /// For the policy as a whole, only admitted sizes count here, because a task that is still waiting for its nodes
+    /// costs nothing yet.
     private static func rateOverrun(_ limit: Money, _ budget: Budget, _ ledger: PolicyLedger) -> String? {
         var (cost, place) = (ledger.hourlyAdmitted, "")
         if budget.division != .policy {
@@ -89,7 +90,7 @@ extension PolicyBound {
         }
         guard let cost, cost > limit else { return nil }
         return
-            "\(cost.text) \(budget.currency) per hour are committed\(place), more than the \(limit.text) of spec.budget.maxHourly"
+            "\(cost.text) \(budget.currency) per hour is committed\(place), which exceeds the limit of \(limit.text) set by spec.budget.maxHourly"
     }
 
     private static func windowFindings(
@@ -109,43 +110,43 @@ extension PolicyBound {
             return [
                 .denied(
                     """
-                    too little is left of the \(limit.text) \(currency) of \(bound)\(place), and autoscaled pools \(are) closed until \
-                    \(check.window.end); ask again then, or have the amount raised
+                    the budget of \(limit.text) \(currency) set by \(bound)\(place) is exhausted, and autoscaled pools \(are) closed until \
+                    \(check.window.end); retry then, or ask an administrator to increase the budget
                     """)
             ]
         }
         let basis =
             check.closable.after > .zero
-            ? " (an autoscaled pool counts with its floor, and in full while it closes)" : ""
+            ? " (an autoscaled pool counts at its minimum size, and at its full size while it is being closed)" : ""
         var findings: [TotalCheck.Finding] = []
         if !check.fits, let spent = check.spent, let left = check.left {
-            // What is left is rounded down, because what is needed is rounded up.
+            // The remainder is rounded down because the required amount is rounded up.
             let rest = max(.zero, left.money.roundedDown)
             findings.append(
                 .denied(
                     """
-                    the change costs \(ExactAmount(check.need).shown) \(currency) until \(check.window.end), and \(rest.text) \
-                    of the \(limit.text) of \(bound)\(place) are left: \(spent.shown) are spent and \(check.committed.shown) \
-                    committed\(basis)
+                    the change costs \(ExactAmount(check.need).shown) \(currency) until \(check.window.end), but only \(rest.text) \
+                    of the \(limit.text) set by \(bound)\(place) remains: \(spent.shown) is spent and \(check.committed.shown) \
+                    is committed\(basis)
                     """))
         }
         if !check.lasts {
             findings.append(
                 .denied(
                     """
-                    a whole \(check.kind.rawValue.lowercased()) with the change costs \(check.lastingAfter.shown) \(currency), \
-                    more than the \(limit.text) of \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
+                    a full \(check.kind.rawValue.lowercased()) with the change costs \(check.lastingAfter.shown) \(currency), \
+                    which exceeds the limit of \(limit.text) set by \(bound)\(place); without the change it costs \(check.lastingBefore.shown)\(basis)
                     """))
         }
         return findings
     }
 
     private static func unknownCost(_ problem: String, of total: PolicyTotal, _ bound: String) -> TotalCheck.Finding {
-        total.unknownFinding("the cost that \(bound) limits is unknown: \(problem)")
+        total.unknownFinding("the cost limited by \(bound) is unknown: \(problem)")
     }
 }
 
 extension ExactAmount {
-    /// For people: rounded up to a hundredth.
+    /// Display text: rounded up to a hundredth.
     fileprivate var shown: String { money.text }
 }

@@ -12,7 +12,7 @@ extension PolicyBound {
                         // A Terraform plan lists every resource, and most of them are no GPU capacity.
                         let count = request.changes.count { $0.kind != .cloudResource && $0.through == nil }
                         return count > limit
-                            ? "\(count) changes in one task are more than the \(limit) of \(bound)" : nil
+                            ? "\(count) changes in one task exceed the limit of \(limit) set by \(bound)" : nil
                     }
                 ])
         },
@@ -22,7 +22,7 @@ extension PolicyBound {
                 checks: [
                     .request { request, bound in
                         request.lease.flatMap { lease in
-                            lease > limit ? "a lease of \(lease) is longer than the \(limit) of \(bound)" : nil
+                            lease > limit ? "a lease of \(lease) exceeds the limit of \(limit) set by \(bound)" : nil
                         }
                     },
                     .target { change, bound in
@@ -43,7 +43,7 @@ extension PolicyBound {
         },
         PolicyBound("maxModelPrice", \.maxModelPrice, limits: [.agent("endpoints")]) { limit, _ in
             BoundLimit(
-                denies: ["agents whose model costs more than \(limit) for a million tokens"], problems: [],
+                denies: ["agents whose model costs more than \(limit) per million tokens"], problems: [],
                 checks: [
                     .target { change, bound in
                         (change.agent?.endpoints ?? []).compactMap { endpoint in

@@ -1,7 +1,7 @@
 import InterlockAPI
 import JSON
 
-/// The sentence of a change. It is made from the whole content, of which a status lists only a part.
+/// Builds the summary of a change from its full content, of which the status lists only a part.
 extension ExplainedChange {
     init(_ decoded: DecodedChange) {
         self.init()
@@ -16,7 +16,7 @@ extension ExplainedChange {
     init(sandboxOf warmPool: String) {
         self.init()
         name = Gate.sandboxChange
-        action = "Open a sandbox of warm pool \(warmPool)"
+        action = "Open a sandbox from warm pool \(warmPool)"
     }
 }
 
@@ -27,7 +27,7 @@ extension DecodedChange {
         let isDeletion = change.operation == .delete
         if let actor = change.through { return ("Affect", ": \(effect ?? "\(actor) acts on it")") }
         guard hasChanges || workload?.raises == true else {
-            return isDeletion ? ("Delete", ", which does not exist") : ("Leave", " as it is")
+            return isDeletion ? ("Delete", ", which does not exist") : ("Leave", " unchanged")
         }
         switch content {
         case .unreadable: return (isDeletion ? "Delete" : "Change", ", whose content cannot be read")
@@ -91,22 +91,24 @@ extension DecodedChange {
     /// The fields of something new that are not known to be harmless.
     private var risks: String { FieldTopic.list(paths: unlisted, of: change.kind).map { "; it sets \($0)" } ?? "" }
 
-    /// The changed fields but for those that the sentence has already; empty if there are none.
+    /// The changed fields, except those that the summary already mentions; empty if there are none.
     func fields(after separator: String, but said: Set<String> = []) -> String {
         let rest = differences.filter { !said.contains($0.path) }
         let harmful = change.kind == .gpuNodePool ? Self.poolFieldsByHarm : unlisted
         return FieldTopic.list(rest, of: change.kind, first: harmful).map { separator + $0 } ?? ""
     }
 
-    /// What no later change brings back.
+    /// What the change destroys permanently; nil if a later change can revert it.
     fileprivate var loss: String? {
         guard hasChanges, change.through == nil else { return nil }
         if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }
         let target = "\(change.kind.noun) \(change.target)"
-        if routine?.onlyOperation(of: self) == .deletePod { return "\(target) loses what it has not stored elsewhere" }
-        if change.direct?.verb == .connect { return "what is done in \(target) is not undone" }
-        if change.operation == .run { return "what \(target) does is not undone" }
-        if cloudResource?.isReplaced == true { return "the old \(target) is gone, with its data" }
-        return change.operation == .delete ? "\(target) is gone, and no rollback brings it back" : nil
+        if routine?.onlyOperation(of: self) == .deletePod {
+            return "\(target) loses any data that is not stored elsewhere"
+        }
+        if change.direct?.verb == .connect { return "actions taken in \(target) cannot be reverted" }
+        if change.operation == .run { return "the effects of \(target) cannot be reverted" }
+        if cloudResource?.isReplaced == true { return "the old \(target) is permanently deleted, along with its data" }
+        return change.operation == .delete ? "\(target) is permanently deleted, and a rollback cannot restore it" : nil
     }
 }

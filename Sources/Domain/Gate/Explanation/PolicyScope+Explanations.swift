@@ -25,7 +25,8 @@ extension PolicyScope {
             let rule = approval.rule
             guard own.contains(where: { $0.rule == rule.name && $0.decision == .requireApproval }) else { return nil }
             let found = findings(of: approval.when, being: .holds, by: evaluator, isOneChange: isOneChange)
-            // The message says what is so when the condition is true, which nobody knows without an answer.
+            // The rule's message assumes that the condition is true, so it is omitted if the condition could not be
+            // evaluated.
             return explained(
                 rule.name, message: found.facts.isEmpty ? nil : rule.message,
                 facts: found.facts + found.unanswered.compactMap(\.whyUnanswered), expression: rule.when)
@@ -47,14 +48,14 @@ extension PolicyScope {
             let machine = evaluator.suffix(for: subject, of: expression)
             var facts = evaluator.facts(of: expression, being: wanted == .holds, for: subject)
             if facts.isEmpty {
-                facts = ["it \(wanted == .holds ? "asks for" : "applies to") every change that it matches"]
+                facts = ["it \(wanted == .holds ? "requires approval for" : "applies to") every change that it matches"]
             }
             facts[facts.count - 1] += machine
             found.append((change.title, facts))
         }
         let facts = found.flatMap { title, facts in
             facts.map { fact in
-                // What is true for several changes is about the plan.
+                // A fact that is true for several changes describes the whole plan, so it does not name a target.
                 isOneChange || found.count(where: { $0.facts.contains(fact) }) > 1 ? fact : "\(fact) (\(title))"
             }
         }

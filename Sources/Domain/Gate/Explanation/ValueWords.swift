@@ -2,9 +2,10 @@ import CEL
 import InterlockAPI
 import JSON
 
-/// The names and values in the expressions of one change, as people read them.
+/// Display text for the names and values in the expressions of one change.
 ///
-/// Whoever reads a task reads these words, and may have no right to read its target. So only listed values are shown.
+/// Anyone who can read a task can read this text, even without permission to read the target, so only allowlisted
+/// values are shown.
 struct ValueWords {
     let kind: TargetKind
     let currency: String?
@@ -12,9 +13,10 @@ struct ValueWords {
     let variables: [String: Expression]
 
     private static let names: [String: String] = [
-        "plan.impact": "the impact", "cost.hourlyDelta": "the added cost per hour",
-        "cost.hourlyBefore": "the cost per hour before", "cost.hourlyAfter": "the cost per hour afterwards",
-        "cost.worstCase": "the cost at worst", "object.kind": "the kind", "requester.username": "the requester",
+        "plan.impact": "the impact", "cost.hourlyDelta": "the cumulative added cost per hour",
+        "cost.hourlyBefore": "the cost per hour before the change",
+        "cost.hourlyAfter": "the cost per hour after the change",
+        "cost.worstCase": "the worst-case cost", "object.kind": "the kind", "requester.username": "the requester",
         "agent.name": "the agent", "agent.riskClass": "the agent's risk class",
         "object.metadata.namespace": "the namespace", "namespaceObject.metadata.name": "the namespace",
     ]
@@ -73,7 +75,8 @@ struct ValueWords {
             return isOpen(definition, value: value, steps: &steps)
         }
         if let path = path(of: expression) {
-            // Kubernetes keeps secrets as text, except in the values of charts. A number that is computed from text is no path.
+            // Secrets are strings, except in Helm chart values, so other numbers and booleans are safe to show. A
+            // number that is computed from a string is not a plain path and does not reach this branch.
             switch value {
             case .int?, .double?, .bool?, .null?: return !path.contains("values")
             default: return isOpen(path)

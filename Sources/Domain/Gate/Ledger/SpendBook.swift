@@ -11,7 +11,7 @@ public struct SpendBook: Sendable {
         case unknown(String)
     }
 
-    /// A ledger with an older count is not used.
+    /// A ledger whose last update is older than this is not used.
     public static let freshness: Duration = .seconds(600)
 
     private var ledgers: [String: [SpendLedger]]
@@ -47,7 +47,7 @@ public struct SpendBook: Sendable {
         return book
     }()
 
-    /// The time for a budget: the clock, or the last count of its ledger if that is later.
+    /// The time to use for a budget: the clock, or the ledger's last update if that is later.
     public func instant(of policy: String, _ budget: Budget, at now: Timestamp) -> Timestamp {
         let counted = matching(policy, budget).compactMap(\.status.through).filter { $0 <= now + Self.freshness }
         return max(now, counted.max() ?? now)
@@ -69,11 +69,11 @@ public struct SpendBook: Sendable {
         }
         let name = ledger.metadata.name
         guard let through = ledger.status.through else {
-            return .unknown("SpendLedger \(name) was not counted yet; try again in a minute")
+            return .unknown("SpendLedger \(name) has not been updated yet; try again in a minute")
         }
         if let problem = staleness(of: ledger, through, at: now) { return .unknown(problem) }
         guard through < window.end || window.kind == .month else {
-            return .unknown("SpendLedger \(name) is counted until \(through), which is later than the clock")
+            return .unknown("SpendLedger \(name) records spend through \(through), which is in the future")
         }
         return .known(ledger.status.spent(in: window, by: scope), through: min(max(through, window.start), window.end))
     }
@@ -88,8 +88,8 @@ public struct SpendBook: Sendable {
         }
     }
 
-    /// At the beginning of a month its ledger does not exist yet. Nothing was spent if the ledger before has a fresh
-    /// count.
+    /// At the start of a month, its ledger does not exist yet. Nothing has been spent if the previous month's ledger is
+    /// up to date.
     private func unbegun(
         _ policy: String, _ known: [SpendLedger], month: BudgetWindow, window: BudgetWindow, at now: Timestamp
     ) -> Answer {
@@ -100,7 +100,7 @@ public struct SpendBook: Sendable {
         }
         return .unknown(
             """
-            there is no SpendLedger of policy \(policy) for the month that began at \(month.start); the controller \
+            there is no SpendLedger for policy \(policy) for the month that began at \(month.start); the controller \
             creates it within a minute
             """)
     }
@@ -109,15 +109,16 @@ public struct SpendBook: Sendable {
         let name = ledger.metadata.name
         if through + Self.freshness < min(now, ledger.spec.end ?? now) {
             return
-                "SpendLedger \(name) is only counted until \(through), more than 10m ago; check why the controller does not update it"
+                "SpendLedger \(name) only records spend through \(through), more than 10m ago; check why the controller is not updating it"
         }
         if now + Self.freshness < through {
-            return "SpendLedger \(name) is counted until \(through), which is more than 10m after the clock's \(now)"
+            return
+                "SpendLedger \(name) records spend through \(through), which is more than 10m after the current time, \(now)"
         }
         return nil
     }
 
-    /// The ledgers with the currency and the months of the budget: a budget with others has other ledgers.
+    /// The ledgers that match the budget's currency and month boundaries. Changing either gives the budget new ledgers.
     func matching(_ policy: String, _ budget: Budget) -> [SpendLedger] {
         (ledgers[policy] ?? []).filter {
             $0.spec.currency == budget.currency && ($0.spec.timeZone ?? "UTC") == (budget.timeZone ?? "UTC")

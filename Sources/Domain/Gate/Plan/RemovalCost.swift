@@ -1,13 +1,14 @@
 import InterlockAPI
 import KubeCore
 
-/// What the pools of a request cost because nodes do not go at once: after a lease, and beside their replacements.
+/// The cost that a request incurs because nodes are not removed immediately: after a lease ends, and while they run
+/// alongside their replacements.
 struct RemovalCost: Sendable {
     /// The hourly cost of old nodes beside their replacements, in millionths.
     private(set) var overlap: Int128 = 0
     /// The cost of leased nodes between the end of the lease and the end of their drain.
     private(set) var afterLease: ExactAmount = .zero
-    /// Why the cost has no limit; nil where it has one.
+    /// Why the cost has no limit; nil if it has one.
     private(set) var unlimited: String?
     private var assumptions: [String] = []
 
@@ -24,14 +25,15 @@ struct RemovalCost: Sendable {
             guard let time = after.removalTime else {
                 let beginsToWait = before?.waitsForPods == false && after.desiredReplicas > 0
                 if added ?? 0 > 0 || change.replacement != nil || beginsToWait {
-                    unlimited = "\(change.title) keeps nodes until their pods have ended (removal.busyNodes: Wait)"
+                    unlimited = "\(change.title) keeps nodes until their pods have finished (removal.busyNodes: Wait)"
                 }
                 continue
             }
             guard isLease, after.hasMachines, let added = added, added > 0 else { continue }
             afterLease = afterLease + ExactAmount(rate: added, seconds: (time.milliseconds + 999) / 1_000)
-            let exception = after.enforcedDrainTime == nil ? "; a pod that cannot be evicted keeps its node longer" : ""
-            assumptions.append("with \(time) to remove the nodes of \(change.title)\(exception)")
+            let exception =
+                after.enforcedDrainTime == nil ? "; a pod that cannot be evicted delays the removal of its node" : ""
+            assumptions.append("assuming \(time) to remove the nodes of \(change.title)\(exception)")
         }
     }
 

@@ -27,12 +27,12 @@ final class RuleFacts: Sendable {
         let activation: Activation
     }
 
-    // A mutex, because a lazy variable keeps the input, and has to be Sendable.
+    // A mutex is needed because lazy CEL variables capture this object, which must be Sendable.
     private let shared = Mutex<[Shared]>([])
     /// A Terraform plan has thousands of changes, and their values are not worth the memory.
     private static let mostShared: Int = 64
 
-    /// - Parameter summedEstimate: with the recent steps that nobody approved. Expressions see this one.
+    /// - Parameter summedEstimate: with the recent steps without approval. Expressions see this one.
     init(
         _ request: ChangeRequest, changes: [DecodedChange], impacts: [Impact], impact: Impact, estimate: CostEstimate,
         summedEstimate: CostEstimate
@@ -76,7 +76,7 @@ final class RuleFacts: Sendable {
         gaps = Self.gaps(of: request, estimate)
     }
 
-    /// For policies that have no variables and do not read their budget: it is made once for all of them.
+    /// An activation that is built once and shared by all policies that have no variables and do not read their budget.
     func sharedActivation(of subject: RuleEvaluator.Subject, window: DurationString) -> Activation {
         let milliseconds = window.milliseconds
         return shared.withLock { shared in
@@ -120,7 +120,7 @@ final class RuleFacts: Sendable {
                     && zip(attribute.path, gap.attribute.path).allSatisfy { $0 == $1 }
             }
         }
-        return known?.reason ?? "\(unknown.attributes.first?.description ?? "what it needs") is not known"
+        return known?.reason ?? "\(unknown.attributes.first?.description ?? "a value that it needs") is unknown"
     }
 
     /// Whether a missing field belongs to targets of another kind.
@@ -151,7 +151,7 @@ final class RuleFacts: Sendable {
 
     private static func gaps(of request: ChangeRequest, _ estimate: CostEstimate) -> [Gap] {
         var gaps: [Gap] = []
-        if !estimate.isKnown { gaps.append(Gap(attribute: Attribute("cost"), reason: "the cost is not known")) }
+        if !estimate.isKnown { gaps.append(Gap(attribute: Attribute("cost"), reason: "the cost is unknown")) }
         let evictions = request.changes.compactMap(\.evictions)
         if evictions.contains(where: { $0.unknown != nil || $0.namespaces.count >= PlannedEvictions.maximumNames }) {
             gaps.append(
@@ -163,19 +163,19 @@ final class RuleFacts: Sendable {
             gaps.append(
                 Gap(
                     attribute: Attribute("requester", [.field("username")]),
-                    reason: "the requester is not known"))
+                    reason: "the requester is unknown"))
         }
         if request.requesterGroups == nil {
             gaps.append(
                 Gap(
                     attribute: Attribute("requester", [.field("groups")]),
-                    reason: "the requester's groups are not known"))
+                    reason: "the requester's groups are unknown"))
         }
         if request.namespaceLabels == nil {
             gaps.append(
                 Gap(
                     attribute: Attribute("namespaceObject", [.field("metadata"), .field("labels")]),
-                    reason: "namespace \(request.namespace) is not known"))
+                    reason: "namespace \(request.namespace) is unknown"))
         }
         return gaps
     }

@@ -21,7 +21,7 @@ struct Freeze: Sendable {
     let name: String
     let period: Period
 
-    /// When the active freeze ends; nil where none is active. Windows without a gap between them count as one.
+    /// When the active freeze ends; nil if none is active. Windows without a gap between them count as one.
     func end(at now: Timestamp) -> End? {
         switch period {
         case .once(let start, let end): return start <= now && now < end ? .at(end) : nil
@@ -34,7 +34,7 @@ struct Freeze: Sendable {
                 guard let next = schedule.lastStart(atOrBefore: end, in: zone, reach: seconds - 1), next + seconds > end
                 else { return .at(Timestamp(seconds: end)) }
                 end = next + seconds
-                // Later ends are not useful.
+                // Stops searching, because an end that far away is not useful to report.
                 if end - instant > 2 * Self.longest.milliseconds / 1_000 { break }
             }
             return .notBefore(Timestamp(seconds: end))
@@ -53,7 +53,7 @@ extension Freeze {
                 throw PolicyProblem(field: "", message: "has a duration or timeZone without a schedule")
             }
             guard let start = window.start, let end = window.end else {
-                throw PolicyProblem(field: "", message: "needs a start and an end, or a schedule and a duration")
+                throw PolicyProblem(field: "", message: "requires a start and an end, or a schedule and a duration")
             }
             guard start < end else { throw PolicyProblem(field: ".end", message: "must be after start") }
             period = .once(start: start, end: end)
@@ -63,17 +63,17 @@ extension Freeze {
             throw PolicyProblem(field: "", message: "has both a schedule and a start or end; use one of them")
         }
         guard let duration = window.duration else {
-            throw PolicyProblem(field: ".duration", message: "is missing: how long a window lasts")
+            throw PolicyProblem(field: ".duration", message: "is required: it sets how long each window lasts")
         }
         guard duration >= .minutes(1), duration <= Self.longest else {
-            throw PolicyProblem(field: ".duration", message: "must be from 1m to \(Self.longest), not \(duration)")
+            throw PolicyProblem(field: ".duration", message: "must be between 1m and \(Self.longest), not \(duration)")
         }
         let zoneName = window.timeZone ?? "UTC"
         guard let zone = zones.zone(named: zoneName) else {
             throw PolicyProblem(field: ".timeZone", message: zones.problem(withZone: zoneName))
         }
         do throws(CronProblem) {
-            // Fractions of a second belong to the freeze.
+            // Rounds up, so that a fraction of a second is part of the freeze.
             period = .scheduled(
                 try CronSchedule(text, dialect: .crontab), seconds: (duration.milliseconds + 999) / 1_000, zone: zone)
         } catch {

@@ -2,7 +2,7 @@ import InterlockAPI
 
 /// Why the hourly cost of a pool is not known, and what to do.
 public struct PriceProblem: Error, Sendable, Hashable, CustomStringConvertible {
-    /// One sentence without a full stop.
+    /// One sentence without a period.
     public let message: String
 
     public init(message: String) {
@@ -34,6 +34,7 @@ extension PriceProblem {
     static func tooLarge(_ spec: GPUNodePoolSpec) -> PriceProblem {
         PriceProblem(
             message:
-                "\(spec.desiredReplicas) nodes of \(spec.gpuClass) cost more than Interlock can count; request fewer")
+                "\(spec.desiredReplicas) nodes of \(spec.gpuClass) have a cost that is too large to calculate; request fewer nodes"
+        )
     }
 }

@@ -41,7 +41,7 @@ extension PriceTable {
         return all
     }
 
-    /// Why the spec does not match its instance type; nil where it does, or where the pool has no provider.
+    /// Why the spec does not match its instance type; nil if it does, or where the pool has no provider.
     ///
     /// A wrong GPU class would pass every bound and have a wrong price.
     func contradiction(of spec: GPUNodePoolSpec) -> PriceProblem? {
@@ -49,7 +49,7 @@ extension PriceTable {
         if let problem = soldAfterAll(in: spec) { return problem }
         guard let type = spec.instanceType else {
             return PriceProblem(
-                message: "spec.instanceType is missing; set it, so that the GPUs of the machines are known")
+                message: "spec.instanceType is missing; set it so that Interlock can determine the GPUs of each node")
         }
         switch facts(of: type) {
         case .failure(let problem): return problem
@@ -58,7 +58,7 @@ extension PriceTable {
             return PriceProblem(
                 message:
                     """
-                    the pool has \(spec.gpusPerNode) of \(spec.gpuClass) in a node, and instance type \(type) has \
+                    the pool has \(spec.gpusPerNode) of \(spec.gpuClass) per node, but instance type \(type) has \
                     \(facts.contents) in the PriceBooks; correct one of them
                     """)
         }

@@ -26,14 +26,14 @@ public struct PriceTable: Sendable {
     let devices: DeviceCatalog
     /// When prices begin and end, in order.
     private let changes: [Timestamp]
-    /// Only for forecasts: from this time on, an expired price without a successor still counts. Nil where expired
+    /// Only for forecasts: from this time on, an expired price without a successor still counts. Nil if expired
     /// prices do not count.
     private var carriedSince: Timestamp?
     /// Later times that this table covers, too: the highest price of all counts.
     private var others: [Timestamp] = []
     let identity: Identity
 
-    /// Tells tables apart, and keeps what was derived from one.
+    /// Gives a table an identity, and caches values that are derived from it.
     final class Identity: Sendable {
         let offers: Mutex<[Selection: Result<[Offer], PriceProblem>]> = Mutex([:])
     }
@@ -74,7 +74,7 @@ public struct PriceTable: Sendable {
         identity = Identity()
     }
 
-    /// The next time at which a price changes; nil where there is none.
+    /// The next time at which a price changes; nil if there is none.
     public func nextChange(after instant: Timestamp) -> Timestamp? {
         changes.first { $0 > instant }
     }
@@ -98,7 +98,7 @@ public struct PriceTable: Sendable {
         return timeline
     }
 
-    /// For a later date: why the price of a pool is a guess; nil where it is known.
+    /// For a later date: why the price of a pool is a guess; nil if it is known.
     func ending(of spec: GPUNodePoolSpec) -> PriceProblem? {
         if spec.isMixed {
             guard spec.desiredReplicas > 0, case .success(let machines) = machines(of: spec) else { return nil }
@@ -109,8 +109,8 @@ public struct PriceTable: Sendable {
         else { return nil }
         return PriceProblem(
             message: """
-                no price is known from \(instant) on for \(spec.capacityType.rawValue) \(spec.gpuClass) in \(spec.region); \
-                add one that begins then to a PriceBook
+                no price is known from \(instant) onward for \(spec.capacityType.rawValue) \(spec.gpuClass) in \(spec.region); \
+                add a price that starts at that time to a PriceBook
                 """)
     }
 
@@ -129,7 +129,7 @@ public struct PriceTable: Sendable {
         if let problem = contradiction(of: spec) { return .failure(problem) }
         guard let price = nodePrice(of: spec) else { return .failure(.missing(for: spec, in: books)) }
         let cost = price * nodes
-        // A cost at the end of the range was cut, and is wrong.
+        // `Money` saturates on overflow, so the maximum value means that the cost is wrong.
         return cost.millionths == .max ? .failure(.tooLarge(spec)) : .success(cost)
     }
 
@@ -194,21 +194,21 @@ public struct PriceTable: Sendable {
     private static func problem(of books: [PriceBook]) -> String? {
         for book in books {
             let name = book.metadata.name
-            if book.spec.currency.isEmpty { return "PriceBook \(name) names no currency: set spec.currency" }
+            if book.spec.currency.isEmpty { return "PriceBook \(name) has no currency: set spec.currency" }
             for (index, price) in book.spec.prices.enumerated() {
                 let field = "spec.prices[\(index)] of PriceBook \(name)"
                 if (price.gpuClass == nil) == (price.instanceType == nil) {
-                    return "\(field) must be either for a gpuClass or for an instanceType"
+                    return "\(field) must set exactly one of gpuClass and instanceType"
                 }
-                if price.hourly < .zero { return "\(field) is negative (\(price.hourly)): correct its hourly" }
+                if price.hourly < .zero { return "\(field) is negative (\(price.hourly)): correct its hourly field" }
                 if let from = price.from, let until = price.until, from >= until {
-                    return "\(field) ends before it begins: correct its from or until"
+                    return "\(field) ends before it begins: correct its from or until field"
                 }
             }
         }
         let currencies = Set(books.map(\.spec.currency)).sorted()
         guard currencies.count > 1 else { return nil }
         let list = books.map { "\($0.metadata.name) in \($0.spec.currency)" }.joined(separator: ", ")
-        return "the PriceBooks have different currencies (\(list)): keep those of one currency"
+        return "the PriceBooks have different currencies (\(list)): use the same currency in all of them"
     }
 }

@@ -1,17 +1,18 @@
 import InterlockAPI
 
-/// What a rollback does with one change. Only what the task changed, and nobody else since, goes back.
+/// What a rollback does with one change. It reverts only what the task changed and no one else has changed since. See
+/// `docs/decisions/0030`.
 public enum TargetRollback: Sendable, Hashable {
     /// The target needs its earlier values.
     case restore(EarlierValues)
     /// The target has its earlier values.
     case restored
-    /// The change created the target, which has to go.
+    /// The change created the target, so the rollback deletes it.
     case delete
     case deleting
     /// Nothing is left of the change.
     case done
-    /// The change stays. With the reason, which follows the target's name.
+    /// The change cannot be rolled back. The value is the reason, as a phrase that follows the target's name.
     case keep(String)
 
     /// The target as it is now.
@@ -32,27 +33,27 @@ public enum TargetRollback: Sendable, Hashable {
             self = .done
         } else if admitted.operation == .delete {
             let isUntouched = live.map { $0.uid == admitted.uid && !$0.isBeingDeleted } ?? false
-            self = isUntouched ? .done : .keep("was deleted, which cannot be rolled back; create it again")
+            self = isUntouched ? .done : .keep("was deleted, which cannot be rolled back; recreate it")
         } else if let live {
             if let uid = admitted.uid, live.uid != uid {
-                self = .keep("was deleted and created again")
+                self = .keep("was deleted and recreated")
             } else if live.isBeingDeleted {
                 self = isCreated ? .deleting : .keep("is being deleted")
             } else if isCreated {
-                self = live.specDigest == admitted.after ? .delete : .keep("was changed since")
+                self = live.specDigest == admitted.after ? .delete : .keep("has since been changed")
             } else if live.specDigest == admitted.earlierDigest {
                 self = .restored
             } else if admitted.earlierDigest != nil, live.specDigest != admitted.after {
-                self = .keep("was changed since")
+                self = .keep("has since been changed")
             } else if let earlier = admitted.earlier {
                 self = .restore(earlier)
             } else if admitted.sealed != nil {
-                self = .keep("has lost the annotation \(RollbackKey.annotation); restore its earlier values by hand")
+                self = .keep("has lost the annotation \(RollbackKey.annotation); restore its previous values manually")
             } else {
-                self = .keep("has earlier values that were too long to be kept; restore them by hand")
+                self = .keep("has previous values that were too large to store; restore them manually")
             }
         } else {
-            self = isCreated ? .done : .keep("was deleted since")
+            self = isCreated ? .done : .keep("has since been deleted")
         }
     }
 }

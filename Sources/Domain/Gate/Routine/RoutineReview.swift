@@ -6,9 +6,10 @@ import Text
 
 /// The routine operations of one change, checked against the policies that allow them.
 ///
-/// One matching policy is enough to make an operation routine, and the bounds of all that list it must hold.
+/// One matching policy is enough to make an operation routine, but the bounds of every policy that lists it must be
+/// satisfied.
 struct RoutineReview: Sendable {
-    /// Without a `maxFactor`, replicas may move by this factor, and always by this number.
+    /// Without a `maxFactor`, the replicas can change by this factor. A change by this many replicas is always allowed.
     static let defaultScaleFactor: Int = 4
     static let defaultScaleStep: Int = 10
 
@@ -36,7 +37,7 @@ struct RoutineReview: Sendable {
         if change.kind != .configMap || change.direct != nil {
             covered = Set(decoded.differences.filter { field in harmless.contains { $0.covers(field) } }.map(\.path))
         }
-        // An admitted request is in the history itself.
+        // An admitted request is already in the history and must not be counted twice.
         let recent = request.isAdmitted ? [] : context.commitments.operations.filter { $0.counts(at: context.now) }
         for (operation, fields) in operations {
             let rules: [Rule] = policies.flatMap { policy in
@@ -128,17 +129,17 @@ struct RoutineReview: Sendable {
         case .scale:
             let (old, new, least) = (replicas(field.from), replicas(field.to), rule.bounds.minReplicas ?? 1)
             if let most = rule.bounds.maxReplicas, new > max(old, most) {
-                return "scales to \(new) replicas, above the \(most) \(allowed)"
+                return "scales to \(new) replicas, above the maximum of \(most) \(allowed)"
             }
-            return new < min(old, least) ? "scales to \(new) replicas, below the \(least) \(allowed)" : nil
+            return new < min(old, least) ? "scales to \(new) replicas, below the minimum of \(least) \(allowed)" : nil
         case .setImage:
             let (old, new) = (repository(of: field.from), repository(of: field.to))
             return old.utf8.elementsEqual(new.utf8) || rule.bounds.repositories.matchesName(new)
-                ? nil : "takes an image from a repository other than those \(allowed)"
+                ? nil : "uses an image from a repository other than those \(allowed)"
         case .setResources:
             let (name, factor) = (FieldPath(field.path).steps.last ?? "", rule.bounds.maxFactor?.approximate ?? 2)
             guard let old = amount(field.from), let new = amount(field.to) else {
-                return "adds or removes an amount of \(name), which no factor can limit"
+                return "adds or removes a request or limit for \(name), which no factor can limit"
             }
             return max(old, new) > min(old, new) * factor * (1 + 1e-9)
                 ? "changes \(name) by more than the factor of \(factor.factorText) \(allowed)" : nil

@@ -4,7 +4,7 @@ import SSHSignature
 /// The `allowed_signers` files that policies name, parsed once per version.
 public struct SignerFiles: Sendable {
     private var files: [AllowedSignersReference: AllowedSigners] = [:]
-    /// The namespace of the ConfigMaps, for messages; empty where the files were not read.
+    /// The namespace of the ConfigMaps, for messages; empty if the files were not read.
     public let namespace: String
 
     /// Every file counts as missing.
@@ -21,7 +21,7 @@ public struct SignerFiles: Sendable {
         return .failure(
             Missing(
                 message: namespace.isEmpty
-                    ? "\(reference.title) was not read here, so it is unknown who may sign"
+                    ? "\(reference.title) was not loaded, so the allowed signers are unknown"
                     : "\(reference.title) does not exist; create the ConfigMap in namespace \(namespace), with the label \(InterlockKey.allowedSigners)"
             ))
     }

@@ -2,12 +2,13 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// A pool governs an existing NodePool only where a policy lists the two together.
+/// A pool can govern an existing NodePool only if a policy lists the two together.
 ///
-/// NodePools have no namespace, so the author of any pool could otherwise drain the nodes of another team.
+/// NodePools are cluster-scoped, so the author of any pool could otherwise drain another team's nodes. See
+/// `docs/decisions/0041`.
 enum NodePoolGrants {
-    /// For changes that name a NodePool anew, or let it start more than before. A pool that has lost its grant may still become
-    /// smaller, or let go.
+    /// Checks changes that newly reference a NodePool or let it start more nodes. A pool that has lost its grant can
+    /// still scale down or release the NodePool.
     static func denials(of input: GateInput) -> [RuleVerdict] {
         input.changes.compactMap { change in
             guard let after = change.pool, let name = after.provider.nodePool?.name else { return nil }
@@ -33,12 +34,13 @@ enum NodePoolGrants {
         let grant = NodePoolGrant(name: name, pool: key.description)
         let listing = policies.policies.filter { $0.spec?.nodePools.contains(grant) == true }
         if listing.contains(where: \.problems.isEmpty) { return nil }
-        let lack = "no policy lets GPUNodePool \(key) govern NodePool \(name.shown)"
+        let lack = "no policy allows GPUNodePool \(key) to govern NodePool \(name.shown)"
         if let broken = listing.first { return "\(lack), because policy \(broken.name) has an error; correct it" }
-        return "\(lack); an admin can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
+        return
+            "\(lack); an administrator can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
     }
 
-    /// Two pools would write the same limits in turn.
+    /// Another pool that governs the same NodePool. Two such pools would keep overwriting each other's limits.
     private static func rival(of key: ObjectKey, for name: String, _ input: GateInput) -> String? {
         let inRequest = input.changes.filter { $0.pool?.provider.nodePool?.name == name }
             .map { ObjectKey(namespace: key.namespace, name: $0.change.target) }

@@ -1,9 +1,9 @@
 import InterlockAPI
 import KubeCore
 
-/// Tasks can change kinds that are not Interlock's own only where an enforced policy names the kind.
+/// Tasks can change kinds other than Interlock's own only if an enforced policy lists the kind.
 ///
-/// Otherwise the controller's rights would be enough for an agent to change everything that the controller may write.
+/// Otherwise an agent could use the controller's permissions to change anything that the controller can write.
 enum OpenKinds {
     /// - Parameter scopes: the enforced policies that match.
     static func denials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
@@ -18,7 +18,7 @@ enum OpenKinds {
                 let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
                 return [denial("kind", .closedTarget, closed(title, kind), at: place)]
             }
-            // A list of denied names allows nothing: it cannot know the account that is created tomorrow.
+            // A deny list alone allows nothing, because it cannot cover service accounts that are created later.
             if matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts?.allow.isEmpty == false }) {
                 return []
             }
@@ -41,14 +41,14 @@ enum OpenKinds {
         return [
             denial(
                 "warmPools", .warmPool,
-                "no policy allows a sandbox of warm pool \(pool); an admin can add it to bounds.warmPools.allow of a policy",
+                "no policy allows a sandbox from warm pool \(pool); an administrator can add it to bounds.warmPools.allow of a policy",
                 at: VerdictPlace(taskField: "spec.sandbox")
             )
         ]
     }
 
     static func closed(_ title: String, _ kind: TargetKind) -> String {
-        "no policy allows agents to change \(title); an admin can name \(kind.rawValue) in spec.match.kinds of a GuardPolicy"
+        "no policy allows agents to change \(title); an administrator can add \(kind.rawValue) to spec.match.kinds of a GuardPolicy"
     }
 
     private static func problem(with change: DecodedChange, _ input: GateInput) -> String? {
@@ -56,14 +56,14 @@ enum OpenKinds {
         if target.kind == .node, target.direct?.verb == .update {
             let operation = change.routine?.onlyOperation(of: change)
             return operation == .cordon || operation == .uncordon
-                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a person has to make other changes"
+                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a human must make other changes"
         }
         if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
             return reason
         }
         if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
             return """
-                \(change.title): names that end in -agent or in ten hexadecimal digits are for the configuration of agents; \
+                \(change.title): names that end in -agent or in ten hexadecimal digits are reserved for agent configuration; \
                 choose another name
                 """
         }
@@ -81,7 +81,7 @@ enum OpenKinds {
 }
 
 extension PolicySet {
-    /// Why a task cannot change a kind at all; nil where a policy may allow it.
+    /// Why a task cannot change a kind at all; nil if a policy may allow it.
     ///
     /// Asked before the target is read: the plan of a change shows values that the requester may not be allowed to read.
     public func denial(of target: ChangeTarget, for request: ChangeRequest) -> String? {

@@ -19,7 +19,7 @@ struct PolicyReview {
     private(set) var requirements: [ApprovalRequirement] = []
     /// A digest of each approval rule's content, by `policy/rule`.
     private(set) var contents: [String: String] = [:]
-    /// The machines of changes for which an approval rule of the policy decides who approves.
+    /// The subjects for which one of the policy's approval rules decides who approves.
     private(set) var answered: Set<RuleEvaluator.Subject> = []
     /// Rules that deny only because the spend ledger is not up to date.
     var uncounted: Set<PolicyRule> = []
@@ -59,7 +59,8 @@ struct PolicyReview {
         rules.filter { $0.decision == .deny && uncounted.contains(PolicyRule(name: $0.rule, kind: $0.kind)) }
     }
 
-    /// What a break-glass may pass; nil where the policy has no break-glass, or neither approvals nor freezes.
+    /// What a break-glass can override; nil if the policy does not allow break-glass, or has neither approvals nor
+    /// freezes.
     var offer: BreakGlassOffer? {
         guard let terms = policy.spec?.breakGlass else { return nil }
         let frozen = rules.filter { $0.kind == .freeze }
@@ -110,7 +111,7 @@ struct PolicyReview {
 
     private mutating func reviewProblems() {
         for problem in policy.problems {
-            deny(.valid, "\(title) blocks what it matches until it is corrected: \(problem)")
+            deny(.valid, "\(title) blocks all matching changes until it is corrected: \(problem)")
         }
         guard let currency = policy.content.budget?.currency, let known = input.context.prices.currency,
             currency != known
@@ -118,7 +119,7 @@ struct PolicyReview {
         deny(
             .valid,
             """
-            \(title) blocks what it matches until it is corrected: spec.budget.currency: is \(currency), but the \
+            \(title) blocks all matching changes until it is corrected: spec.budget.currency: is \(currency), but the \
             PriceBook is in \(known)
             """)
     }
@@ -126,9 +127,9 @@ struct PolicyReview {
     private mutating func reviewFreezes() {
         for freeze in policy.freezes {
             switch freeze.end(at: input.context.now) {
-            case .at(let end)?: deny(.freeze, "\(title) allows no change until \(end) (\(freeze.name))")
+            case .at(let end)?: deny(.freeze, "\(title) freezes changes until \(end) (\(freeze.name))")
             case .notBefore(let end)?:
-                deny(.freeze, "\(title) allows no change until \(end) or later (\(freeze.name))")
+                deny(.freeze, "\(title) freezes changes until \(end) or later (\(freeze.name))")
             case nil: break
             }
         }

@@ -19,17 +19,17 @@ final class RuleEvaluator {
         /// It reads `object`, which is null for a deletion. With the same reason.
         case gone(String)
 
-        /// Nil where it is known whether the rule applies.
+        /// Nil if it is known whether the rule applies.
         var whyUnanswered: String? {
             switch self {
             case .holds, .fails, .foreign: nil
-            case .unproven(let why): "its condition has no answer yet: \(why)"
+            case .unproven(let why): "its condition cannot be evaluated yet: \(why)"
             case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
             }
         }
     }
 
-    /// One machine of one change. Every target but a mixed pool has only the machine 0.
+    /// One node type of one change. Every target except a mixed pool has a single one, at index 0.
     struct Subject: Hashable {
         var change: Int
         var machine: Int
@@ -38,10 +38,10 @@ final class RuleEvaluator {
     private let policy: CompiledPolicy
     private let facts: RuleFacts
     private let input: GateInput
-    /// Those with values of this policy alone.
+    /// The activations that contain values specific to this policy.
     private var activations: [Subject: Activation] = [:]
     private var rest = RuleLimits.perPolicy
-    /// Explanations have a limit of their own, so that they change no answer.
+    /// Explanations have a separate cost limit, so that computing them cannot change a verdict.
     private var restForFacts: UInt64 = RuleLimits.perExpression
 
     init(_ policy: CompiledPolicy, facts: RuleFacts, input: GateInput) {
@@ -72,7 +72,7 @@ final class RuleEvaluator {
         }
     }
 
-    /// What a message adds to name the machine that it is about; empty where the expression is the same for all.
+    /// What a message adds to name the machine that it is about; empty if the expression is the same for all.
     func suffix(for subject: Subject, of expression: CompiledRules.RuleProgram) -> String {
         let pair = machines(of: subject)
         guard !expression.reads.isEmpty, let machine = pair.after ?? pair.before else { return "" }
@@ -96,11 +96,11 @@ final class RuleEvaluator {
             if policy.content.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }
             let reason = describe(error, in: program, of: subject)
             return facts.isGone(error.attribute, inChange: index) ? .gone(reason) : .broken(reason)
-        case let other: return .broken("its value is neither true nor false but of type \(other.typeName)")
+        case let other: return .broken("its value is of type \(other.typeName), not a boolean")
         }
     }
 
-    /// Nil where the value is no text.
+    /// Nil if the value is no text.
     func text(_ expression: CompiledRules.RuleProgram, of subject: Subject) -> String? {
         guard case .string(let text) = value(of: expression.program, for: subject) else { return nil }
         return withoutHiddenValues(text, of: subject)
@@ -127,7 +127,8 @@ final class RuleEvaluator {
     private func value(of program: Program, for subject: Subject) -> Value {
         guard rest > 0 else {
             return .failure(
-                .costLimit, "the policy's expressions together cost more than \(RuleLimits.perPolicy) for one request")
+                .costLimit,
+                "the policy's expressions exceed the total CEL cost limit of \(RuleLimits.perPolicy) per request")
         }
         let limits = Limits(cost: min(rest, RuleLimits.perExpression))
         let evaluation = program.evaluate(activation(of: subject), limits: limits)
@@ -153,7 +154,7 @@ final class RuleEvaluator {
         return activation
     }
 
-    /// An expression reads the whole target, and its text ends up in the status of a task.
+    /// Redacts hidden values, because an expression can read the whole target and its text ends up in a task's status.
     private func withoutHiddenValues(_ text: String, of subject: Subject) -> String {
         HiddenValues(of: input.changes[subject.change].change, in: input.request).redacting(text)
     }

@@ -5,11 +5,11 @@ import Text
 
 /// How many GPUs a Job uses, for how long, and what they cost at most.
 struct JobEstimate: Sendable, Hashable {
-    /// At a time; nil where they are not known.
+    /// At a time; nil if they are not known.
     let gpus: Int?
-    /// Nil where the Job may run for ever.
+    /// Nil if the Job may run forever.
     let duration: DurationString?
-    /// Nil where `problem` says why it is not known.
+    /// Nil if `problem` says why it is not known.
     private(set) var cost: Money?
     private(set) var currency: String?
     private(set) var problem: String?
@@ -42,7 +42,7 @@ struct JobEstimate: Sendable, Hashable {
         currency = prices.currency
     }
 
-    /// The cost of the GPUs on the pool, on the dearest of its machines that the pods allow.
+    /// The cost of the GPUs on the pool, on the most expensive of its machines that the pods allow.
     private static func hourly(
         of size: WorkloadSize, at placement: PodPlacement, on key: ObjectKey, _ spec: GPUNodePoolSpec,
         _ prices: PriceTable
@@ -63,7 +63,7 @@ struct JobEstimate: Sendable, Hashable {
 
     /// For the plan: `8 GPUs for at most 2h, at most 160.00 USD`.
     var summary: String {
-        let use = gpus.map { $0 == 0 ? "no GPU" : NumberText.count($0, "GPU") } ?? "an unknown number of GPUs"
+        let use = gpus.map { $0 == 0 ? "no GPUs" : NumberText.count($0, "GPU") } ?? "an unknown number of GPUs"
         let time = duration.map { " for at most \($0)" } ?? ""
         guard let cost, let currency, cost > .zero else { return use + time }
         return "\(use)\(time), at most \(cost.text) \(currency)"

@@ -10,7 +10,7 @@ extension PriceTable {
     struct Offer: Sendable {
         var name: String
         var hourly: Money
-        /// Each is nil where it is not known.
+        /// Each is nil if it is not known.
         var gpus: Int?
         var cpus: Int?
         var memoryGiB: Int?
@@ -61,7 +61,8 @@ extension PriceTable {
                     ? "pods without a GPU are priced by their share of the CPUs or memory of \(dearest.name)"
                     : "each pod without a GPU is priced as a whole \(dearest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
-                assumption = "priced as \(dearest.name), the dearest in the PriceBooks, because the pods select no GPU"
+                assumption =
+                    "priced as \(dearest.name), the most expensive option in the PriceBooks, because the pods do not select a GPU"
             }
         }
         return .success((sum, assumption))
@@ -78,8 +79,9 @@ extension PriceTable {
     private func rememberedOffers(for selection: Selection) -> Result<[Offer], PriceProblem> {
         if let known = identity.offers.withLock({ $0[selection] }) { return known }
         let found = Result { () throws(PriceProblem) in try offers(of: selection.resource, at: selection.placement) }
+        let maximumCachedSelections: Int = 1_024
         identity.offers.withLock { offers in
-            if offers.count >= 1_024 { offers.removeAll() }
+            if offers.count >= maximumCachedSelections { offers.removeAll() }
             offers[selection] = found
         }
         return found
@@ -96,7 +98,7 @@ extension PriceTable {
     /// Not empty. Whatever the selectors name needs a price.
     private func offers(of resource: String?, at placement: PodPlacement) throws(PriceProblem) -> [Offer] {
         func missing(_ what: String, _ field: String) -> PriceProblem {
-            let place = books.isEmpty ? "create a PriceBook with" : "add to a PriceBook"
+            let place = books.isEmpty ? "create a PriceBook with" : "update a PriceBook with"
             return PriceProblem(message: "no price is known for \(what); \(place) a price for \(field)")
         }
         var found: [Offer] = []
@@ -132,7 +134,7 @@ extension PriceTable {
     }
 
     private func offer(ofType type: String, at placement: PodPlacement) -> Offer? {
-        // Where the books disagree, the fewest GPUs make each one dearest.
+        // If the PriceBooks disagree, the smallest GPU count is used, because it gives the highest price per GPU.
         let known = facts[type]?.min { $0.gpus < $1.gpus }
         var node = GPUNodePoolSpec()
         node.instanceType = type
@@ -147,7 +149,7 @@ extension PriceTable {
         }
     }
 
-    /// The cost of one node in the dearest region that the pods allow.
+    /// The cost of one node in the most expensive region that the pods allow.
     private func highest(for node: GPUNodePoolSpec, at placement: PodPlacement) -> Money? {
         var node = node
         node.replicas = 1

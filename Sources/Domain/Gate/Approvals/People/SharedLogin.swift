@@ -1,12 +1,12 @@
-/// A way into a cluster that several people can have, and whose names do not tell them apart.
+/// A login that several people can use, and whose usernames do not tell them apart.
 enum SharedLogin: Sendable, Hashable {
     /// An IAM role, by its name in lower case.
     case role(String, account: String)
     /// The users of `sts:GetFederationToken`.
     case federation(account: String)
-    /// An IAM role for which an administrator chose a user name that ends with the session's.
+    /// An IAM role that an administrator mapped to a username that ends with the session name.
     case sessions(prefix: String)
-    /// Credentials that come with a cluster or an account, for people.
+    /// The built-in credentials of a cluster or an account. The value is their display name.
     case administrator(String)
 
     init?(administrator name: String) {
@@ -19,7 +19,7 @@ enum SharedLogin: Sendable, Hashable {
         }
     }
 
-    /// Why its users are not told apart, for people.
+    /// Why its users are not told apart, for display.
     var reason: String {
         switch self {
         case .role(let name, _):
@@ -28,15 +28,15 @@ enum SharedLogin: Sendable, Hashable {
             "all federated users of account \(account.shown) count as one person, because the caller chooses the name"
         case .sessions(let prefix):
             (prefix.isEmpty ? "all generated session names" : "all names that begin with \(prefix.shown)")
-                + " count as one person, because they are sessions of an IAM role, which the caller names"
-        case .administrator(let title): "everybody who uses \(title.shown) has the same name"
+                + " count as one person, because they are sessions of an IAM role, and the caller chooses the session name"
+        case .administrator(let title): "everyone who uses \(title.shown) has the same name"
         }
     }
 
     var remedy: String {
         switch self {
-        case .role, .federation, .sessions: "sign in with IAM Identity Center, or give each person a role"
-        case .administrator: "give each person a login"
+        case .role, .federation, .sessions: "sign in with IAM Identity Center, or give each person their own role"
+        case .administrator: "give each person their own login"
         }
     }
 }

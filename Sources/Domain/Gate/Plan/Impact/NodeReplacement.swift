@@ -5,9 +5,9 @@ import Text
 ///
 /// Karpenter replaces every node whose template differs from its NodePool's, or that no longer meets the requirements.
 struct NodeReplacement: Sendable {
-    /// The most nodes that can be replaced. It does not follow the pods, so that the digest of a plan stays the same.
+    /// The most nodes that can be replaced. It does not depend on running pods, so that the plan's digest stays stable.
     let most: Int
-    /// The existing ones among them; nil where the machines were not counted.
+    /// The existing ones among them; nil if the machines were not counted.
     private let existing: Int?
 
     /// Nil if the change replaces none.
@@ -27,7 +27,7 @@ struct NodeReplacement: Sendable {
     /// For the plan: `replaces 3 nodes`.
     var summary: String {
         guard let existing else { return "replaces up to \(Self.count(most))" }
-        return existing > 0 ? "replaces \(Self.count(existing))" : "replaces no node that exists now"
+        return existing > 0 ? "replaces \(Self.count(existing))" : "replaces no existing nodes"
     }
 
     private static func count(_ nodes: Int) -> String { NumberText.count(nodes, "node") }

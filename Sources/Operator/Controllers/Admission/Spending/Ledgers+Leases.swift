@@ -3,11 +3,11 @@ import InterlockAPI
 import KubeCore
 
 extension Ledgers {
-    /// Under the admission lock: adds to each target of a lease how many nodes its pool will have without the lease.
-    /// Those nodes never belong to the lease, even if the base changes later.
+    /// Records in each target of a lease how many nodes its pool has without the lease. Those nodes never belong to the
+    /// lease, even if the base changes later. Call this under the admission lock. See `docs/decisions/0024`.
     ///
-    /// Throws if an admitted change is about to replace the pool's machines, because the lease was not planned with the
-    /// new ones.
+    /// Throws if an admitted change is about to replace the pool's nodes, because the lease was not planned for the new
+    /// ones.
     func targets(
         _ targets: [AdmittedTarget], leasedBy request: ChangeRequest, at now: Timestamp
     ) throws -> [AdmittedTarget] {
@@ -19,7 +19,7 @@ extension Ledgers {
             else { return target }
             if let rebuild = pool.rebuild {
                 throw ControllerError.blocked(
-                    "waits until \(rebuild.holder) has replaced the machines of GPUNodePool \(target.name)")
+                    "waiting until \(rebuild.holder) has replaced the nodes of GPUNodePool \(target.name)")
             }
             var target = target
             target.over = pool.nodesBeneathLeases

@@ -34,7 +34,7 @@ struct WriteReview: Sendable {
         (object, oldObject, options) = (present("object"), present("oldObject"), present("options"))
         subresource = text(request["subResource"])
         let (group, plural) = (text(request[path: "resource", "group"]), text(request[path: "resource", "resource"]))
-        // The request for a Namespace has its name as the namespace, and that for a collection has no name.
+        // A request for a Namespace has its own name as the namespace, and a request for a collection has no name.
         let namespace = group.isEmpty && plural == "namespaces" ? "" : text(request["namespace"])
         key = ObjectKey(
             namespace: namespace, name: text((oldObject ?? object)?[path: "metadata", "name"] ?? request["name"]))
@@ -72,7 +72,7 @@ struct WriteReview: Sendable {
     }
 }
 
-/// Whether a write passes, and what its user reads.
+/// Whether a write is allowed, and the message that its user sees.
 struct WriteAnswer: Sendable, Hashable {
     /// Nil if the write passes.
     var refusal: Status?
@@ -84,7 +84,8 @@ struct WriteAnswer: Sendable, Hashable {
 
     /// Interlock could not decide, and may be able to later.
     static func undecided(_ reason: String) -> WriteAnswer {
-        let message = "Interlock cannot judge this write now, so nothing was changed: \(reason). Try again in a minute."
+        let message =
+            "Interlock cannot evaluate this write right now, so nothing was changed: \(reason). Try again in a minute."
         return WriteAnswer(refusal: Status(code: 503, reason: "ServiceUnavailable", message: message))
     }
 }

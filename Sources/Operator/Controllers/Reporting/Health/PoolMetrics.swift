@@ -8,12 +8,12 @@ struct PoolMetrics {
     private static let ready = "interlock_pool_ready"
     private static let admitted = "interlock_pool_admitted_size"
     private static let existing = "interlock_pool_existing_size"
-    /// The registry would merge further series into one.
+    /// The metrics registry would merge any further series into one.
     static let mostPools = 500
 
     static let help = [
         // gauge: namespace, pool
-        ready: "1 if the pool is Ready. The gauges of pools cover the first 500 by namespace and name.",
+        ready: "1 if the pool is Ready. Pool gauges cover the first 500 pools by namespace and name.",
         // gauge: namespace, pool
         admitted: "The admitted nodes of the pool, or its GPUs with sizeIn GPUs.",
         // gauge: namespace, pool

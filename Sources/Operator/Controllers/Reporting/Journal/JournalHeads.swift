@@ -4,7 +4,7 @@ import KubeCore
 import Logging
 import Providers
 
-/// Remembers in the cluster how long each file was. So a journal whose end was cut off does not look whole.
+/// Records the length of each journal file in the cluster, so that a truncated journal can be detected.
 struct JournalHeads: Sendable {
     static let name = "interlock-journal"
     /// One file for each start of a controller.
@@ -40,7 +40,7 @@ struct JournalHeads: Sendable {
         } catch let status as Status where status.hasCode(.conflict) {
             return
         } catch {
-            logger.warning("the cluster cannot remember the end of the journal", metadata: ["error": "\(error)"])
+            logger.warning("cannot store the journal's latest position in the cluster", metadata: ["error": "\(error)"])
         }
     }
 }

@@ -5,10 +5,11 @@ import KubeRuntime
 import Logging
 import Providers
 
-/// Brings signed lines to the places outside the folder: the bucket, and the cluster's record of the file's end.
+/// Publishes signed lines outside the journal's directory: to the bucket, and to the cluster's record of the file's
+/// end.
 ///
-/// With a bucket, the cluster names only lines that the bucket had one checkpoint earlier. Otherwise a copy that was
-/// taken a moment ago, or one of a pod that was lost, would look as if its end had been cut off.
+/// With a bucket, the cluster records only lines that the bucket already had one checkpoint earlier. Otherwise a recent
+/// copy, or that of a lost pod, would appear truncated.
 actor JournalPublisher {
     private let files: JournalFiles
     private let copies: JournalCopies?
@@ -62,12 +63,12 @@ actor JournalPublisher {
     private func report(_ failure: (any Error)?) {
         defer { isFailing = failure != nil }
         if let failure {
-            context.logger.error("the journal cannot be copied; it is tried again", metadata: ["error": "\(failure)"])
+            context.logger.error("cannot copy the journal; will retry", metadata: ["error": "\(failure)"])
             record(
                 .warning, reason: EventReason.journalNotCopied,
-                note: "lines of the journal cannot be copied, and are only in its volume: \(failure)")
+                note: "journal lines cannot be copied and exist only on the journal's volume: \(failure)")
         } else if isFailing {
-            record(.normal, reason: EventReason.journalCopied, note: "the journal is copied to its bucket again")
+            record(.normal, reason: EventReason.journalCopied, note: "copying the journal to its bucket has resumed")
         }
     }
 

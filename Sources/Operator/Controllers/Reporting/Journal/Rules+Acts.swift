@@ -5,13 +5,13 @@ import JSON
 import KubeCore
 
 extension GuardPolicy {
-    /// The API server proves nobody as the author of a policy, so its audit log has to say who changed it.
+    /// The author of a policy is not verified, so only the API server's audit log shows who changed it.
     func acts(now: Timestamp) -> [JournalEntry] {
         var acts = ObjectActs(Self.kind, metadata, now: now)
         let name = metadata.name
         acts.add(
             ActName.policyChanged, key: "\(metadata.generation)",
-            message: "generation \(metadata.generation), halt \(spec.halt)",
+            message: "the policy is at generation \(metadata.generation)" + (spec.halt ? " and halts agents" : ""),
             policies: [name],
             details: [
                 "spec": JournalContent.json(ofPolicy: spec.json),
@@ -22,7 +22,7 @@ extension GuardPolicy {
             let reason = metadata.annotations[InterlockKey.haltReason] ?? ""
             acts.add(
                 "Halted", key: "\(metadata.generation)",
-                message: person.map { "\(reason) (named as the author: \($0))" } ?? reason, policies: [name])
+                message: person.map { "\(reason) (unverified author: \($0))" } ?? reason, policies: [name])
         }
         return acts.entries
     }

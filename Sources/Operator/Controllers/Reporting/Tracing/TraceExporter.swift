@@ -9,9 +9,10 @@ import ServiceLifecycle
 import Synchronization
 import Text
 
-/// Sends a trace of each task that ends to an OpenTelemetry collector.
+/// Sends a trace of each finished task to an OpenTelemetry collector.
 ///
-/// Traces are for looking at, so they are dropped when the collector is gone for long. The journal loses nothing.
+/// Traces are best-effort, and are dropped if the collector is unavailable for long. The journal is the complete
+/// record.
 final class TraceExporter: Service {
     /// Traces in one request.
     private static let maximumSent = 100
@@ -53,7 +54,7 @@ final class TraceExporter: Service {
 
     func run() async {
         for remark in settings.remarks {
-            logger.warning("a setting for traces is not followed", metadata: ["reason": "\(remark)"])
+            logger.warning("ignoring a tracing setting", metadata: ["reason": "\(remark)"])
         }
         await cancelWhenGracefulShutdown { [self] in
             for await _ in arrivals {
@@ -81,7 +82,9 @@ final class TraceExporter: Service {
                 logger.warning("the collector refused traces", metadata: ["error": "\(problem.message)"])
                 return true
             }
-            logger.log(level: level, "traces wait for the collector", metadata: ["error": "\(problem.message)"])
+            logger.log(
+                level: level, "traces are queued until the collector is available",
+                metadata: ["error": "\(problem.message)"])
             level = .debug
             do { try await clock.sleep(for: problem.wait ?? delay) } catch { return false }
             delay = min(delay * 2, .seconds(60))

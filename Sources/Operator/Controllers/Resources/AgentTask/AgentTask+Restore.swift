@@ -14,8 +14,8 @@ extension AgentTask {
     /// Whether the status is about what happened before a restore.
     var showsRestoredRun: Bool { status.restoredAt != nil || isNewlyRestored }
 
-    /// The first status of a restored task. A result and a lease stay. An approval does not, because it names a plan
-    /// with the earlier UID.
+    /// The first status of a restored task. Its result and lease are kept. Approvals are not, because they refer to a
+    /// plan with the previous UID.
     func restoredStatus(at now: Timestamp) -> AgentTaskStatus {
         let generation = metadata.generation
         var fresh = TaskMachine.beginning(
@@ -39,7 +39,7 @@ extension AgentTask {
             ?? "restored from a backup without its result, which interlock restore recovers"
         (fresh.restoredAt, fresh.counted) = (now, nil)
         fresh.enter(
-            .suspended, message: "\(cause); it runs again only after a change of its spec", generation: generation,
+            .suspended, message: "\(cause); edit its spec to run it again", generation: generation,
             at: now)
         return fresh
     }

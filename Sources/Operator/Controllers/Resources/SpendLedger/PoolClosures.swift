@@ -3,14 +3,15 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// Closes and opens pools as the ledger of a budget that charges what runs says.
+/// Closes and reopens pools according to the ledger of a budget that charges for running nodes.
 ///
-/// The ledger has the decision, and the pools follow it after every count. So a restart between the two loses nothing.
+/// The ledger stores the decision, and the pools follow it after every count, so a restart in between loses nothing.
+/// See `docs/decisions/0042`.
 struct PoolClosures: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
 
-    /// - Parameter mayOpen: whether the spending is known.
+    /// - Parameter mayOpen: whether pools may reopen, which requires that the spend is known.
     func follow(_ closings: BudgetClosings, of policy: CompiledPolicy, mayOpen: Bool, at now: Timestamp) async throws {
         var failure: (any Error)?
         for pool in pools(of: policy) where binds(policy, pool) {
@@ -18,7 +19,8 @@ struct PoolClosures: Sendable {
             do {
                 var next = pool
                 next.status = try await take(step, on: pool, by: policy.name, at: now)
-                // The next closed owner must not wait for another count, and needs the pool as it is after this write.
+                // If another owner's leases must also end, retry immediately with the updated pool instead of waiting
+                // for the next count.
                 if case .endLeases? = closings.step(for: next, by: policy, mayOpen: false, at: now) {
                     try check(.outdated, pool)
                 }
@@ -41,7 +43,7 @@ struct PoolClosures: Sendable {
         for pool in unbound {
             guard let name = unboundClosure(of: pool) else { continue }
             do {
-                try await open(pool, from: name, because: "policy \(name) enforces no budget for it any more")
+                try await open(pool, from: name, because: "policy \(name) no longer enforces a budget for it")
             } catch {
                 failure = failure ?? error
             }
@@ -53,7 +55,7 @@ struct PoolClosures: Sendable {
         context.cluster.pools(inNamespacesOf: policy).lazy.filter { !$0.isDeletionAdmitted }
     }
 
-    /// - Returns: the status with what the step has lowered.
+    /// - Returns: the pool's status after the step's scale-down.
     private func take(
         _ step: ClosureStep, on pool: GPUNodePool, by policy: String, at now: Timestamp
     ) async throws -> GPUNodePoolStatus {
@@ -63,7 +65,7 @@ struct PoolClosures: Sendable {
         case .endLeases(let scaleDown): lowered = pool.status.scaledDown(by: scaleDown, at: now)
         case .open:
             try await confirmPolicies()
-            try await open(pool, from: policy, because: "the budget of policy \(policy) has money again")
+            try await open(pool, from: policy, because: "the budget of policy \(policy) is available again")
         case .keepLow: try await keepLow(pool, by: policy, at: now)
         }
         if let lowered { try check(await admission.write(scaledDown: lowered, of: pool, at: now), pool) }
@@ -76,7 +78,7 @@ struct PoolClosures: Sendable {
         }
     }
 
-    /// A halt may have been written just before the change that opens a pool.
+    /// Confirms the policy cache, because a halt may have been written just before the change that reopens a pool.
     private func confirmPolicies() async throws {
         guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedRead("the GuardPolicies") }
     }
@@ -93,7 +95,7 @@ struct PoolClosures: Sendable {
         }
         if let halting {
             return try await editClosure(of: pool, by: policy) {
-                $0.message = "\(reason), and the pool opens when policy \(halting.name) no longer halts changes"
+                $0.message = "\(reason), and the pool reopens when the halt of policy \(halting.name) is lifted"
             }
         }
         let status = pool.status.opened(from: policy, at: context.now())
@@ -107,7 +109,7 @@ struct PoolClosures: Sendable {
         try await editClosure(of: pool, by: policy) { closure in
             (closure.until, closure.at) = (nil, now)
             closure.message =
-                "policy \(policy) closed the pool, and reserves its whole size now; edit the pool to ask for its nodes again"
+                "policy \(policy) closed the pool, and now reserves budget for its full size; edit the pool to request its nodes again"
         }
     }
 

@@ -2,13 +2,13 @@ import Text
 
 /// Names of objects in a task that its schema does not check.
 enum ObjectName {
-    /// Whether the name can be part of a request's path. No object has another one.
+    /// Whether the name is valid in a request path. No object can have any other name.
     static func isPossible(_ name: String) -> Bool {
         !["", ".", ".."].contains(name) && name.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F && !"/%".utf8.contains($0) }
     }
 
     static func problem(with name: String) -> String {
-        "no object can have the name \"\(TerminalText.line(name, limit: 100))\"; write the name alone, without a namespace"
+        "\"\(TerminalText.line(name, limit: 100))\" is not a valid object name; use only the name, without a namespace"
     }
 
     /// A name of at most 63 characters that begins like `name`.

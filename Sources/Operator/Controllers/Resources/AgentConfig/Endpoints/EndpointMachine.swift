@@ -10,11 +10,12 @@ struct EndpointMeasurement: Sendable, Hashable {
     var denial: String?
 }
 
-/// The shares of an agent's endpoints as a value.
+/// Computes the traffic shares of an agent's endpoints, without side effects.
 enum EndpointMachine {
     /// Smaller changes are not written, because each of them changes the requests of many sessions.
     static let smallestChange = 5
-    /// An endpoint that failed gets 1% again after this time. Without requests, it would have no values for ever.
+    /// A failed endpoint gets 1% of the traffic again after this time. Without requests, it would never have new
+    /// metrics.
     static let pause = Duration.seconds(300)
 
     struct Result: Sendable, Hashable {
@@ -46,7 +47,8 @@ enum EndpointMachine {
             let last = hasShares ? earlier.map(\.weight) : percentages(of: endpoints.map { Double(max(1, $0.weight)) })
             for index in states.indices { states[index].weight = last[index] }
             let reasons = states.map { "\($0.name): \($0.message ?? "its weight is 0")" }.joined(separator: "; ")
-            return Result(endpoints: states, problem: "no endpoint works, so the last shares stay; \(reasons)")
+            return Result(
+                endpoints: states, problem: "no endpoint is healthy, so the last weights remain in effect; \(reasons)")
         }
         var shares = percentages(of: wanted)
         for (index, candidate) in candidates.enumerated() where !isHalted && candidate.mayTryAgain(at: now) {
@@ -98,7 +100,7 @@ private struct Candidate {
             status.failedAt = now
             status.message = "too many errors: \(CheckLimits.text(errors))"
         } else if maxErrors != nil {
-            // Without requests there are no values. What failed stays so until it has answered some.
+            // Without requests there are no metrics, so a failed endpoint stays failed until it has served some.
             status.failedAt = earlier?.failedAt
             status.message = earlier?.failedAt.flatMap { _ in earlier?.message }
         }

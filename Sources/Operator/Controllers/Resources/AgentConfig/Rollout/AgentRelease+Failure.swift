@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// Taking a content back from its sessions, and what people ask of a release.
+/// Rolling a configuration back from its sessions, and handling user commands for a release.
 extension AgentRelease {
     /// Why the newest content was rolled back at some time; nil if it never was.
     var failure: FailedContent? { rollout.failed.first { $0.content == newest.content } }
@@ -25,7 +25,8 @@ extension AgentRelease {
         rollout.failed = [failure] + others.prefix(FailedContent.maximumKept - 1)
         guard let stable else { return }
         rollout.serveOnly(stable.name, at: now)
-        // The stable content fails only for a higher risk class. The sessions keep it, with the class that they have.
+        // The stable configuration can fail only because of a higher risk class. Sessions keep it with their existing
+        // class.
         guard stable.content != content else { return takeBack(canaries) }
         // A revision whose ConfigMap is missing may have this content, too.
         let affected = rollout.servedRevisions.filter { (revision($0)?.content ?? content) == content }
@@ -45,7 +46,8 @@ extension AgentRelease {
         guard let command = agent.metadata.annotations[InterlockKey.rollout].flatMap(RolloutCommand.init),
             command.text != rollout.command
         else { return }
-        // Also a command for another revision is used up. It must not take effect when that revision comes back.
+        // Consume a command even if it is for another revision, so that it does not take effect if that revision
+        // returns.
         rollout.command = command.text
         guard command.revision == rollout.revision else { return }
         switch command.verb {
@@ -76,7 +78,7 @@ extension AgentRelease {
         guard rollout.phase != .rolledBack else { return }
         if rollout.phase == .completed {
             guard let previous = rollout.previous else {
-                return refuseRollback("no earlier revision has another model, prompt, tools or indexes")
+                return refuseRollback("no earlier revision has a different model, prompt, tools or indexes")
             }
             guard let target = revision(previous.name), SpecDigest.of(target.spec) == previous.digest else {
                 return refuseRollback("ConfigMap \(previous.name) with the earlier revision is missing or was changed")
@@ -87,7 +89,7 @@ extension AgentRelease {
             stable = target
             rollout.previous = nil
         }
-        fail(because: "a person rolled it back")
+        fail(because: "a user rolled it back")
     }
 
     private mutating func refuseRollback(_ reason: String) { rollout.message = "cannot be rolled back: \(reason)" }

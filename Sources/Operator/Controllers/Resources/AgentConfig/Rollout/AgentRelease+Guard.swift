@@ -2,7 +2,8 @@ import InterlockAPI
 import KubeCore
 import Providers
 
-/// What a release has to pass: all that was in force at any time since the stable revision. So no edit loosens it.
+/// The requirements of a release: everything that was in force at any time since the stable revision, so that no edit
+/// can loosen them.
 extension AgentRelease {
     /// Records what is in force now, for the edits that follow.
     mutating func keepGuard() {
@@ -16,8 +17,8 @@ extension AgentRelease {
     var guardOverflow: String? {
         guard strictestRollout != nil, unrecordedRollout != nil else { return nil }
         return """
-            spec.rollout was changed more than \(AgentRolloutStatus.maximumGuards) times in this release; go back to the \
-            stable model, prompt, tools and indexes, and then begin again
+            spec.rollout was changed more than \(AgentRolloutStatus.maximumGuards) times in this release; revert to \
+            the stable model, prompt, tools and indexes, and then start again
             """
     }
 

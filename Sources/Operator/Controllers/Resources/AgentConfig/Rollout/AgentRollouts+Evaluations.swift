@@ -22,9 +22,9 @@ extension AgentRollouts {
         do {
             return try await result(of: job, evaluation: evaluation, rollout: rollout, agent: agent, hold: hold)
         } catch let refusal as Status {
-            // The pointer must be written all the same: it may have to take a revision back.
+            // Do not throw: the pointer must still be written, because it may have to roll a revision back.
             var status = EvaluationStatus(name: evaluation.name)
-            status.message = "the API server refused a request for its Job, which is tried again: \(refusal)"
+            status.message = "the API server refused a request for its Job, and the controller will retry: \(refusal)"
             return status
         }
     }
@@ -35,7 +35,7 @@ extension AgentRollouts {
         var status = EvaluationStatus(name: evaluation.name)
         let suite = evaluation.evaluation.suite
         guard let annotation = agent.metadata.annotations[InterlockKey.evaluationPrefix + suite] else {
-            status.message = "waits for a signed result for \(rollout.content)"
+            status.message = "waiting for a signed result for \(rollout.content)"
             return status
         }
         switch SignedEvaluation.verify(
@@ -59,17 +59,18 @@ extension AgentRollouts {
             .string(rollout.startedAt?.description ?? ""),
         ]
         let name = "\(evaluation.evaluation.suite)-\(ContentDigest.sha256(id).suffix(10))"
-        // If this reconcile's status is not written, the next one begins at another time, and would start another Job.
+        // Create the Job only after the start time is stored. Otherwise a failed status write would give the next
+        // reconcile a different time, and it would start a second Job.
         let stored = agent.status.rollout
         guard stored?.revision == rollout.revision, stored?.startedAt?.description == rollout.startedAt?.description
         else {
-            status.message = "Job \(name) is created next"
+            status.message = "Job \(name) will be created next"
             return status
         }
         let reference = ResourceReference(kind: .job, key: ObjectKey(namespace: agent.metadata.namespace, name: name))
         guard let job = try await context.client.get(reference) else {
             if let hold {
-                status.message = "Job \(name) is not created yet: \(hold)"
+                status.message = "Job \(name) has not been created yet: \(hold)"
                 return status
             }
             let owner = OwnerReference(
@@ -81,7 +82,7 @@ extension AgentRollouts {
                 TargetAccess.job(
                     named: name, in: agent.metadata.namespace, prepared, ["ownerReferences": [owner.json]]),
                 as: OwnedObjects.manager, mode: ApplyMode(isForced: true))
-            status.message = "Job \(name) is created"
+            status.message = "Job \(name) was created"
             return status
         }
         let pods = try await context.client.list(

@@ -29,7 +29,7 @@ enum StepAction: Sendable, Hashable {
     }
 }
 
-/// One step of a task as a value: write the target once, then wait until it is ready.
+/// One step of a task as a pure state machine: write the target once, then wait until it is ready.
 enum StepMachine {
     static let timeout = DurationString.minutes(10)
 
@@ -47,7 +47,7 @@ enum StepMachine {
             case .delete: deleteAction(admitted: admitted, live: live)
             case .run: StepAction.fail("\(admitted.title) is no Job")
             }
-        // A rollout has pauses and limits of its own.
+        // Do not apply the timeout to a rollout, which has its own pauses and time limits.
         if live?.isRollingOut == true { return action }
         if live?.movesNodes == true, change.timeout == nil { return action }
         return action.limited(to: change.timeout ?? timeout, of: step, admitted.title, live?.ready, now: now)
@@ -95,9 +95,9 @@ enum StepMachine {
 
     private static func waitMessage(_ title: String, _ live: GuardedSnapshot) -> String {
         guard live.observedGeneration == live.metadata.generation, let ready = live.ready, !ready.message.isEmpty else {
-            return "waits for \(title) to be ready"
+            return "waiting for \(title) to be ready"
         }
-        return "waits for \(title): \(ready.message)"
+        return "waiting for \(title): \(ready.message)"
     }
 }
 

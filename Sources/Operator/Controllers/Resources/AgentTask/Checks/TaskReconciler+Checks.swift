@@ -3,15 +3,15 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// How the checks after one change, or after all changes, stand.
+/// The state of the checks after one change, or after all changes.
 enum ChecksState: Sendable, Hashable {
     case passed
     case failed(String)
     /// - Parameter lackingSince: since when no check is outside its limits and one has no data; nil otherwise.
     case waiting(String, lackingSince: Timestamp?, next: Timestamp)
 
-    /// Several groups of checks together. Each keeps its own time without data, so that a failing check of the task does not hide
-    /// that one of a policy has none.
+    /// Combines several groups of checks. Each keeps its own time without data, so that a failing task check does not
+    /// hide a policy check that has no data.
     init(_ states: [ChecksState]) {
         var messages: [String] = []
         var lacking: [Timestamp] = []
@@ -92,7 +92,8 @@ extension TaskReconciler {
         let lacking = open.filter { $0.status.phase == .unknown }.compactMap(\.status.since).min()
         let isFailing = open.contains { $0.status.phase == .failing }
         return .waiting(
-            "waits for checks; " + messages.joined(separator: "; "), lackingSince: isFailing ? nil : lacking, next: next
+            "waiting for checks; " + messages.joined(separator: "; "), lackingSince: isFailing ? nil : lacking,
+            next: next
         )
     }
 
@@ -122,7 +123,8 @@ extension TaskReconciler {
             let isStalled = update.status.missingDataRule(since: since, at: now) != nil
             update.status.enter(
                 isStalled ? .stalled : .verifying,
-                message: prefix + (isStalled ? "the changes stay until there is data or a person decides; " : "")
+                message: prefix
+                    + (isStalled ? "the changes remain in place until data arrives or a user intervenes; " : "")
                     + message,
                 generation: generation, at: now)
             update.outcome = .after(max(next - now, .seconds(1)))
@@ -135,7 +137,7 @@ extension TaskReconciler {
             return await value(of: object, for: task, isOfPolicy: admitted.isOfPolicy)
         }
         return await checks?.value(of: admitted.check, isOfTask: !admitted.isOfPolicy, at: now)
-            ?? .unknown("this process measures nothing")
+            ?? .unknown("this process does not run checks")
     }
 }
 

@@ -6,9 +6,10 @@ import KubeRuntime
 import Providers
 
 extension TaskReconciler {
-    /// Whether the expression of a check is true for its object now: 1 or 0.
+    /// Evaluates a check's expression on its object: 1 if it is true, otherwise 0.
     ///
-    /// The controller may read more than the requester of a task, who could otherwise ask it about objects step by step.
+    /// The requester must be allowed to read the object. The controller may have more permissions, and checks could
+    /// otherwise be used to extract an object's content bit by bit.
     func value(of check: ObjectCheck, for task: AgentTask, isOfPolicy: Bool) async -> MeasuredValue {
         let title = "\(check.kind) \(check.name)"
         guard check.kind != ResourceKind.secret.kind else { return .unknown("a check cannot read Secrets") }
@@ -24,21 +25,22 @@ extension TaskReconciler {
             }
             return .known(try expression.holds(for: object) ? 1 : 0)
         } catch let status as Status where status.hasCode(.forbidden) {
-            return .unknown("the controller may not read \(title); give its service account the right to get it")
+            return .unknown(
+                "the controller is not allowed to read \(title); grant its service account permission to get it")
         } catch {
             return .unknown("\(title): \(error)")
         }
     }
 
-    /// The task's own checks of objects that nobody could read. They would have no value after the change, and so could neither
-    /// pass nor roll it back.
+    /// The task's own object checks that can never be read. They would have no value after the change, so they could
+    /// neither pass nor trigger a rollback.
     func unreadableChecks(of task: AgentTask, requestedBy provenance: Provenance) async throws -> [String] {
         var messages: [String] = []
         for check in task.spec.changes.flatMap(\.verify) + task.spec.verify {
             guard let object = check.object,
                 let reason = try await whyUnreadable(object, in: task.metadata.namespace, for: provenance)
             else { continue }
-            messages.append("check \"\(check.name)\" could never be read: \(reason)")
+            messages.append("check \"\(check.name)\" can never be read: \(reason)")
         }
         return messages
     }
@@ -57,14 +59,14 @@ extension TaskReconciler {
         {
             return reason
         }
-        // A preview does not have the controller's rights.
+        // A preview does not have the controller's permissions.
         guard checks != nil else { return nil }
         do {
             _ = try await context.client.get(ResourceReference(kind: kind, key: key))
             return nil
         } catch let status as Status where status.hasCode(.forbidden) {
             return
-                "the controller may not read \(object.kind) \(object.name); give its service account the right to get it"
+                "the controller is not allowed to read \(object.kind) \(object.name); grant its service account permission to get it"
         }
     }
 
@@ -83,7 +85,7 @@ extension TaskReconciler {
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
         guard let user = provenance.requester else {
             return
-                "Interlock cannot prove who created the task, so it does not know who would read \(kind.kind) \(key.name)"
+                "Interlock cannot verify who created the task, so it does not know who would read \(kind.kind) \(key.name)"
         }
         return switch await right(toGet: kind, key, of: user, provenance) {
         case .allowed: nil

@@ -12,7 +12,7 @@ extension TargetAccess {
     /// - Parameter uid: of the task.
     func planJob(_ change: TaskChange, of uid: String) async throws -> PlannedTarget {
         guard change.target.kind == .job else {
-            return .denied("\(change.target.title) is no Job; operation Run is for Jobs")
+            return .denied("\(change.target.title) is not a Job; operation Run applies only to Jobs")
         }
         let name = Self.jobName(of: change, task: uid, session: "plan")
         do {
@@ -68,7 +68,7 @@ extension TargetAccess {
 }
 
 extension PlannedTarget {
-    /// - Parameter spec: with all that the change leaves open.
+    /// - Parameter spec: the Job's spec, with defaults foreverything that the change omits.
     static func job(_ change: TaskChange, _ spec: JSONObject) -> PlannedTarget {
         var admitted = AdmittedTarget()
         admitted.change = change.name

@@ -10,7 +10,7 @@ extension TaskReconciler {
     func runJob(_ step: inout TaskStep) async throws {
         let task = step.task
         guard let name = step.status.job?.name else {
-            // The status names the Job before it exists, so that no crash and no edit loses it.
+            // Record the Job's name in the status before creating it, so that a crash or an edit cannot orphan it.
             let session = step.update.status.session?.id ?? ""
             step.record(
                 JobResult(name: TargetAccess.jobName(of: step.change, task: task.metadata.uid, session: session)))
@@ -38,24 +38,27 @@ extension TaskReconciler {
         let waiting: String? =
             switch action {
             case .wait(let message): message
-            // The timeout below deletes the Job. If the status could not be written then, the Job is missing now.
+            // The timeout below deletes the Job. If the status write failed at that point, the Job is now missing, and
+            // the failure must still be reported as a timeout.
             case .fail where job == nil: step.status.message
             default: nil
             }
         if let message = waiting, let start = step.status.startedAt, start + limit.duration <= step.now {
             action = .fail(
-                "\(title) had no result within \(limit), so the changes stay until a person decides; it \(message)")
+                "\(title) had no result within \(limit), so the changes remain in place until a user intervenes; last status: \(message)"
+            )
         }
         guard step.record(action) else { return }
         if let other = step.update.status.endingJobs.first {
-            step.hold("Job \(other) of an earlier run has not ended yet")
+            step.hold("Job \(other) from an earlier run has not finished yet")
             return
         }
         let result = try await gate.perform(.job(step.change, step.admitted, name: name), for: task, at: step.now)
-        try step.record(result, written: "waits for \(title): it is created")
+        try step.record(result, written: "waiting for \(title): it was created")
     }
 
-    /// None if the controller's role is older than this version: the Job goes on, and its cause is not known.
+    /// Empty if the controller's role predates the permission to list events. The Job continues, but its cause is
+    /// unknown.
     private func events(of job: JSONValue, in namespace: String) async throws -> [JSONValue] {
         do {
             let uid = job[path: "metadata", "uid"]?.stringValue ?? ""
@@ -65,7 +68,8 @@ extension TaskReconciler {
         }
     }
 
-    /// Whether the Job has ended, or may run out of time before the next look. Its pods are then deleted with their logs.
+    /// Whether the Job has finished, or may exceed its deadline before the next poll, which deletes its pods and their
+    /// logs.
     private static func isEnding(_ job: JSONValue, _ result: JobResult, of step: TaskStep) -> Bool {
         if result.endedAt != nil { return true }
         let seconds = job[path: "spec", "activeDeadlineSeconds"]?.integerValue.map { min(max(0, $0), 1 << 31) }
@@ -85,14 +89,14 @@ extension TaskReconciler {
             let key = ObjectKey(namespace: namespace, name: pod)
             return JobMachine.lastLines(of: try await context.client.lastLines(ofPod: key, container: name))
         } catch let status as Status where status.hasCode(.forbidden) {
-            return "(the controller needs the verb get on pods/log to show the last lines)"
+            return "(the controller needs permission to get pods/log to show the last lines)"
         } catch {
             context.logger.info("the log of a Job cannot be read", metadata: ["pod": "\(pod)", "error": "\(error)"])
             return nil
         }
     }
 
-    /// The time of the Job itself, and an hour in which its nodes start.
+    /// The Job's own time limit, plus an hour for its nodes to start.
     private static func longest(_ change: TaskChange) -> DurationString {
         let seconds = JobTemplate.prepared(change.spec ?? [:], on: nil)["activeDeadlineSeconds"]?.integerValue ?? 0
         return .seconds(min(max(0, seconds), 1 << 31) + 3_600)

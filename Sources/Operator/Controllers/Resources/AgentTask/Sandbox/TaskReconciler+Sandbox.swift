@@ -23,12 +23,12 @@ extension TaskReconciler {
                 update.status.sandbox = sandbox
                 update.status.session?.lastProgressAt = now
                 return update.requeuedSoon
-            case .waiting(let reason): message = "waits for sandbox \(reference.key.name): \(reason)"
+            case .waiting(let reason): message = "waiting for sandbox \(reference.key.name): \(reason)"
             }
         } else {
             switch try await gate.perform(.sandbox(request, until: sandboxEnd(of: task, now: now)), for: task, at: now)
             {
-            case .written, .outdated: message = "waits for sandbox \(reference.key.name): it is claimed"
+            case .written, .outdated: message = "waiting for sandbox \(reference.key.name): it is claimed"
             case .refused(let reason), .differs(let reason):
                 message = "the API server refused sandbox \(reference.key.name): \(reason)"
             case .held(let reason):
@@ -46,7 +46,7 @@ extension TaskReconciler {
         return update
     }
 
-    /// A margin after the deadline, because the controller may not run at that time.
+    /// Adds a margin after the deadline, because the controller may not be running at that time.
     private func sandboxEnd(of task: AgentTask, now: Timestamp) -> Timestamp {
         let deadline = TaskMachine.deadline(spec: task.spec, status: task.status)
         return (deadline ?? now + .seconds(86_400)) + .seconds(3_600)
@@ -72,7 +72,7 @@ extension TaskReconciler {
         }
     }
 
-    /// Returns the sandbox of an ended task. Returns when to try again; nil if the task has none any more.
+    /// Releases the sandbox of a finished task. Returns when to try again; nil if the task no longer has one.
     func releaseSandbox(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration?
     {
         guard let sandbox = status.sandbox, sandbox.endedAt == nil else { return nil }

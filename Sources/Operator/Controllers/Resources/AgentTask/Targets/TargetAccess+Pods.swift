@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 extension TargetAccess {
-    /// A workload that is not ready, with what keeps its pods from running. Its own status only counts pods.
+    /// Adds the reason why a workload's pods are not running. The workload's own status only counts pods.
     func withCause(_ live: GuardedSnapshot, of target: ChangeTarget) async throws -> GuardedSnapshot {
         guard target.kind.group == "apps", var ready = live.ready, ready.status != .yes,
             let selector = live.spec["selector"]
@@ -15,7 +15,7 @@ extension TargetAccess {
             pods = try await context.client.list(.pod, in: task.namespace, labelled: query.isEmpty ? nil : query)
                 .filter { labels.matches(try ObjectMeta(json: $0["metadata"] ?? [:]).labels) }
         } catch let status as Status where status.hasCode(.forbidden) {
-            ready.message += "; the controller needs the verb list on pods to say why"
+            ready.message += "; the controller needs permission to list pods to report the cause"
             return live.with(ready)
         }
         guard let cause = ObjectReadiness.cause(in: pods.map(PodState.init)) else { return live }

@@ -8,7 +8,7 @@ extension TaskReconciler {
     func followWrites(of task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var status = earlier
         let generation = task.metadata.generation
-        // While the requester's tool is at work, only the targets that it has just written are read.
+        // While the requester is making its writes, read only the targets that it has just written.
         let phase: StepPhase = status.steps.contains { $0.phase == .waiting } ? .waiting : .pending
         for (index, step) in status.steps.enumerated() where step.phase == phase {
             guard let write = task.spec.writes.first(where: { $0.name == step.name }), let admission = status.admission,
@@ -24,7 +24,7 @@ extension TaskReconciler {
             let end = ((status.admission?.at ?? now) + WriteMachine.timeout.duration).withoutFraction
             let writes = status.steps.count == 1 ? "its write" : "\(open.count) of its \(status.steps.count) writes"
             status.enter(
-                .applying, message: "admitted; waits until \(end) for the requester to make \(writes)",
+                .applying, message: "admitted; waiting until \(end) for the requester to make \(writes)",
                 generation: generation, at: now)
             return Update(
                 status: status, outcome: .after(open.contains { $0.phase == .waiting } ? .seconds(1) : .seconds(15)))
@@ -32,7 +32,7 @@ extension TaskReconciler {
         let missed = status.steps.filter { $0.phase != .done }.compactMap(\.message)
         status.enter(
             missed.isEmpty ? .succeeded : .failed,
-            message: missed.isEmpty ? "the requester has made every write" : missed.prefix(3).joined(separator: "; "),
+            message: missed.isEmpty ? "the requester has made all writes" : missed.prefix(3).joined(separator: "; "),
             generation: generation, at: now)
         return Update(status: status, outcome: .done)
     }

@@ -43,7 +43,9 @@ extension PoolDeletion {
         var status = earlier
         status.withdrawPlan()
         status.isDeletionApproved = isApproved ? true : nil
-        let release = reference.map { "; Interlock lets go of \($0), whose nodes keep running and count to no budget" }
+        let release = reference.map {
+            "; Interlock stops managing \($0), whose nodes keep running and do not count toward any budget"
+        }
         let message = "the deletion is admitted with plan \(plan)" + (release ?? "")
         let generation = pool.metadata.generation
         status.conditions.mark(
@@ -86,7 +88,7 @@ extension PoolDeletion {
     }
 
     private static let unknownRequester = """
-        the API server does not reveal who deleted the pool, and one of the approvers may be that person; a rule with \
+        the API server does not reveal who deleted the pool, and one of the approvers may be that user; a rule with \
         separationOfDuties therefore needs one more approval
         """
 
@@ -100,7 +102,8 @@ extension PoolDeletion {
             do {
                 let task = try AgentTask(json: json)
                 if let digest = TaskAdoption.deletion(of: pool, by: task) {
-                    // The plan of a task that is rolled back showed no evictions from the pool that it created.
+                    // A deletion by rollback does not count as approved, because the task's plan showed no evictions
+                    // from the pool that it created.
                     let isApproved = task.status.phase == .applying && task.status.verdict?.decision == .requireApproval
                     return (key, digest, isApproved)
                 }

@@ -4,11 +4,11 @@ import Providers
 
 /// Decides whether a pool is idle, since when, and whether it must scale down.
 ///
-/// The idle time starts with the first check that finds the pool idle, and ends with the first one that does not. It
-/// starts again after five minutes without a check.
+/// The idle time starts with the first check that finds the pool idle, and ends with the first that does not. It
+/// restarts after five minutes without a check.
 ///
-/// The size of an autoscaled pool is only a limit, and lowering it would keep later pods from getting nodes. Such a pool
-/// keeps its size, and retires its idle machines instead.
+/// The size of an autoscaled pool is only a limit, and reducing it would prevent later pods from getting nodes. Such a
+/// pool keeps its size and retires its idle nodes instead.
 struct IdlenessMachine: Sendable, Hashable {
     /// The values of one check.
     struct Check: Sendable, Hashable {
@@ -23,7 +23,7 @@ struct IdlenessMachine: Sendable, Hashable {
         /// The last check of this process that did not find the pool idle.
         var lastNotIdle: Timestamp?
         var at: Timestamp
-        /// What the size counts, for people.
+        /// What the size counts, for display.
         var unit: String = "nodes"
         /// The machines of an autoscaled pool; nil if the pool has a fixed size.
         var autoscaled: [PoolMachine]?
@@ -57,7 +57,7 @@ struct IdlenessMachine: Sendable, Hashable {
             removable.isEmpty
             ? found(
                 .atFloor, check: check,
-                message: "the pool runs no node above its floor of \(check.floor) \(check.unit)")
+                message: "the pool runs no nodes above its minimum size of \(check.floor) \(check.unit)")
             : measured(after: earlier, check)
         // Each check must confirm the choice: once the pool is busy or its use is unknown, no further drain begins.
         let chosen: [PoolMachine] = finding.mustScaleDown ? removable : []
@@ -68,8 +68,8 @@ struct IdlenessMachine: Sendable, Hashable {
         return finding
     }
 
-    /// The machines without which the pool still runs its floor. Earlier choices come first, because their pods have had
-    /// a notice, and then the youngest.
+    /// The nodes that can be removed without going below the minimum size. Nodes that were already chosen come first,
+    /// because their pods have been notified, followed by the youngest.
     private static func removable(
         _ machines: [PoolMachine], downTo floor: Int, preferring listed: Set<String>
     ) -> [PoolMachine] {
@@ -89,18 +89,18 @@ struct IdlenessMachine: Sendable, Hashable {
     private func measured(after earlier: IdleObservation?, _ check: Check) -> Finding {
         guard check.replicas > check.floor else {
             return found(
-                .atFloor, check: check, message: "the pool has only the \(check.floor) \(check.unit) of its floor")
+                .atFloor, check: check, message: "the pool is at its minimum size of \(check.floor) \(check.unit)")
         }
         let use: Double
         switch check.use {
         case .unknown(let message):
             return found(
-                .unknown, check: check, message: "not idle, because the GPU utilisation is unknown: \(message)")
+                .unknown, check: check, message: "not idle, because the GPU utilization is unknown: \(message)")
         case .used(let amount, let node):
             guard amount < below else {
                 let subject = node.map { "node \($0)" } ?? "the pool"
                 return found(
-                    .busy, check: check, message: "busy: the GPU utilisation of \(subject) is \(Self.percent(amount)) %"
+                    .busy, check: check, message: "busy: the GPU utilization of \(subject) is \(Self.percent(amount))%"
                 )
             }
             use = amount
@@ -129,7 +129,7 @@ struct IdlenessMachine: Sendable, Hashable {
         var finding = found(
             .idle, check: check,
             message:
-                "idle since \(since) (utilisation below \(Self.percent(below)) %); \(action) its floor of \(check.floor) \(check.unit) at \(end)"
+                "idle since \(since) (utilization below \(Self.percent(below))%); \(action) its minimum size of \(check.floor) \(check.unit) at \(end)"
         )
         finding.observation.since = since
         finding.mustScaleDown = check.at - since >= criteria.retireAfter.duration

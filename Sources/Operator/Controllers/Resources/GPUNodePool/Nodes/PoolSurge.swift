@@ -7,7 +7,7 @@ extension EventReason {
 }
 
 extension GPUNodePoolStatus {
-    /// What runs and costs money beyond the admitted size, in its unit.
+    /// The capacity that is running and incurring cost above the admitted size, in the pool's unit.
     var surge: Int {
         guard let nodes, let replicas, replicas >= 0 else { return 0 }
         guard let admitted, admitted.countsGPUs else { return max(0, nodes - replicas) }
@@ -16,9 +16,12 @@ extension GPUNodePoolStatus {
 
     var surgeMessage: String {
         let size = (admitted ?? GPUNodePoolSpec()).sizeText(surge)
-        let subject = "\(size) \(surge == 1 ? "runs and costs" : "run and cost")"
+        let subject = "\(size) \(surge == 1 ? "is" : "are")"
         let setting = admitted.flatMap { ProviderChoice(for: $0).machineProvider?.missingDrainLimit }
-        let advice = setting.map { "; without \($0), a pod that cannot be evicted keeps its node" } ?? ""
-        return "\(subject) money beside the admitted \(replicas ?? 0), until the drain ends" + advice
+        let advice =
+            setting.map { "; without \($0), a pod that cannot be evicted blocks the removal of its node" } ?? ""
+        return
+            "\(subject) running and incurring cost in addition to the admitted \(replicas ?? 0), until the drain ends"
+            + advice
     }
 }

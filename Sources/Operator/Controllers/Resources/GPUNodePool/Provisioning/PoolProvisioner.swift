@@ -61,7 +61,7 @@ struct PoolProvisioner: Sendable {
 
     static let startingState = ReadyState(
         progress: .reconciling, reason: ConditionReason.provisioning,
-        message: "Interlock requests the admitted nodes from the provider",
+        message: "Interlock is requesting the admitted nodes from the provider",
         retry: .requeueDelay)
 
     private func apply(
@@ -128,7 +128,8 @@ struct PoolProvisioner: Sendable {
         return ready
     }
 
-    /// Writes a lower size alone, when the whole content cannot be written: no other field may keep nodes running.
+    /// Writes only a smaller size when the full content cannot be written, so that an error in another field never
+    /// keeps nodes running.
     ///
     /// - Returns: the target afterwards; nil if nothing was written.
     private func lower(

@@ -75,13 +75,13 @@ final class ProviderCache: Sendable {
     func unknownReason(of kind: ResourceKind) -> String? {
         state.withLock { state in
             if state.definitions[kind] != nil { return nil }
-            return state.failures[kind] ?? "the definition of \(kind.qualifiedPlural) has not been read yet"
+            return state.failures[kind] ?? "the CRD of \(kind.qualifiedPlural) has not been read yet"
         }
     }
 
-    /// Why the machines of a recorded target are unknown although they may still run: the provider was removed from the
-    /// cluster. Nil if they are known. Nodes of this cluster are known without their provider, unless
-    /// only the target says which they are.
+    /// Why the nodes of a recorded target are unknown although they may still be running: the provider was uninstalled.
+    /// Nil if they are known. Nodes of this cluster remain known without their provider, unless only the target
+    /// identifies them.
     func lossReason(of target: ResourceReference, recorded: ProviderObservation?) -> String? {
         guard let recorded, recorded.names(target), recorded.replicas != nil,
             let provider = MachineProviders.provider(ofTargets: target.kind),
@@ -89,7 +89,8 @@ final class ProviderCache: Sendable {
             let lost = [target.kind, provider.machineKind].compactMap(\.self).first(where: { !capabilities.serves($0) })
         else { return nil }
         return """
-            the cluster no longer has \(lost.qualifiedPlural), so the machines of \(target.kind.kind) \(target.key) are unknown
+            the cluster no longer has \(lost.qualifiedPlural), so the nodes of \(target.kind.kind) \(target.key) are \
+            unknown
             """
     }
 
@@ -160,7 +161,7 @@ final class ProviderCache: Sendable {
         }
         if silence <= staleAfter { return nil }
         return
-            "the cache of \(informer.name) has had no contact to the API server for \(staleAfter.components.seconds) s"
+            "the cache of \(informer.name) has had no contact with the API server for \(staleAfter.components.seconds) s"
     }
 
     private static func objects(of informer: Informer<JSONValue>, _ target: ResourceReference) -> [CachedObject<
@@ -225,7 +226,7 @@ final class ProviderCache: Sendable {
                 "cannot read a CustomResourceDefinition",
                 metadata: ["kind": "\(kind.qualifiedPlural)", "error": "\(error)"])
             state.withLock { state in
-                state.failures[kind] = "the definition of \(kind.qualifiedPlural) cannot be read: \(error)"
+                state.failures[kind] = "the CRD of \(kind.qualifiedPlural) cannot be read: \(error)"
             }
         }
     }

@@ -3,7 +3,8 @@ import KubeCore
 import Providers
 
 extension PoolProvisioner {
-    /// A smaller size that a provider which chooses the nodes does not get yet.
+    /// A scale-down that is withheld from a provider that chooses the nodes itself, until the pods have had their
+    /// notice.
     struct Delay: Sendable {
         var leaving: [LeavingNode] = []
         /// What the provider gets now.
@@ -31,7 +32,7 @@ extension PoolProvisioner {
         {
             for (node, found) in pods {
                 let note =
-                    "GPUNodePool \(pool.key) loses nodes at \(time.withoutFraction), and its provider can choose \(node)"
+                    "GPUNodePool \(pool.key) scales down at \(time.withoutFraction), and its provider may remove \(node)"
                 notify(found.pods, note: note, cause: first.cause)
             }
         }

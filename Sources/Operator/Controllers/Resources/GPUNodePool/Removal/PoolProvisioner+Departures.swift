@@ -5,12 +5,12 @@ import KubeCore
 import KubeRuntime
 import Providers
 
-/// Removes the nodes that are no longer admitted, and reports those that stay.
+/// Removes the nodes that are no longer admitted, and reports those that cannot be removed. See `docs/decisions/0038`.
 extension PoolProvisioner {
-    /// Records which nodes leave, keeps new pods off them, and deletes the machines whose time has come.
+    /// Records which nodes are being removed, keeps new pods off them, and deletes those whose notice has ended.
     ///
-    /// A machine is deleted only after the pool's status has named it. Otherwise a reconcile with an old cache, or after a
-    /// restart, could choose a second one for the same surplus.
+    /// A node is deleted only after the pool's status has named it. Otherwise a reconcile with a stale cache, or after
+    /// a restart, could choose a second node for the same surplus.
     ///
     /// - Parameters:
     ///   - earlier: the nodes that were leaving, if their notices continue.
@@ -35,7 +35,8 @@ extension PoolProvisioner {
             guard let machine = machines[node.uid], !machine.isDraining else { continue }
             if let end = node.noticeUntil, !noticed.contains(node.uid) {
                 let time = (node.drainAt ?? end).withoutFraction
-                let note = "node \(node.name) leaves GPUNodePool \(pool.key), and is drained at \(time)"
+                let note =
+                    "node \(node.name) is being removed from GPUNodePool \(pool.key) and will be drained at \(time)"
                 notify(pods[node.name]?.pods ?? [], note: note, cause: node.cause)
             }
             guard let drainAt = node.drainAt, fleet.removesSurplus else { continue }
@@ -57,7 +58,8 @@ extension PoolProvisioner {
     var removalTerms: RemovalTerms {
         let (cluster, metadata) = (providers.context.cluster, pool.metadata)
         var terms = RemovalTerms(of: pool.status)
-        // After a downtime, the nodes may have been in use for long.
+        // Ignore a stale idleness result: after a controller outage, the nodes may have been back in use for a long
+        // time.
         if let idle = pool.status.idle, idle.observedAt.map({ now - $0 <= IdlenessMachine.longestGap }) == true {
             terms.retiring = Set(idle.retiring)
         }
@@ -67,7 +69,7 @@ extension PoolProvisioner {
             // A policy that cannot be read may have a halt.
             guard closes || policy.spec?.halt != false, cluster.covers(pool, policy) else { continue }
             if policy.spec?.halt != false {
-                let state = policy.spec == nil ? "cannot be read" : "has a halt"
+                let state = policy.spec == nil ? "cannot be read" : "has an active halt"
                 terms.halt = terms.halt ?? "policy \(policy.name) \(state), which pauses drains"
             }
             guard closes, let identity = LedgerOwner(policy)?.identity(at: now),
@@ -98,7 +100,8 @@ extension PoolProvisioner {
                 machine.reference, uid: machine.uid, resourceVersion: nil)
             return nil
         } catch let answer as Status where answer.hasCode(.badRequest, .forbidden, .invalid) {
-            return "Interlock may not delete \(machine.reference.kind.kind) \(machine.reference.key.name): \(answer)"
+            return
+                "Interlock is not allowed to delete \(machine.reference.kind.kind) \(machine.reference.key.name): \(answer)"
         } catch let answer as Status where answer.hasCode(.conflict) {
             // Another machine has its name now.
             return nil

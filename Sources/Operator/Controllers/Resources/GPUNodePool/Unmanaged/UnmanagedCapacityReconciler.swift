@@ -7,11 +7,11 @@ import Logging
 import Providers
 import Synchronization
 
-/// Reports provider objects that make GPU machines without a GPUNodePool. Interlock did not admit these machines, and
-/// no budget includes them.
+/// Reports provider objects that provision GPU nodes without a GPUNodePool. Interlock did not admit these nodes, and no
+/// budget includes them.
 ///
-/// No pool exists whose status could contain this, so it is an event on the object and a metric: once when it starts,
-/// and once when the first machine runs.
+/// There is no pool status to report this in, so it becomes a metric and an event on the object: once when it is found,
+/// and once when its first node runs.
 struct UnmanagedCapacityReconciler: Reconciler {
     static let kinds = MachineProviders.targetKinds
     /// A user may create an object and its pool together, in any order.
@@ -49,8 +49,9 @@ struct UnmanagedCapacityReconciler: Reconciler {
                 apiVersion: capacity.capabilities.served(kind).apiVersion, kind: kind.kind, namespace: key.namespace,
                 name: key.name, uid: uid),
             advice: """
-                create a GPUNodePool that names it in spec.provider.\((name == .karpenter ? .nodePool : name).rawValue), \
-                which restarts no node; interlock init writes one
+                create a GPUNodePool that names it in \
+                spec.provider.\((name == .karpenter ? .nodePool : name).rawValue), which does not restart any nodes; \
+                interlock init generates one
                 """)
         return .waitForChange
     }
@@ -86,7 +87,7 @@ struct UnmanagedCapacityReconciler: Reconciler {
         }
     }
 
-    /// For people: what the running machines cost per hour. Nil unless all of them have a price.
+    /// For display: what the running machines cost per hour. Nil unless all of them have a price.
     private static func cost(of machines: [JSONValue], count: Int, at prices: PriceTable) -> String? {
         let costs = hourlyCosts(of: machines, at: prices)
         guard count > 0, costs.count == count, let currency = prices.currency else { return nil }
@@ -96,13 +97,13 @@ struct UnmanagedCapacityReconciler: Reconciler {
     private func report(_ supply: GPUSupply, costing cost: String?, of object: ObjectReference, advice: String) {
         let running = supply.machines.counted(one: "runs", many: "run")
         let note = """
-            \(kind.kind) \(object.name) makes machines with GPUs (\(running)), and no GPUNodePool manages it, so no budget \
+            \(kind.kind) \(object.name) provisions GPU nodes (\(running)), but no GPUNodePool manages it, so no budget \
             includes \(cost.map { "their \($0)" } ?? "them"); \(advice)
             """
         context.events.record(
             ObservedEvent(.warning, reason: EventReason.drift, action: "Provide", note: note, regarding: object))
         context.logger.warning(
-            "GPU machines without a GPUNodePool",
+            "GPU nodes without a GPUNodePool",
             metadata: [
                 "kind": "\(kind.kind)", "object": "\(ObjectKey(namespace: object.namespace, name: object.name))",
             ])
