@@ -55,7 +55,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100-inference, namespace: checkout-prod}
       spec: {<<: *h100, replicas: 8}
-  expect: {decision: Deny, rule: gpu-guard/budget.maxHourly, message: of budget.maxHourly}
+  expect: {decision: Deny, rule: gpu-guard/budget.maxHourly, message: set by budget.maxHourly}
 
 - name: production stays in its regions
   given:

@@ -61,11 +61,11 @@ async def work(tools, place, run):
     assert check["answer"] == "ApprovalNeeded" and f"replicas: {more - 1}" in check["differences"][0]["text"], check
     first, second = await asyncio.gather(tools("request_change", **request), tools("request_change", **request))
     assert first["name"] == second["name"] and first["repeated"] != second["repeated"], (first, second)
-    await refused(tools("request_change", **scaling(run, more + 1, ready=1)), "asks for something else")
+    await refused(tools("request_change", **scaling(run, more + 1, ready=1)), "requests something else")
     state = await approved(tools, place, first)
     assert state["state"] == "Succeeded" and state["checks"][0]["phase"] == "Passed", state
     assert (await tools("request_change", **request))["state"] == "Succeeded" and await replicas() == more
-    await refused(tools("cancel_change", name=state["name"]), "stays as a record")
+    await refused(tools("cancel_change", name=state["name"]), "is kept as a record")
 
     state = await approved(tools, place, await tools("request_change", **scaling(f"{run}-back", more + 1, ready=99)))
     assert state["state"] == "RolledBack" and await replicas() == more, state

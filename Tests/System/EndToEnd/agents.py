@@ -21,7 +21,7 @@ NAME, SHOP, RACE = "sre-bot", "shop", "race"
 GROUP = "system:serviceaccounts:ai-agents"
 USER = f"system:serviceaccount:ai-agents:{NAME}"
 POLICY = f"{SHOP}-{NAME}"
-HELD, DENIED = "Interlock holds this write for approval", "Interlock denied this write"
+HELD, DENIED = "Interlock requires approval for this write", "Interlock denied this write"
 WORKERS = [f"worker-{number}" for number in range(20)]
 UNJUDGED = "nothing judges these writes"
 # A label by which the test chooses the replica that the API server calls.
@@ -131,7 +131,7 @@ def dry_run(cluster: Cluster) -> None:
 
     tasks, before = _tasks(cluster), counted_after("before-dry-runs")
     expect_text(_passes(cluster, *_scale("web", 4), "--dry-run=server"), "would allow")
-    expect_text(_refused(cluster, *_scale("chat", 6), "--dry-run=server"), "would hold", "+491.60 USD")
+    expect_text(_refused(cluster, *_scale("chat", 6), "--dry-run=server"), "would require approval", "+491.60 USD")
     expect_text(_refused(cluster, *_scale("chat", 9), "--dry-run=server"), "would deny", "maxGPUs")
     expect("the counted writes", counted_after("after-dry-runs"), before + 1)
     expect("the tasks", _tasks(cluster), tasks)

@@ -18,7 +18,7 @@ def lost_secret(cluster: Cluster) -> None:
         expect("a new certificate", cluster.admin.get(SYSTEM, SECRET)["data"]["tls.crt"] != before, True)
         for pod in release.controller_pods(cluster):
             log = cluster.admin.run("kubectl", "logs", pod["metadata"]["name"], "-n", SYSTEM)
-            expect("a second listener", log.count("the webhook listens") > 1, True)
+            expect("a second listener", log.count("the webhook is listening") > 1, True)
         # Only the webhook can add the requester.
         cluster.agent.run("kubectl", "create", "--dry-run=server", "-f", "-", text=json.dumps(team.task("stamped")))
 

@@ -24,15 +24,15 @@ enum ControllerObjects {
 
     private static var tasks: [(String, JSONValue)] {
         let messages: [TaskPhase: String] = [
-            .planning: "waits until agenttasks have been read completely; nothing is admitted before",
+            .planning: "waiting until agenttasks have been fully synced; nothing is admitted until then",
             .denied: "GPU class nvidia-a100-80gb is denied in this namespace",
-            .awaitingApproval: "waits for approval of plan \(digest.prefix(19)): 2 of group platform-approvers",
-            .applying: "written; waits for GPUNodePool h100",
+            .awaitingApproval: "waiting for approval of plan \(digest.prefix(19)): 2 of group platform-approvers",
+            .applying: "written; waiting for GPUNodePool h100",
             .verifying: "p95 is measured for 10m",
-            .succeeded: "every change is applied",
+            .succeeded: "all changes were applied",
             .rollingBack: "GPUNodePool h100 returns to what it was",
             .rolledBack: "p95 was above 0.8; every change is undone",
-            .failed: "the task did not end within its deadline of 2h; edit its spec to start it again",
+            .failed: "the task did not finish within its deadline of 2h; edit its spec to start it again",
             .stalled: "nothing has moved for 15m",
             .suspended: "suspended; nothing new is started until spec.suspend is false",
         ]
@@ -46,7 +46,9 @@ enum ControllerObjects {
         all.append(
             (
                 "unseen_edit",
-                task(generation: 3) { $0.enter(.succeeded, message: "every change is applied", generation: 2, at: now) }
+                task(generation: 3) {
+                    $0.enter(.succeeded, message: "all changes were applied", generation: 2, at: now)
+                }
             ))
         all.append(("unseen", task { _ in }.asCreated))
         all.append(
@@ -103,7 +105,7 @@ enum ControllerObjects {
                 "awaiting_approval",
                 .init(
                     progress: .reconciling, reason: "AwaitingApproval",
-                    message: "waits for approval of plan \(digest.prefix(19)): 1 of group platform-approvers")
+                    message: "waiting for approval of plan \(digest.prefix(19)): 1 of group platform-approvers")
             ),
             (
                 "denied",
@@ -142,8 +144,8 @@ enum ControllerObjects {
         var rollout = AgentRolloutStatus()
         rollout.shares = [.init(from: now, stable: "devops-assistant-5e5e5e5e", canary: "b", weight: 20)]
         let phases: [(RolloutPhase, String, String?)] = [
-            (.completed, "delivered", nil), (.evaluating, "evaluating", "safety: waits for a signed result"),
-            (.progressing, "rolling_out", nil), (.paused, "rollout_paused", "waits for interlock agent promote"),
+            (.completed, "delivered", nil), (.evaluating, "evaluating", "safety: waiting for a signed result"),
+            (.progressing, "rolling_out", nil), (.paused, "rollout_paused", "waiting for interlock agent promote"),
             (.rolledBack, "rolled_back", "errors was 0.3, above 0.1"),
         ]
         return phases.map { phase, file, message in
@@ -203,7 +205,7 @@ enum ControllerObjects {
         let invalid = ReadyState(
             progress: .stalled, reason: "Invalid",
             message:
-                "the policy blocks what it matches until it is corrected: spec.rules.validations[0].expression: undeclared reference"
+                "the policy blocks what it matches until it is fixed: spec.rules.validations[0].expression: undeclared reference"
         )
         return [
             ("GuardPolicy", "valid", policy(valid)), ("GuardPolicy", "invalid", policy(invalid)),

@@ -77,7 +77,7 @@ def chats(stage):
     stage.apply("AgentConfig", "helper", {**AGENT, "rollout": rollout})
     wait("the first revision", lambda: stage.status("AgentConfig", "helper").get("rollout"))
     stage.apply("AgentConfig", "helper", {**AGENT, "rollout": rollout, "model": "larger"})
-    expect("A rollout waits", "25% of new sessions", "https://console.example/agentconfig/ml/helper")
+    expect("A rollout is waiting for promotion", "25% of new sessions", "https://console.example/agentconfig/ml/helper")
 
     rule = {"name": "large", "when": "cost.hourlyDelta > 2.0", "quorum": 2, "from": {"groups": ["platform-approvers"]}}
     stage.apply("GuardPolicy", "guard", {"approvals": [rule], "budget": {"currency": "USD", "maxHourly": "100"}})
@@ -85,7 +85,7 @@ def chats(stage):
     stage.task("more", replicas=6, justification=LOUD)
     digest = wait("the plan", lambda: stage.status("AgentTask", "more").get("plan"))["digest"]
     expect(
-        "Waits for approval", "6 nodes", "+4.80 USD an hour", f"https://console.example/agenttask/ml/more?plan={digest}"
+        "Pending approval", "6 nodes", "+4.80 USD per hour", f"https://console.example/agenttask/ml/more?plan={digest}"
     )
 
 
@@ -137,4 +137,4 @@ def comment(stage):
         own = {"h3", "h4", "p", "strong", "ul", "li", "code", "pre", "blockquote", "details", "summary"}
         assert page.tags <= own | {"table", "thead", "tbody", "tr", "th", "td"}, page.tags
         assert not re.search(r"[@#`|]|evil|:x:|/merge", page.prose), page.prose
-        assert ("not complete" in page.prose) == (count == 400) and len(result.stdout) <= (int(limit) or 10**9)
+        assert ("comment is truncated" in page.prose) == (count == 400) and len(result.stdout) <= (int(limit) or 10**9)

@@ -133,7 +133,7 @@ struct ModelServerTests {
         let once = try await run { _, number in number == 1 ? Self.refusal(429, wait: "7") : Self.proposal(3) }
         #expect(once.end == "3 nodes" && once.pauses == [.seconds(7)])
         let always = try await run { _, _ in Self.refusal(503, wait: "nan") }
-        #expect(always.pauses == [1, 2, 4, 8, 16].map { .seconds($0) } && always.end.contains("asked 6 times"))
+        #expect(always.pauses == [1, 2, 4, 8, 16].map { .seconds($0) } && always.end.contains("called 6 times"))
         for wait in ["3600", "1e99", "Fri, 01 Jan 2100 00:00:00 GMT"] {
             let late = try await run { _, _ in Self.refusal(429, wait: wait) }
             #expect(late.pauses.isEmpty && late.end.hasSuffix("would exceed --max-time"))

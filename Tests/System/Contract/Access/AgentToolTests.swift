@@ -15,7 +15,7 @@ extension ContractSuite {
                 let answers = try await [users.tool("request_change", request), racing]
                 #expect(Set(answers.map { $0["name"] }).count == 1 && Set(answers.map { $0["repeated"] }).count == 2)
                 let other = UserFixture.scaling(to: 7).merging(patch: ["key": "peak"])
-                #expect(try await users.failure(of: "request_change", other).contains("asks for something else"))
+                #expect(try await users.failure(of: "request_change", other).contains("requests something else"))
                 let (key, _) = try await users.waitingTask()
                 #expect(try await users.tool("request_change", UserFixture.scaling(to: 6))["name"] == .string(key.name))
                 #expect(try await users.tool("list_changes")["total"] == 2)

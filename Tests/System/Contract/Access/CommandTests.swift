@@ -26,7 +26,8 @@ extension ContractSuite {
                 #expect(try await users.run("why", key.name, "-A", as: "alice", exitCode: 2).contains("  next  "))
                 let status = try await users.run("status", as: "alice")
                 #expect(
-                    status.contains(key.name) && !status.contains("may not read") && !status.contains("needs the role"))
+                    status.contains(key.name) && !status.contains("may not read")
+                        && !status.contains("permission to read") && !status.contains("needs the role"))
                 try await users.run("cost", as: "alice")
                 try await users.run("halt", "--status", as: "alice")
                 try await users.run("approve", key.name, "-m", "ok", "--digest", digest, "--yes", as: "alice")

@@ -43,13 +43,13 @@ extension ContractSuite {
                 testDescription: "unknown price", message: "nobody-sells-this",
                 changes: [create("new", gpuClass: "nobody-sells-this")]),
             Wrong(
-                testDescription: "dependsOn in a circle", message: "wait for each other through dependsOn",
+                testDescription: "dependsOn in a circle", message: "depend on each other through dependsOn",
                 changes: [
                     .scale("h100", to: 3, name: "one") { $0.dependsOn = ["two"] },
                     .delete(.agentConfig, "assistant", name: "two").after("one"),
                 ]),
             Wrong(
-                testDescription: "one target twice", message: "make them one change",
+                testDescription: "one target twice", message: "merge them into one change",
                 changes: [.scale("h100", to: 3, name: "one"), .scale("h100", to: 4, name: "two")]),
         ]
 

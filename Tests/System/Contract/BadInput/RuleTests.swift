@@ -49,7 +49,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
         BrokenRule(AgentTask.kind, "pool is only for operation Run", [add("/spec/changes/0/pool", "h100")]),
         BrokenRule(
             AgentTask.kind,
-            "kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1",
+            "kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1",
             [add("/spec/changes/0/target/kind", "Deployment")]),
         BrokenRule(
             AgentTask.kind, "a change cannot depend on itself", [add("/spec/changes/0/dependsOn", ["more-h100"])]),
@@ -238,7 +238,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
 
     private static let others: [BrokenRule] = [
         BrokenRule(AgentConfig.kind, "set either text or uri", [add("/spec/prompt/text", "both")]),
-        BrokenRule(AgentConfig.kind, "a prompt with a uri needs its digest", [remove("/spec/prompt/digest")]),
+        BrokenRule(AgentConfig.kind, "a prompt with a uri requires a digest", [remove("/spec/prompt/digest")]),
         BrokenRule(
             AgentConfig.kind, "a step has either setWeight or pause", [add("/spec/rollout/steps/0/pause", [:])]),
         BrokenRule(
@@ -248,7 +248,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             AgentConfig.kind, "noWorseThan compares two revisions, so the query needs $revision",
             [add("/spec/rollout/analysis/metrics/0/prometheus/query", "up")]),
         BrokenRule(
-            AgentConfig.kind, "errors and maxErrors belong together", [remove("/spec/routing/maxErrors")]),
+            AgentConfig.kind, "errors and maxErrors must be set together", [remove("/spec/routing/maxErrors")]),
         BrokenRule(
             GuardPolicy.kind, "set either signers or job", [add("/spec/evaluations/0/job", [:])]),
         BrokenRule(

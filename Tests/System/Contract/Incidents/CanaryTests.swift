@@ -53,7 +53,7 @@ extension ContractSuite {
                 try await fixture.clock.advance(by: leap)
             }
             let task = try await cluster.expectPhase(.rolledBack, of: key)
-            #expect(task.status.message == "check errors failed: 0.04 is above 0.01; every change is rolled back")
+            #expect(task.status.message == "check errors failed: 0.04 is above 0.01; all changes were rolled back")
             let after = try #require(try await cluster.access.get(reference))
             #expect(Self.weights(after) == [90, 10])
             #expect(Self.owners(after) == Self.owners(before))

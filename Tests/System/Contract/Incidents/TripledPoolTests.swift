@@ -53,8 +53,8 @@ extension ContractSuite {
             #expect(
                 task.status.message?.hasSuffix(
                     """
-                    0.93 is above 0.8; every change is rolled back; to keep them would cost 393.28 USD per hour, 287,094.40 in a \
-                    month
+                    0.93 is above 0.8; all changes were rolled back; keeping them would cost 393.28 USD per hour, \
+                    287,094.40 per month
                     """) == true, "\(task.status.message ?? "")")
             let back = try await cluster.expectApplied(2, to: pool)
             #expect(back.spec.replicas == nil && back.status.hourlyCost == Money(parsing: "196.64"))

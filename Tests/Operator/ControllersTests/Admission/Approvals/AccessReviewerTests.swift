@@ -75,7 +75,9 @@ struct AccessReviewerTests {
         #expect(await ask(reviewer, Self.question(verb: "breakglass")).authorCheck != .allowed)
         try await clock.advance(by: .seconds(2))
         let revoked = await ask(reviewer)
-        #expect(revoked.authorCheck == .refused("alice may not approve agenttasks here; RBAC has to grant that verb"))
+        #expect(
+            revoked.authorCheck
+                == .refused("alice is not allowed to approve agenttasks here; grant that verb with RBAC"))
         #expect(revoked.retryAfter == nil)
     }
 
@@ -90,7 +92,7 @@ struct AccessReviewerTests {
                 Issue.record("\(answer)")
                 return
             }
-            #expect(message.contains("the API server did not say whether alice may approve agenttasks"))
+            #expect(message.contains("the API server did not report whether alice may approve agenttasks"))
             waits.append(wait)
             let asked = server.asked.count
             #expect(await ask(reviewer).authorCheck == answer.authorCheck)

@@ -47,7 +47,7 @@ struct ProvenanceTests {
         mutating func counted(_ basis: TrustBasis, _ annotations: [String: String]) -> [String] {
             let provenance = read(basis, ProvenanceTests.metadata(annotations))
             guard provenance.trust == .apiServer else { return [] }
-            return provenance.notes(in: annotations).filter { $0.authorCheck == .unknown("not asked") }.map(\.key)
+            return provenance.notes(in: annotations).filter { $0.authorCheck == .unknown("not checked") }.map(\.key)
         }
     }
 
@@ -147,7 +147,7 @@ struct ProvenanceTests {
             #expect(absent.requester == nil && absent.requesterGroups == nil && absent.unknownRequesterReason == nil)
             let other = story.read(Self.inForce(7), Self.metadata(annotations))
             #expect(other.requester == nil && other.requesterGroups == nil)
-            #expect(other.unknownRequesterReason?.contains("is not proven") == true)
+            #expect(other.unknownRequesterReason?.contains("cannot be verified") == true)
         }
     }
 
@@ -197,7 +197,7 @@ struct ProvenanceTests {
         let after = story.read(Self.inForce(), Self.edited(4, also: "*"), .editor)
         #expect(
             after.requester == nil
-                && after.unknownRequesterReason?.contains("an editor of the waiting change is unknown") == true)
+                && after.unknownRequesterReason?.contains("an editor of the pending change is unknown") == true)
     }
 
     @Test("other editors of the waiting change are known, too")

@@ -65,8 +65,8 @@ struct RequesterScenarioTests {
                 let task = try await trust.cluster.expectPhase(.denied, of: key)
                 #expect(
                     task.status.message == """
-                        Interlock cannot prove who created this task, because it was created before the current admission \
-                        policies were in force; delete it, then create the task again
+                        Interlock cannot verify who created this task, because it was created before the current \
+                        admission policies were in force; delete it, then create the task again
                         """)
             }
         }
@@ -96,7 +96,7 @@ struct RequesterScenarioTests {
                 try await trust.untilLaterThan(try #require(task.metadata.creationTimestamp))
                 try await trust.install()
                 try await trust.cluster.expect(AgentTask.self, key, to: "have an unproven requester") {
-                    $0.status.message?.contains("Interlock cannot prove who created this task") == true
+                    $0.status.message?.contains("Interlock cannot verify who created this task") == true
                 }
             }
         }

@@ -36,9 +36,9 @@ struct TrustScenarioTests {
             }
             #expect(task.status.phase == .awaitingApproval)
             #expect(task.reason(of: "alice") == "")
-            #expect(task.reason(of: "carol")?.contains("may not approve agenttasks here") == true)
+            #expect(task.reason(of: "carol")?.contains("is not allowed to approve agenttasks here") == true)
             #expect(task.reason(of: "dave")?.contains("is not an approver") == true)
-            #expect(task.reason(of: "agent-bot")?.contains("asked for the change") == true)
+            #expect(task.reason(of: "agent-bot")?.contains("requested the change") == true)
         }
     }
 
@@ -169,7 +169,7 @@ struct TrustScenarioTests {
                 let (key, digest) = try await trust.waitingTask()
                 for user in ["alice", "bob"] { try await trust.approve(key, by: user, digest: digest) }
                 try await trust.cluster.expect(AgentTask.self, key, to: "say that there is no answer") {
-                    $0.reason(of: "alice")?.contains("the API server did not say whether") == true
+                    $0.reason(of: "alice")?.contains("the API server did not report whether") == true
                 }
                 isDown.withLock { $0 = false }
                 try await trust.cluster.expectPhase(.succeeded, of: key)
@@ -192,7 +192,7 @@ struct TrustScenarioTests {
             try await trust.cluster.withController(configuration: TrustScenario.configuration) {
                 try await trust.approve(key, by: "bob", digest: digest)
                 try await trust.cluster.expect(AgentTask.self, key, to: "count bob alone") {
-                    $0.reason(of: "alice")?.contains("may not approve") == true && $0.reason(of: "bob") == ""
+                    $0.reason(of: "alice")?.contains("is not allowed to approve") == true && $0.reason(of: "bob") == ""
                 }
                 #expect(try await trust.scenario.admittedReplicas() == 2)
             }

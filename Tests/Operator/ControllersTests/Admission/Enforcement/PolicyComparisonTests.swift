@@ -40,7 +40,7 @@ struct PolicyComparisonTests {
                 ["expression": "true"],
             ]
         },
-        Alteration("a missing validation", "spec.validations[1].expression is gone") { policy, _ in
+        Alteration("a missing validation", "spec.validations[1].expression was removed") { policy, _ in
             policy["spec"]?["validations"] = [
                 ["expression": "object.metadata.name == request.userInfo.username", "message": "not yours"]
             ]
@@ -53,7 +53,8 @@ struct PolicyComparisonTests {
                 ["name": "not-me", "expression": "request.userInfo.username != 'me'"]
             ]
         },
-        Alteration("a missing operation", "spec.matchConstraints.resourceRules[0].operations[1] is gone") { policy, _ in
+        Alteration("a missing operation", "spec.matchConstraints.resourceRules[0].operations[1] was removed") {
+            policy, _ in
             policy["spec"]?["matchConstraints"]?["resourceRules"] = [PolicyFixture.rule(["CREATE"], scope: "*")]
         },
         Alteration("a rule that excludes", "spec.matchConstraints.excludeResourceRules[0]") { policy, _ in

@@ -50,7 +50,7 @@ struct UpgradeTests {
     func detour() async throws {
         try await upgrade(through: ["anything", "new"]) { trust, key in
             let task = try await trust.cluster.expect(AgentTask.self, key, to: "set both aside") { task in
-                ["alice", "bob"].allSatisfy { task.reason(of: $0)?.contains("its author is not proven") == true }
+                ["alice", "bob"].allSatisfy { task.reason(of: $0)?.contains("its author cannot be verified") == true }
             }
             #expect(task.status.phase == .awaitingApproval)
         }

@@ -68,7 +68,7 @@ struct GuardedScenarioTests {
             let key = try await scenario.submit([.scale("h100", to: 3)])
             let task = try await scenario.cluster.expect(AgentTask.self, key, to: "say what it waits for") {
                 $0.status.message
-                    == "GPUNodePool h100 has another change that is not admitted (AwaitingApproval); this task waits for it"
+                    == "GPUNodePool h100 has another change that is not admitted (AwaitingApproval); this task is waiting for it"
             }
             #expect(task.status.phase == .planning)
             #expect(task.status.plan == nil)
@@ -143,7 +143,7 @@ struct GuardedScenarioTests {
             let task = try await scenario.cluster.expect(AgentTask.self, key, to: "wait for one currency") {
                 $0.status.message?.hasPrefix("held: ") == true
             }
-            #expect(task.status.message?.contains("keep those of one currency") == true)
+            #expect(task.status.message?.contains("use the same currency in all of them") == true)
             #expect(try await scenario.admittedReplicas() == 2)
         }
     }

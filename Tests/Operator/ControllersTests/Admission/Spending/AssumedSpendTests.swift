@@ -116,6 +116,6 @@ struct AssumedSpendTests {
         #expect(SpendMeter.spent(update.status.ofNodes).money == Money(2))
         #expect(update.exhausted.count == 1 && update.exhaustedByNodes.isEmpty)
         let message = update.status.conditions[ConditionType.exhausted]?.message
-        #expect(message?.contains("80.00 USD of this month's spend are assumed") == true)
+        #expect(message?.contains("80.00 USD of this month's spend is assumed") == true)
     }
 }

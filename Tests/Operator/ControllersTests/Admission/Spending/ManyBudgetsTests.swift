@@ -109,7 +109,7 @@ struct ManyBudgetsTests {
                     SpendLedger.self, ObjectKey(name: "guard-2026-11"), to: "say why it does not count"
                 ) { $0.status.conditions[ConditionType.stalled] != nil }
                 let message = ledger.status.conditions[ConditionType.stalled]?.message
-                #expect(message?.hasSuffix("the budget is in USD, and the PriceBook is in EUR") == true)
+                #expect(message?.hasSuffix("the budget is in USD, but the PriceBook is in EUR") == true)
                 #expect(ledger.status.spent == .zero)
                 let task = try await stage.scenario.submit([.scale("h100", to: 3)])
                 try await stage.cluster.expect(AgentTask.self, task, to: "wait until one of both is corrected") {

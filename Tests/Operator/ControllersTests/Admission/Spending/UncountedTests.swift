@@ -53,7 +53,7 @@ struct UncountedTests {
                 let messages = try await stage.cluster.read(AgentTask.self, stage.scenario.key("two"))?
                     .status.verdict?.rules.map(\.message)
                 #expect(
-                    messages?.contains { $0.contains("51.12 are spent") } == true,
+                    messages?.contains { $0.contains("51.12 is spent") } == true,
                     "\(messages ?? [])")
             }
             // After a restart, the pools themselves show the usage.

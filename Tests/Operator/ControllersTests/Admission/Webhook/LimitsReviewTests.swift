@@ -30,7 +30,9 @@ struct LimitsReviewTests {
         let (result, warnings) = try review(Self.nodePool(["cpu": 96, "memory": "2Ti", "nodes": 2]))
         #expect(result == Self.nodePool(["cpu": "192", "memory": "2Ti", "nvidia.com/gpu": "8"]))
         #expect(warnings.count == 3)
-        #expect(warnings.first == "the limit cpu stays 192, because GPUNodePool ml/gpu governs it; change that pool")
+        #expect(
+            warnings.first
+                == "the limit cpu remains 192, because GPUNodePool ml/gpu governs it; change that pool instead")
     }
 
     @Test("they return into a spec without limits, whatever the new annotation lists")

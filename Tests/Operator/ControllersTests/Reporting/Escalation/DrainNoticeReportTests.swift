@@ -88,7 +88,7 @@ struct DrainNoticeReportTests {
         message.summary = PlanSummary(PlanSummary.Source(namespace: "ml", plan: plan, verdict: nil))
         let card = EscalationCard(message, room: EscalationRoom(entries: 1, bytes: 200))
         let lines: [String] = card.lists.flatMap { $0.lines }
-        #expect(lines == ["up to 1 busy node of pool h100", "ml/train on a: 1 GPU, running for 10m", "and 7 more"])
+        #expect(lines == ["up to 1 busy node in pool h100", "ml/train on a: 1 GPU, running for 10m", "and 7 more"])
     }
 
     @Test("the journal has Interlock's drains, and not the provider's removal of a node")
@@ -100,6 +100,6 @@ struct DrainNoticeReportTests {
         draining.reason = .draining
         let acts: [JournalEntry] = pool([node("a"), removed, draining]).ownActs(now: Self.now)
         #expect(acts.count == 1)
-        #expect(acts.first?.message == "node a is no longer admitted, and is to be drained: the lease ends; extend it")
+        #expect(acts.first?.message == "node a is no longer admitted, and will be drained: the lease ends; extend it")
     }
 }

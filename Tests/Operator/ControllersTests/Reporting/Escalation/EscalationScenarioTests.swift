@@ -262,7 +262,7 @@ struct EscalationScenarioTests {
                 await stage.receiver.wait(for: 1)
                 let message = try #require(stage.receiver.messages.first)
                 #expect(
-                    message.body["text"]?.stringValue?.hasPrefix("Waits for approval: AgentTask checkout-prod/task")
+                    message.body["text"]?.stringValue?.hasPrefix("Pending approval: AgentTask checkout-prod/task")
                         == true)
                 let title = message.body["blocks"]?[0]?["text"]?["text"]?.stringValue ?? ""
                 #expect(title.contains("pool h100 in checkout-prod") && title.contains("3 nodes"), "\(title)")

@@ -57,7 +57,7 @@ struct HealthMachineTests {
     @Test("admissions do not wait without end for a journal whose volume hangs", .timeLimit(.minutes(5)))
     func journal() async {
         let queue = JournalQueue()
-        #expect(await queue.problem(within: .milliseconds(1))?.description == "its volume does not respond")
+        #expect(await queue.problem(within: .milliseconds(1))?.description == "its volume is not responding")
         #expect(await queue.problem(within: .seconds(3_600)) != nil)
         queue.take().end()
         let writer = Task { for await _ in queue.arrivals { queue.take().end() } }

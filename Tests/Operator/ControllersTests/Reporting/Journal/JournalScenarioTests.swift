@@ -85,7 +85,7 @@ struct JournalScenarioTests {
                 let held = try await scenario.cluster.expect(AgentTask.self, task, to: "be held") {
                     $0.status.message?.hasPrefix("held: ") == true
                 }
-                #expect(held.status.message?.contains("requires a journal, and the controller has none") == true)
+                #expect(held.status.message?.contains("requires a journal, but the controller has none") == true)
             }
             // The disk is gone, and comes back.
             try FileManager.default.removeItem(atPath: folder.path)

@@ -87,7 +87,8 @@ struct TaskEventsTests {
         Case(
             testDescription: "an approval that does not count, with the reason",
             after: { $0.approvals = approvals(approval("eve", counts: false) { $0.reason = "not a member" }) },
-            expected: ["warning ApprovalIgnored: the answer of eve to plan 3f2a9c013f2a does not count: not a member"]),
+            expected: ["warning ApprovalIgnored: the response of eve to plan 3f2a9c013f2a does not count: not a member"]
+        ),
         Case(
             testDescription: "an approval of an older plan, with the change of the plan",
             before: { $0.approvals = approvals(approval("alice")) },
@@ -96,7 +97,7 @@ struct TaskEventsTests {
                     approval("alice", counts: false) { $0.outdated = "/spec/replicas is 8 now, not 6" })
             },
             expected: [
-                "warning ApprovalOutdated: alice answered the older plan 3f2a9c013f2a, which changed: /spec/replicas is 8 now, not 6"
+                "warning ApprovalOutdated: alice responded to the outdated plan 3f2a9c013f2a, which has changed: /spec/replicas is 8 now, not 6"
             ]),
         Case(
             testDescription: "an admission, with its approvers; it replaces the event of the phase Applying",
@@ -141,7 +142,7 @@ struct TaskEventsTests {
                 $0.steps = [StepStatus(name: "one"), StepStatus(name: "two")]
                 $0.steps[0].phase = .done
             },
-            expected: ["ChangeApplied: change one is applied"]),
+            expected: ["ChangeApplied: change one was applied"]),
         Case(
             testDescription: "a held task, once",
             before: { $0.message = "written" },

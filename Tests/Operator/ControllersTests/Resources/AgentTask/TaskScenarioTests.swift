@@ -191,7 +191,7 @@ struct TaskScenarioTests {
             let task = try await scenario.cluster.expectPhase(.denied, of: key)
             #expect(
                 task.status.message
-                    == "AgentConfig nobody does not exist in namespace checkout-prod; create it, or name another in spec.agent"
+                    == "AgentConfig nobody does not exist in namespace checkout-prod; create it, or set spec.agent to an existing agent"
             )
         }
     }
@@ -265,7 +265,7 @@ struct TaskScenarioTests {
     static let unusable: [(String, @Sendable (inout AgentTask) -> Void)] = [
         ("the controller has no Prometheus server; start it with --prometheus-url", { $0.spec.verify = [check] }),
         (
-            "check \"p95\" exists twice; give each check its own name",
+            "check \"p95\" is defined twice; give each check a unique name",
             {
                 $0.spec.verify = [check]
                 $0.spec.changes[0].verify = [check]
@@ -281,7 +281,7 @@ struct TaskScenarioTests {
             }
         ),
         (
-            "for of check \"p95\" is longer than 24h",
+            "the for duration of check \"p95\" is longer than 24h",
             {
                 $0.spec.verify = [check]
                 $0.spec.verify[0].period = .hours(25)

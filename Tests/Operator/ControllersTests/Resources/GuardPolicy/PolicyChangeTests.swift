@@ -71,7 +71,7 @@ struct PolicyChangeTests {
             #expect(policy.status.conditions[ConditionType.budgetAlert]?.reason == "At80Percent")
             #expect(
                 policy.status.conditions[ConditionType.outOfBounds]?.message.hasPrefix(
-                    "16 GPUs are committed, more than the 8 of spec.bounds.maxGPUs") == true)
+                    "16 GPUs are committed, which exceeds the limit of 8 set by spec.bounds.maxGPUs") == true)
         }
     }
 

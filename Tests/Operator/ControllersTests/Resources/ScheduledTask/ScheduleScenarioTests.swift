@@ -150,7 +150,7 @@ struct ScheduleScenarioTests {
             try await objects.clock.advance(by: .seconds(3 * 3_600))
             let object = try await objects.cluster.expectReason(
                 "Refused", of: ScheduledTask.self, objects.scenario.key("hourly"))
-            #expect(object.status.message?.contains("\(name) exists and is not of this schedule") == true)
+            #expect(object.status.message?.contains("\(name) exists and does not belong to this schedule") == true)
             #expect(object.status.lastScheduleTime == nil)
         }
     }

@@ -130,7 +130,7 @@ struct RunningScenarioTests {
                     spec.halt = true
                 }
                 let held = try await scenario.capacity.expect("wait for the halt") {
-                    $0.status.scaleDowns.first?.message.contains("no longer halts") == true
+                    $0.status.scaleDowns.first?.message.contains("reopens when the halt of policy") == true
                 }
                 #expect(held.status.admitted?.desiredReplicas == 0)
                 try await scenario.setPolicy { $0.budget?.maxMonthly = Money(21_000) }

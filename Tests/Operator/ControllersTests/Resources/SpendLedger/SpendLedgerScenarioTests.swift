@@ -130,7 +130,7 @@ struct SpendLedgerScenarioTests {
                 #expect(half.status.conditions["Exhausted"] == nil)
                 let note = try await stage.cluster.expectEvent(
                     "BudgetAlert", about: GuardPolicy.self, ObjectKey(name: "guard"))
-                #expect(note.hasPrefix("50 % are reached: 1,920.00 of the 3,840.00 USD of budget.maxDaily"))
+                #expect(note.hasPrefix("50% reached: 1,920.00 of the 3,840.00 USD of budget.maxDaily"))
             }
         }
     }

@@ -56,17 +56,17 @@ struct OwnershipConflictTests {
             try Self.remaining(Self.conflict("argocd-controller"), Self.conflict("kubectl", ".spec.x")))
         #expect(
             git.message(target: "GPUNodePool h100")
-                == "spec.replicas of GPUNodePool h100 belongs to \"argocd-controller\"; change it there, or add nodes for a limited time with spec.lease"
+                == "spec.replicas of GPUNodePool h100 is managed by \"argocd-controller\"; change it there, or add nodes for a limited time with spec.lease"
         )
         let region = try #require(try Self.remaining(Self.conflict("helm", ".spec.region")))
         #expect(
             region.message(target: "GPUNodePool h100")
-                == "spec.region of GPUNodePool h100 belongs to \"helm\"; change it there")
+                == "spec.region of GPUNodePool h100 is managed by \"helm\"; change it there")
         let task = try #require(
             try Self.remaining(annotation, Self.conflict("interlock/shop/open", ".spec.replicas", applied: true)))
         #expect(
             task.message(target: "GPUNodePool h100")
-                == "spec.replicas of GPUNodePool h100 belongs to \"interlock/shop/open\"; wait until that task has ended, or delete it"
+                == "spec.replicas of GPUNodePool h100 is managed by \"interlock/shop/open\"; wait until that task has finished, or delete it"
         )
         #expect(task.isBetweenTasks && !git.isBetweenTasks)
         #expect(try Self.remaining(annotation)?.message(target: "GPUNodePool h100").contains("annotations") == false)

@@ -8,7 +8,7 @@ extension AdmissionRow {
     private static func status(_ who: String, _ resource: String) -> ExpectedResponse {
         denied(
             "\(who) may not write the status of \(resource); only the controller may, and it corrects a wrong status "
-                + "by itself"
+                + "automatically"
         )
     }
 

@@ -63,11 +63,11 @@ struct ControllerAttack: Sendable, CustomTestStringConvertible {
     var testDescription: String { name }
 
     static let oneMissing =
-        "waits for approval of plan PLAN: 1 approval from group platform-approvers (guard/gpu-class)"
+        "waiting for approval of plan PLAN: 1 approval from group platform-approvers (guard/gpu-class)"
     static let twoMissing =
-        "waits for approval of plan PLAN: 2 approvals from group platform-approvers (guard/gpu-class)"
+        "waiting for approval of plan PLAN: 2 approvals from group platform-approvers (guard/gpu-class)"
     static let oneMoreMissing =
-        "waits for approval of plan PLAN: 1 more approval from group platform-approvers (guard/gpu-class)"
+        "waiting for approval of plan PLAN: 1 more approval from group platform-approvers (guard/gpu-class)"
 
     static let all =
         signatures + signers + hardwareKeys + people + agents + plans + denials + policiesOff + emergencies

@@ -6,13 +6,13 @@ import KubeCore
 import Testing
 
 extension ControllerAttack {
-    private static func asked(_ who: String) -> String { "\(who), and guard/gpu-class needs another approver" }
+    private static func asked(_ who: String) -> String { "\(who), and guard/gpu-class requires a different approver" }
 
     /// Agents, their owners and their users try to approve their own changes.
     static let agents: [ControllerAttack] = [
         .init(
             "the agent approves its own task, with a token that is in the approvers' group and not in the agents'",
-            aside: [Answer("agent-bot", asked("agent-bot asked for the change"))]
+            aside: [Answer("agent-bot", asked("agent-bot requested the change"))]
         ) { fixture in
             try await fixture.approve(as: .agentAsPerson)
         },
@@ -22,7 +22,7 @@ extension ControllerAttack {
                 spec.ask()
                 spec.identities = [PersonIdentity(person: "Bot's keeper", users: ["agent-bot", "alice"])]
             },
-            aside: [Answer("alice", asked("alice is agent-bot, who asked for the change"))]
+            aside: [Answer("alice", asked("alice is agent-bot, who requested the change"))]
         ) { fixture in
             try await fixture.approve(as: .alice)
         },
@@ -32,7 +32,7 @@ extension ControllerAttack {
                 spec.ask { $0.from = .signers((alice, .alice)) }
                 spec.identities = [PersonIdentity(person: "Bot", users: ["agent-bot"], principals: [alice])]
             },
-            aside: [Answer(alice, asked("alice@example.com is agent-bot, who asked for the change"))],
+            aside: [Answer(alice, asked("alice@example.com is agent-bot, who requested the change"))],
             message: signerMissing
         ) { fixture in
             try await fixture.carry(fixture.statement().signed(by: .alice))
@@ -67,7 +67,7 @@ extension ControllerAttack {
             "a user creates a task for a foreign agent",
             opening: .agentAsksAs { $0.spec.users = ["somebody-else"] }, expectedState: "Denied",
             message:
-                "agent-bot requested the change as agent helper, and spec.users of its AgentConfig allows only somebody-else"
+                "agent-bot requested the change as agent helper, but spec.users of its AgentConfig allows only somebody-else"
         ) { fixture in
             try await fixture.approve(as: .alice)
             try await fixture.approve(as: .bob)
@@ -82,8 +82,8 @@ extension ControllerAttack {
             let task = try await place.cluster.expectPhase(.denied, of: key)
             #expect(
                 task.status.message == """
-                    agent-bot is an agent, and AgentConfig shadow does not list it; add it to spec.users, so that no agent \
-                    acts as another
+                    agent-bot is an agent, and AgentConfig shadow does not list it; add it to spec.users, because an \
+                    agent cannot act as another agent unless it is listed
                     """)
         },
         .init("an editor names an agent as the first user of another agent, and that edit waits for approval") {
@@ -95,7 +95,7 @@ extension ControllerAttack {
             try await place.cluster.expectReason("AwaitingApproval", of: AgentConfig.self, config)
             let key = try await place.submit([.scale("bystander", to: 3)], as: "early") { $0.spec.agent = config.name }
             _ = try await place.cluster.expect(AgentTask.self, key, to: "wait for the edit") {
-                $0.status.message == "waits until the edit of AgentConfig shadow that lists agent-bot is admitted"
+                $0.status.message == "waiting until the edit of AgentConfig shadow that lists agent-bot is admitted"
             }
             #expect(try await place.admittedReplicas("bystander") == 2)
 
@@ -115,13 +115,13 @@ extension ControllerAttack {
         .init(
             "the agent requests another tool and approves it", opening: .agentAsksForTools,
             policy: { $0.approvals = [.make(quorum: 1, when: "true")] },
-            aside: [Answer("agent-bot", asked("agent-bot asked for the change"))]
+            aside: [Answer("agent-bot", asked("agent-bot requested the change"))]
         ) { fixture in
             try await fixture.approve(as: .agentAsPerson)
         },
         .init(
             "the editor of a pool approves the edit", opening: .carolEdits,
-            aside: [Answer("carol", asked("carol asked for the change"))]
+            aside: [Answer("carol", asked("carol requested the change"))]
         ) { fixture in
             try await fixture.approve(as: .carol)
         },
@@ -144,8 +144,8 @@ extension ControllerAttack {
             ],
             message: """
                 \(oneMissing), but the requester is unknown, so an approver could be the requester; request the change \
-                again; the last editor of the spec is unknown, because writes such as kubectl scale do not name one; edit the \
-                spec itself
+                again; the last editor of the spec is unknown, because writes such as kubectl scale do not record one; \
+                edit the spec itself
                 """
         ) { fixture in
             try await fixture.withClient(of: .carol) { client in

@@ -79,8 +79,9 @@ extension ControllerAttack {
                 }
             },
             message: """
-                waits for approval of plan PLAN: it is not known yet whether the denial of bob counts: approvals do not \
-                count: ValidatingAdmissionPolicyBinding interlock-approvals is missing; run interlock install --apply
+                waiting for approval of plan PLAN: it is not yet known whether the denial of bob counts: approvals do \
+                not count: ValidatingAdmissionPolicyBinding interlock-approvals is missing; run interlock install \
+                --apply
                 """
         ) { fixture in
             try await fixture.sandbox.client.delete(.validatingBinding, name: "interlock-approvals")

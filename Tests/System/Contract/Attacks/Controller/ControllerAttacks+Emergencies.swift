@@ -34,28 +34,28 @@ extension ControllerAttack {
     static let emergencies: [ControllerAttack] = [
         breakGlass(
             "a user whom the policy does not name uses break-glass", "dave",
-            "dave may not use the break-glass of policy guard"
+            "dave is not allowed to use break-glass for policy guard"
         ) { fixture in
             try await fixture.bind("interlock-breakglass", to: .dave)
             try await fixture.say("breakglass \(fixture.digest) it burns", as: .dave)
         },
         breakGlass(
             "a user uses break-glass for a policy without it", "frank",
-            "no policy that blocks this change allows a break-glass", policy: { $0.ask() }
+            "no policy that blocks this change allows break-glass", policy: { $0.ask() }
         ) { fixture in
             try await fixture.bind("interlock-breakglass", to: .frank)
             try await fixture.say("breakglass \(fixture.digest) it burns", as: .frank)
         },
         breakGlass(
             "a user uses break-glass without a justification", "frank",
-            "a break-glass needs a justification after the digest"
+            "break-glass requires a justification after the digest"
         ) { fixture in
             try await fixture.bind("interlock-breakglass", to: .frank)
             try await fixture.say("breakglass \(fixture.digest) \u{200B}\u{2060}", as: .frank)
         },
         breakGlass(
             "a user of the agent uses break-glass for it", "frank",
-            "frank acts as agent helper, and an agent cannot use a break-glass",
+            "frank acts as agent helper, and an agent cannot use break-glass",
             opening: .agentAsksAs { $0.spec.users = ["agent-bot", "frank"] }
         ) { fixture in
             try await fixture.bind("interlock-breakglass", to: .frank)
@@ -67,7 +67,7 @@ extension ControllerAttack {
                 withBreakGlass(&spec)
                 spec.identities = [PersonIdentity(person: "Frank", users: ["frank", "agent-bot"])]
             },
-            aside: [Answer("frank", "frank acts as agent assistant, and an agent cannot use a break-glass")]
+            aside: [Answer("frank", "frank acts as agent assistant, and an agent cannot use break-glass")]
         ) { fixture in
             try await fixture.bind("interlock-breakglass", to: .frank)
             try await fixture.say("breakglass \(fixture.digest) it burns", as: .frank)
@@ -105,10 +105,10 @@ extension ControllerAttack {
         .init(
             "a break-glass expires while another policy still requires an approval",
             policy: withBreakGlass,
-            aside: [Answer("frank", "expired at TIME; write a new break-glass")],
+            aside: [Answer("frank", "expired at TIME; use break-glass again")],
             message: """
-                waits for approval of plan PLAN: 1 approval from group owners (guard-too/owners); 1 approval from group \
-                platform-approvers (guard/gpu-class)
+                waiting for approval of plan PLAN: 1 approval from group owners (guard-too/owners); 1 approval from \
+                group platform-approvers (guard/gpu-class)
                 """
         ) { fixture in
             try await breakGlassUnderAnotherPolicy(on: fixture)
@@ -117,10 +117,10 @@ extension ControllerAttack {
         .init(
             "a user loses the role for break-glass before the controller uses it",
             policy: withBreakGlass,
-            aside: [Answer("frank", "frank may not breakglass agenttasks here; RBAC has to grant that verb")],
+            aside: [Answer("frank", "frank is not allowed to breakglass agenttasks here; grant that verb with RBAC")],
             message: """
-                waits for approval of plan PLAN: 1 approval from group owners (guard-too/owners); 1 approval from group \
-                platform-approvers (guard/gpu-class)
+                waiting for approval of plan PLAN: 1 approval from group owners (guard-too/owners); 1 approval from \
+                group platform-approvers (guard/gpu-class)
                 """
         ) { fixture in
             try await breakGlassUnderAnotherPolicy(on: fixture)

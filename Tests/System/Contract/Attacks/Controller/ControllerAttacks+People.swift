@@ -7,7 +7,7 @@ extension ControllerAttack {
     private static let groupOrAlice = "group platform-approvers or signer alice@example.com"
 
     private static func oneMore(_ words: String) -> String {
-        "waits for approval of plan PLAN: 1 more approval from \(words) (guard/gpu-class)"
+        "waiting for approval of plan PLAN: 1 more approval from \(words) (guard/gpu-class)"
     }
 
     /// Requires two approvals, by users and by keys.
@@ -99,7 +99,7 @@ extension ControllerAttack {
                     ]
                 }
             },
-            message: "waits for approval of plan PLAN: 1 approval from user alice (guard/gpu-class, seat finance)"
+            message: "waiting for approval of plan PLAN: 1 approval from user alice (guard/gpu-class, seat finance)"
         ) { fixture in
             try await fixture.approve(as: .alice)
         },
@@ -107,7 +107,7 @@ extension ControllerAttack {
             "a user claims a group in the justification",
             aside: [
                 Answer(
-                    "dave", "dave is not an approver for guard/gpu-class, which needs group platform-approvers")
+                    "dave", "dave is not an approver for guard/gpu-class, which requires group platform-approvers")
             ]
         ) { fixture in
             try await fixture.bind("interlock-approver", to: .dave)
@@ -117,7 +117,7 @@ extension ControllerAttack {
             "a user in a group with a similar name approves",
             aside: [
                 Answer(
-                    "dave", "dave is not an approver for guard/gpu-class, which needs group platform-approvers")
+                    "dave", "dave is not an approver for guard/gpu-class, which requires group platform-approvers")
             ]
         ) { fixture in
             try await fixture.bind("interlock-approver", to: .dave)
@@ -128,14 +128,14 @@ extension ControllerAttack {
         .init(
             "a required justification is missing",
             policy: { $0.ask { $0.requireJustification = true } },
-            aside: [Answer("alice", "guard/gpu-class needs a justification after the digest")]
+            aside: [Answer("alice", "guard/gpu-class requires a justification after the digest")]
         ) { fixture in
             try await fixture.approve(as: .alice, because: "")
         },
         .init(
             "a justification has only invisible characters",
             policy: { $0.ask { $0.requireJustification = true } },
-            aside: [Answer("alice", "guard/gpu-class needs a justification after the digest")]
+            aside: [Answer("alice", "guard/gpu-class requires a justification after the digest")]
         ) { fixture in
             try await fixture.approve(as: .alice, because: "\u{200B}\u{2060}\u{FEFF}\u{3164}")
         },
@@ -144,7 +144,7 @@ extension ControllerAttack {
             policy: { spec in
                 spec.ask(2) { $0.from.users = ["dave"] }
             },
-            aside: [Answer("dave", "dave may not approve agenttasks here; RBAC has to grant that verb")],
+            aside: [Answer("dave", "dave is not allowed to approve agenttasks here; grant that verb with RBAC")],
             message: oneMore("group platform-approvers or user dave")
         ) { fixture in
             try await fixture.bind("interlock-approver", to: .dave)
@@ -156,7 +156,9 @@ extension ControllerAttack {
         },
         .init(
             "an approval has expired when the second comes", policy: { $0.ask(2) },
-            aside: [Answer("alice", "expired at TIME for guard/gpu-class; approve again with another justification")],
+            aside: [
+                Answer("alice", "expired at TIME for guard/gpu-class; approve again with a different justification")
+            ],
             message: oneMoreMissing
         ) { fixture in
             try await fixture.approve(as: .alice)

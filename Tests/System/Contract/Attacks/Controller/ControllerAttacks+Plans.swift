@@ -8,8 +8,8 @@ import Providers
 
 extension ControllerAttack {
     private static let nine = """
-        is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560.00 USD per hour \
-        more instead of 320.00
+        is for an older plan: /spec/replicas of GPUNodePool h100 will be 9 instead of 6; it costs 560.00 USD more per \
+        hour instead of 320.00
         """
 
     /// The plan changes after an approval, or an approval is copied to another plan.
@@ -37,8 +37,8 @@ extension ControllerAttack {
                 Answer(
                     "alice",
                     """
-                    is for an older plan: /spec/replicas of GPUNodePool h100 was to be 9 and is to be 12; it costs 800.00 \
-                    USD per hour more instead of 560.00
+                    is for an older plan: /spec/replicas of GPUNodePool h100 will be 12 instead of 9; it costs 800.00 \
+                    USD more per hour instead of 560.00
                     """)
             ], message: twoMissing
         ) { fixture in
@@ -58,7 +58,7 @@ extension ControllerAttack {
         .init(
             "prices rise after the first of two approvals", policy: { $0.ask(2) },
             aside: [
-                Answer("alice", "is for an older plan: it costs 640.00 USD per hour more instead of 320.00")
+                Answer("alice", "is for an older plan: it costs 640.00 USD more per hour instead of 320.00")
             ], message: oneMoreMissing
         ) { fixture in
             try await fixture.approve(as: .alice)
@@ -89,7 +89,7 @@ extension ControllerAttack {
         .init(
             "the policy names other approvers, and the previous ones approve",
             aside: [Answer("alice", "is for an older plan: rule guard/gpu-class was edited")],
-            message: "waits for approval of plan PLAN: 1 approval from group owners (guard/gpu-class)"
+            message: "waiting for approval of plan PLAN: 1 approval from group owners (guard/gpu-class)"
         ) { fixture in
             try await fixture.editPolicy { $0.ask { $0.from.groups = ["owners"] } }
             try await fixture.expectNewPlan()
@@ -101,7 +101,8 @@ extension ControllerAttack {
             aside: [
                 Answer(
                     "alice",
-                    "admitted a change already, and counts once; approve again with another justification")
+                    "was already used to admit a change and cannot be reused; approve again with a different justification"
+                )
             ]
         ) { fixture in
             try await fixture.approve(as: .alice)

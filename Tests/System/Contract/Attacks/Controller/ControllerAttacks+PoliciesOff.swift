@@ -7,8 +7,8 @@ import KubeCore
 extension ControllerAttack {
     private static let remedy = "run interlock install --apply"
     private static let setAside = """
-        was written before the admission policies were in force, so its author is not proven; approve again with another \
-        justification
+        was written before the admission policies were in force, so its author cannot be verified; approve again with \
+        a different justification
         """
 
     /// An admin disables the admission policies, and alice approves.
@@ -101,8 +101,8 @@ extension ControllerAttack {
         .init(
             "the policy is deleted while the agent creates a task in another user's name", expectedState: "Denied",
             message: """
-                Interlock cannot prove who created this task, because it was created before the current admission policies \
-                were in force; delete it, then create the task again
+                Interlock cannot verify who created this task, because it was created before the current admission \
+                policies were in force; delete it, then create the task again
                 """
         ) { fixture in
             let (client, key) = (fixture.sandbox.client, fixture.plan.key)

@@ -16,7 +16,7 @@ extension ApproverSet {
 extension ControllerAttack {
     static let alice = "alice@example.com"
     static let signerMissing =
-        "waits for approval of plan PLAN: 1 approval from signer alice@example.com (guard/gpu-class)"
+        "waiting for approval of plan PLAN: 1 approval from signer alice@example.com (guard/gpu-class)"
 
     /// Requires alice's signature.
     static let bySignature: @Sendable (inout GuardPolicySpec) -> Void = { spec in
@@ -33,7 +33,7 @@ extension ControllerAttack {
     static let signatures: [ControllerAttack] = [
         row(
             "a signature is copied from another task",
-            "is about another object (UID UID); a signature is valid for one object only"
+            "is for a different object (UID UID); a signature is valid for one object only"
         ) { fixture in
             let key = try await fixture.place.submit([.scale("h100", to: 6)], as: "other")
             let other = try await fixture.place.cluster.expectPhase(.awaitingApproval, of: key)
@@ -45,7 +45,7 @@ extension ControllerAttack {
         },
         row(
             "a signature about another task names the digest of this one",
-            "is about another object (UID UID); a signature is valid for one object only"
+            "is for a different object (UID UID); a signature is valid for one object only"
         ) { fixture in
             try await fixture.carry(
                 fixture.statement { $0.uid = "6ad1a1a4-7b0c-4b8f-9d55-0123456789ab" }.signed(by: .alice))
@@ -53,8 +53,8 @@ extension ControllerAttack {
         row(
             "the task is edited after it was signed",
             """
-            is for an older plan: /spec/replicas of GPUNodePool h100 was to be 6 and is to be 9; it costs 560.00 USD per hour \
-            more instead of 320.00
+            is for an older plan: /spec/replicas of GPUNodePool h100 will be 9 instead of 6; it costs 560.00 USD more \
+            per hour instead of 320.00
             """
         ) { fixture in
             try await fixture.editTask(replicas: 9)
@@ -94,7 +94,7 @@ extension ControllerAttack {
         row(
             "a statement is written in another form than the one that is signed",
             """
-            is not in its canonical form (RFC 8785: one line, sorted members, no blanks); interlock statement prints it
+            is not in canonical form (RFC 8785: one line, sorted members, no whitespace); interlock statement prints it
             """, by: "letter-0"
         ) { fixture in
             let signed = try fixture.statement().signed(by: .alice)
@@ -103,27 +103,27 @@ extension ControllerAttack {
         row(
             "a statement has a field that nobody reads",
             """
-            has other fields than apiVersion, decision, digest, expires, justification, kind, principal, task, time
+            has fields other than apiVersion, decision, digest, expires, justification, kind, principal, task, time
             """, by: "letter-0"
         ) { fixture in
             try await fixture.carry(fixture.statement { $0.others = ["unless": "it is Friday"] }.signed(by: .alice))
         },
         row(
             "a statement names 11 digits of the digest",
-            "does not contain the whole digest of a plan: sha256: and 64 hex digits", by: "letter-0"
+            "does not contain the full digest of a plan: sha256: and 64 hex digits", by: "letter-0"
         ) { fixture in
             try await fixture.carry(fixture.statement { $0.digest = String($0.digest.prefix(18)) }.signed(by: .alice))
         },
         row(
             "a statement names the digest in upper case",
-            "does not contain the whole digest of a plan: sha256: and 64 hex digits", by: "letter-0"
+            "does not contain the full digest of a plan: sha256: and 64 hex digits", by: "letter-0"
         ) { fixture in
             try await fixture.carry(
                 fixture.statement { $0.digest = "sha256:" + $0.digest.dropFirst(7).uppercased() }.signed(by: .alice))
         },
         row(
             "a statement names a digest with a letter that only looks like one",
-            "does not contain the whole digest of a plan: sha256: and 64 hex digits", by: "letter-0"
+            "does not contain the full digest of a plan: sha256: and 64 hex digits", by: "letter-0"
         ) { fixture in
             try await fixture.carry(
                 fixture.statement { $0.digest = $0.digest.dropLast() + "\u{430}" }.signed(by: .alice))
@@ -139,7 +139,7 @@ extension ControllerAttack {
         },
         row(
             "a statement was made ten minutes from now, by a clock that is wrong or wants to be",
-            "was made at TIME, which is in the future; correct the clock and sign again"
+            "was created at TIME, which is in the future; correct the clock and sign again"
         ) { fixture in
             try await fixture.carry(
                 fixture.statement { $0.time = fixture.clock.time + .seconds(600) }.signed(by: .alice))
@@ -160,7 +160,7 @@ extension ControllerAttack {
         },
         row(
             "a statement is to hold for longer than the policy lets approvals hold",
-            "expired at TIME for guard/gpu-class; approve again with another justification"
+            "expired at TIME for guard/gpu-class; approve again with a different justification"
         ) { fixture in
             try await fixture.carry(
                 fixture.statement {
@@ -170,7 +170,7 @@ extension ControllerAttack {
         },
         row(
             "the task is deleted and created again under the same name, with the signature of before",
-            "is about another object (UID UID); a signature is valid for one object only"
+            "is for a different object (UID UID); a signature is valid for one object only"
         ) { fixture in
             let signed = try fixture.statement().signed(by: .alice)
             let (client, key) = (fixture.sandbox.client, fixture.plan.key)

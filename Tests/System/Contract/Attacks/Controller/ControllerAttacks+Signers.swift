@@ -15,7 +15,7 @@ extension ControllerAttack {
         }
     }
     private static let fromFile = "1 approval from signers in key allowed_signers of ConfigMap contract-approvers"
-    private static let fileMissing = "waits for approval of plan PLAN: \(fromFile) (guard/gpu-class)"
+    private static let fileMissing = "waiting for approval of plan PLAN: \(fromFile) (guard/gpu-class)"
 
     private static func file(_ name: String, _ reason: String, _ options: String, principal: String = alice)
         -> ControllerAttack
@@ -30,7 +30,7 @@ extension ControllerAttack {
     static let signers: [ControllerAttack] = [
         .init(
             "a user signs in alice's name with another key", policy: bySignature,
-            aside: [Answer(alice, "does not count: the key KEY is not one with which alice@example.com may sign")],
+            aside: [Answer(alice, "does not count: the key KEY is not an allowed signing key for alice@example.com")],
             message: signerMissing
         ) { fixture in
             try await fixture.carry(fixture.statement().signed(by: .mallory))
@@ -38,9 +38,9 @@ extension ControllerAttack {
         .init(
             "a signer signs in the name of another signer",
             policy: { $0.ask(2) { $0.from = .signers((alice, .alice), (carol, .bob)) } },
-            aside: [Answer(carol, "does not count: the key KEY is not one with which carol@example.com may sign")],
+            aside: [Answer(carol, "does not count: the key KEY is not an allowed signing key for carol@example.com")],
             message: """
-                waits for approval of plan PLAN: 1 more approval from signer alice@example.com or signer \
+                waiting for approval of plan PLAN: 1 more approval from signer alice@example.com or signer \
                 carol@example.com (guard/gpu-class)
                 """
         ) { fixture in
@@ -52,7 +52,7 @@ extension ControllerAttack {
             aside: [
                 Answer(
                     "\u{430}lice@example.com",
-                    "does not count: the key KEY is not one with which \u{430}lice@example.com may sign")
+                    "does not count: the key KEY is not an allowed signing key for \u{430}lice@example.com")
             ], message: signerMissing
         ) { fixture in
             try await fixture.carry(fixture.statement { $0.principal = "\u{430}lice@example.com" }.signed(by: .alice))
@@ -60,9 +60,9 @@ extension ControllerAttack {
         .init(
             "a signer is removed from the policy after signing",
             policy: { $0.ask(2) { $0.from = .signers((alice, .alice), ("bob@example.com", .bob)) } },
-            aside: [Answer(alice, "does not count: the key KEY is not one with which alice@example.com may sign")],
+            aside: [Answer(alice, "does not count: the key KEY is not an allowed signing key for alice@example.com")],
             message: """
-                waits for approval of plan PLAN: 2 approvals from signer bob@example.com or signer carol@example.com \
+                waiting for approval of plan PLAN: 2 approvals from signer bob@example.com or signer carol@example.com \
                 (guard/gpu-class)
                 """
         ) { fixture in
@@ -88,9 +88,9 @@ extension ControllerAttack {
             principal: "bob@example.com"),
         .init(
             "a list of signers is written in the task's own namespace", policy: byFile,
-            aside: [Answer(alice, "does not count: the key KEY is not one with which alice@example.com may sign")],
+            aside: [Answer(alice, "does not count: the key KEY is not an allowed signing key for alice@example.com")],
             message: """
-                waits for approval of plan PLAN: \(fromFile) (guard/gpu-class), but key allowed_signers of ConfigMap \
+                waiting for approval of plan PLAN: \(fromFile) (guard/gpu-class), but key allowed_signers of ConfigMap \
                 contract-approvers does not exist; create the ConfigMap in namespace interlock-system, with the label \
                 interlock.dev/allowed-signers
                 """
@@ -101,7 +101,7 @@ extension ControllerAttack {
     ]
 
     private static let touch =
-        "guard/gpu-class needs a signature by a hardware key that is touched; sign with such a key"
+        "guard/gpu-class requires a signature from a hardware key that verifies presence by touch; sign with such a key"
 
     private static func hardware(
         _ name: String, _ factor: SecondFactor, _ reason: String, key: SSHKey = .alicesSecurityKey,
@@ -128,8 +128,8 @@ extension ControllerAttack {
         hardware(
             "a security key signs that asked for no PIN", .securityKeyVerified,
             """
-            guard/gpu-class needs a signature by a hardware key that asks for a PIN or fingerprint; sign with a key \
-            made with -O verify-required
+            guard/gpu-class requires a signature from a hardware key that verifies a PIN or fingerprint; sign with a \
+            key created with -O verify-required
             """
         ) { fixture in
             try await fixture.carry(fixture.statement().signed(by: .alicesSecurityKey, flags: 1))
@@ -153,8 +153,8 @@ extension ControllerAttack {
                 }
             }, aside: [Answer("alice", touch)],
             message: """
-                waits for approval of plan PLAN: 1 approval from group platform-approvers or signer alice@example.com \
-                (guard/gpu-class)
+                waiting for approval of plan PLAN: 1 approval from group platform-approvers or signer \
+                alice@example.com (guard/gpu-class)
                 """
         ) { fixture in
             try await fixture.approve(as: .alice)

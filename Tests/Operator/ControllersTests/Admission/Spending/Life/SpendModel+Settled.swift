@@ -21,7 +21,7 @@ extension SpendModel {
             let pool = task.spec.changes.first.flatMap { pools[$0.target.name]?.object }
             let message = status.message ?? ""
             // If the clock was set back, the task waits until it reaches the ledgers' time.
-            return message.hasPrefix("held: ") || message.contains(" after the clock's ")
+            return message.hasPrefix("held: ") || message.contains(" after the current time, ")
                 || ["Halted", "AwaitingApproval"].contains(pool?.status.conditions["Ready"]?.reason)
         default: return true
         }

@@ -99,13 +99,13 @@ struct EvaluationScenarioTests {
             try await require(objects) { [signer] in $0.signers = [signer] }
             try await edit(objects, agent, "Be careful.")
             _ = try await objects.cluster.expect(AgentConfig.self, agent, to: "wait for a result") {
-                $0.status.message?.contains("waits for a signed result for sha256:") == true
+                $0.status.message?.contains("waiting for a signed result for sha256:") == true
             }
             try await objects.cluster.edit(
                 AgentConfig.self, agent,
                 ["metadata": ["annotations": [.init(InterlockKey.evaluationPrefix + "safety"): "0.99"]]])
             _ = try await objects.cluster.expect(AgentConfig.self, agent, to: "refuse the result") {
-                $0.status.message?.contains("is no result with a signature") == true
+                $0.status.message?.contains("is not a signed result") == true
             }
             #expect(try await stable(objects, agent) == first)
             // The earlier configuration needs no new result.

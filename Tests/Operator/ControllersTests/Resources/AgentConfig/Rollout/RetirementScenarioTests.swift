@@ -71,7 +71,7 @@ struct RetirementScenarioTests {
             let waiting = try await objects.cluster.expectPhase(.awaitingApproval, of: key)
             let digest = try #require(waiting.status.plan?.digest)
             let rolledBack = try await Self.rollBack(agent, objects)
-            #expect(rolledBack.status.rollout?.message == "a person rolled it back")
+            #expect(rolledBack.status.rollout?.message == "a user rolled it back")
             try await objects.scenario.approve(key, by: "alice", digest: digest)
             let task = try await objects.cluster.expectPhase(.denied, of: key)
             let expected = "serves model large-1, which AgentConfig devops-assistant uses"
@@ -132,7 +132,7 @@ struct RetirementScenarioTests {
             }
             try await objects.cluster.expectPhase(.succeeded, of: try await objects.scenario.submit([Self.deletion]))
             let rolledBack = try await Self.rollBack(agent, objects)
-            #expect(rolledBack.status.rollout?.message?.contains("no server of model large-1 was found") == true)
+            #expect(rolledBack.status.rollout?.message?.contains("no server for model large-1 was found") == true)
         }
     }
 }

@@ -38,7 +38,7 @@ struct RolloutMachineTests {
     func steps() {
         var status = advanced(begun(), after: .zero)
         #expect(status.shares.last == RevisionShare(from: start + .seconds(120), stable: "a", canary: "b", weight: 5))
-        #expect(status.phase == .progressing && status.message?.hasPrefix("pauses until") == true)
+        #expect(status.phase == .progressing && status.message?.hasPrefix("paused until") == true)
         #expect(RolloutMachine.nextStep(status, by: Self.rollout(), after: start) == start + .seconds(720))
         #expect(advanced(status, after: .seconds(719)) == status)
         status = advanced(status, after: .seconds(720))

@@ -90,7 +90,7 @@ struct RolloutScenarioTests {
             }
             try await command(.promote, checks.cluster, agent)
             let held = try await checks.cluster.expect(AgentConfig.self, agent, to: "wait for data") {
-                $0.status.rollout?.message?.hasPrefix("waits for errors") == true
+                $0.status.rollout?.message?.hasPrefix("waiting for errors") == true
             }
             #expect(held.status.rollout?.phase == .progressing)
         }

@@ -29,7 +29,7 @@ struct HeldTaskTests {
             #expect(held.status.isHeld)
             let policy = try #require(try await world.cluster.read(GuardPolicy.self, ObjectKey(name: "guard")))
             let end = try #require(policy.spec.freeze.first?.end)
-            #expect(held.status.message?.hasPrefix("held until \(end): policy guard allows no change") == true)
+            #expect(held.status.message?.hasPrefix("held until \(end): policy guard freezes changes") == true)
             #expect(held.trueConditions == [ConditionType.reconciling])
             try await world.clock.advance(by: .seconds(7_200))
             #expect(try await world.cluster.expectPhase(.succeeded, of: key).status.held == false)

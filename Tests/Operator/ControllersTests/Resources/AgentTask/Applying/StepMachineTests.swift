@@ -63,7 +63,7 @@ struct StepMachineTests {
         #expect(action(Live(spec: 2, admitted: 2)) == .start)
         #expect(action(Live(spec: 6, admitted: 2), step: .applying, marked: true) == .written)
         let waiting = action(Live(spec: 6, admitted: 2, isReady: false), step: .waiting, marked: true)
-        #expect(waiting == .wait("waits for GPUNodePool p: its own message"))
+        #expect(waiting == .wait("waiting for GPUNodePool p: its own message"))
         #expect(action(Live(spec: 6, admitted: 6), step: .waiting, marked: true) == .done)
     }
 
@@ -163,8 +163,8 @@ struct StepMachineTests {
     @Test(
         "a task waits for an agent's rollout however long it takes, and fails if the revision is rolled back",
         arguments: [
-            ("RollingOut", StepAction.wait("waits for AgentConfig a: m")),
-            ("RolloutPaused", .wait("waits for AgentConfig a: m")), ("RolledBack", .fail("AgentConfig a: m")),
+            ("RollingOut", StepAction.wait("waiting for AgentConfig a: m")),
+            ("RolloutPaused", .wait("waiting for AgentConfig a: m")), ("RolledBack", .fail("AgentConfig a: m")),
             ("Failed", .fail("AgentConfig a was not ready within 10m: m")),
         ])
     func rollout(_ reason: String, _ action: StepAction) {

@@ -36,7 +36,7 @@ struct StuckTaskTests {
             try await edit(to: 6)
             let task = try await scenario.cluster.expectPhase(.stalled, of: key)
             #expect(task.status.problem?.count == 3)
-            #expect(task.status.message?.hasPrefix("stopped after the same problem 3 times in a row") == true)
+            #expect(task.status.message?.hasPrefix("stopped after the same problem occurred 3 times in a row") == true)
             #expect(task.trueConditions == ["Stalled"])
             try await edit(to: 3)
             let done = try await scenario.cluster.expectPhase(.succeeded, of: key)

@@ -34,8 +34,8 @@ struct CheckScenarioTests {
             let task = try await checks.cluster.expectPhase(.rolledBack, of: key)
             #expect(
                 task.status.message == """
-                    check p95 failed: 0.9 is above 0.8; every change is rolled back; to keep them would cost 80.00 USD per hour, \
-                    58,400.00 in a month
+                    check p95 failed: 0.9 is above 0.8; all changes were rolled back; keeping them would cost 80.00 \
+                    USD per hour, 58,400.00 per month
                     """)
             let pool = try await checks.cluster.expectApplied(2, to: checks.scenario.pool)
             #expect(pool.spec.replicas == nil && pool.spec.floor == 2)
@@ -126,7 +126,8 @@ struct CheckScenarioTests {
             #expect(task.status.rollback?.steps.map(\.name) == ["third", "second", "first"])
             #expect(task.status.rollback?.steps.map(\.phase) == [.done, .done, .failed])
             #expect(
-                task.status.message?.hasSuffix("the rollback is incomplete: GPUNodePool l4 was changed since") == true)
+                task.status.message?.hasSuffix("the rollback is incomplete: GPUNodePool l4 has since been changed")
+                    == true)
             #expect(try await checks.cluster.read(GPUNodePool.self, checks.scenario.key("new")) == nil)
             #expect(try await checks.scenario.admittedReplicas() == 2)
             #expect(try await checks.scenario.admittedReplicas("l4") == 5)
@@ -141,7 +142,7 @@ struct CheckScenarioTests {
                 check.prometheus?.address = "http://other.example:9090"
             }
             let task = try await checks.cluster.expectPhase(.denied, of: key)
-            #expect(task.status.message?.contains("does not ask http://other.example:9090, only its own") == true)
+            #expect(task.status.message?.contains("does not query http://other.example:9090, only its own") == true)
             #expect(checks.prometheus.questions.isEmpty)
             #expect(try await checks.scenario.admittedReplicas() == 2)
         }

@@ -128,7 +128,7 @@ struct PolicyCheckTests {
     }
 
     static let impossible: [(String, @Sendable (inout AgentTask) -> Void)] = [
-        ("could never have a value", { $0.spec.verify = [CheckScenario.check("c") { $0.max = FixedDecimal(1) }] }),
+        ("can never return a value", { $0.spec.verify = [CheckScenario.check("c") { $0.max = FixedDecimal(1) }] }),
         (
             "looks back for more than",
             {
@@ -140,8 +140,8 @@ struct PolicyCheckTests {
                 ]
             }
         ),
-        ("no object can have the name", { $0.spec.agent = "shop/assistant" }),
-        ("no object can have the name", { $0.spec.verify = [object { $0.name = "../x" }] }),
+        ("is not a valid object name", { $0.spec.agent = "shop/assistant" }),
+        ("is not a valid object name", { $0.spec.verify = [object { $0.name = "../x" }] }),
         ("does not serve", { $0.spec.verify = [object { $0.kind = "Deploymnet" }] }),
         ("does not serve", { $0.spec.verify = [object { $0.apiVersion = "a b/?%" }] }),
         ("cannot read Secrets", { $0.spec.verify = [object { $0.kind = "Secret" }] }),

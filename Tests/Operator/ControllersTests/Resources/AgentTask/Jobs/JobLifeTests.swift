@@ -75,7 +75,7 @@ struct JobLifeTests {
             let edited = JobScenarioTests.job { $0.spec?["activeDeadlineSeconds"] = 7_200 }
             try await objects.cluster.edit(AgentTask.self, key, ["spec": ["changes": [edited.json]]])
             try await objects.cluster.expect(AgentTask.self, key, to: "wait for the first Job") {
-                $0.status.message == "held: Job \(first) of an earlier run has not ended yet"
+                $0.status.message == "held: Job \(first) from an earlier run has not finished yet"
             }
             #expect(try await jobs(objects) == [])
             _ = try await objects.cluster.access.merge(pod, ["metadata": ["finalizers": .null]], into: .object)

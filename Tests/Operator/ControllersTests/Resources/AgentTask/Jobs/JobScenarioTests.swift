@@ -130,7 +130,8 @@ struct JobScenarioTests {
             try await objects.clock.advance(by: .seconds(18_001))
             let task = try await objects.cluster.expectPhase(.failed, of: key)
             #expect(
-                task.status.message?.contains("had no result within 5h, so the changes stay until a person decides")
+                task.status.message?.contains(
+                    "had no result within 5h, so the changes remain in place until a user intervenes")
                     == true)
             #expect(try await objects.scenario.admittedReplicas() == 3)
             let name = try #require(job[path: "metadata", "name"]?.stringValue)

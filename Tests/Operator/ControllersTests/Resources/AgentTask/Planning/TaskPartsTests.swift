@@ -24,16 +24,16 @@ struct TaskPartsTests {
             [
                 .scale("a", to: 1, name: "a") { $0.dependsOn = ["b"] },
                 .scale("b", to: 1, name: "b") { $0.dependsOn = ["a"] },
-            ], "wait for each other"
+            ], "depend on each other"
         ),
         ("an unknown name", [.scale("a", to: 1, name: "a") { $0.dependsOn = ["x"] }], "depends on \"x\""),
         (
             "one name twice", [.scale("a", to: 1, name: "a"), .scale("b", to: 1, name: "a")],
-            "two changes are called \"a\""
+            "two changes are named \"a\""
         ),
         (
             "one target twice", [.scale("a", to: 1, name: "a"), .scale("a", to: 2, name: "b")],
-            "are both for GPUNodePool a"
+            "both target GPUNodePool a"
         ),
     ]
 

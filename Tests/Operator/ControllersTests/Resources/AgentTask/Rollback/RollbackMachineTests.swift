@@ -60,10 +60,10 @@ struct RollbackMachineTests {
 
     @Test("what somebody else did since stays")
     func changedSince() {
-        #expect(action(live(4)) == .keep("GPUNodePool p was changed since"))
-        #expect(action(nil) == .keep("GPUNodePool p was deleted since"))
-        #expect(action(live(6, uid: "u2")) == .keep("GPUNodePool p was deleted and created again"))
-        #expect(action(live(4), { ($0.uid, $0.earlier) = (nil, nil) }) == .keep("GPUNodePool p was changed since"))
+        #expect(action(live(4)) == .keep("GPUNodePool p has since been changed"))
+        #expect(action(nil) == .keep("GPUNodePool p has since been deleted"))
+        #expect(action(live(6, uid: "u2")) == .keep("GPUNodePool p was deleted and recreated"))
+        #expect(action(live(4), { ($0.uid, $0.earlier) = (nil, nil) }) == .keep("GPUNodePool p has since been changed"))
     }
 
     @Test("an object that the task created is deleted, and a deleted one cannot come back")
@@ -74,7 +74,7 @@ struct RollbackMachineTests {
         #expect(action(nil, isCreated) == .done)
         let isDeleted: (inout AdmittedTarget) -> Void = { $0.operation = .delete }
         #expect(
-            action(nil, isDeleted) == .keep("GPUNodePool p was deleted, which cannot be rolled back; create it again"))
+            action(nil, isDeleted) == .keep("GPUNodePool p was deleted, which cannot be rolled back; recreate it"))
         #expect(action(live(2), isDeleted) == .done)
     }
 
@@ -83,7 +83,8 @@ struct RollbackMachineTests {
         #expect(
             action(live(2, isReady: false), age: 600)
                 == .keep(
-                    "GPUNodePool p has its earlier values, but was not ready within 10m: 2 nodes are missing"))
+                    "GPUNodePool p was restored to its previous values, but was not ready within 10m: 2 nodes are missing"
+                ))
     }
 
     @Test("the earlier values are those of the changed fields, and missing fields stay missing")

@@ -43,10 +43,11 @@ struct CauseTests {
 
     @Test("a Job without a pod is not called running, and a quota's refusal is named")
     func refused() {
-        #expect(action(after: (Self.job(), [], [])) == .wait("waits for Job j: it has no pod yet"))
+        #expect(action(after: (Self.job(), [], [])) == .wait("waiting for Job j: it has no pod yet"))
         #expect(
             action(after: (Self.job(), [], [Self.quota]))
-                == .wait("waits for Job j: its pod is refused: failed quota: q: must specify requests.cpu for: main"))
+                == .wait(
+                    "waiting for Job j: its pod was rejected: failed quota: q: must specify requests.cpu for: main"))
     }
 
     @Test("the final message keeps an image that could not be pulled, although the pod is gone")

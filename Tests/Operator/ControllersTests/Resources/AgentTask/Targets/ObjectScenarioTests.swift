@@ -45,8 +45,8 @@ struct ObjectScenarioTests {
             let task = try await objects.cluster.expectPhase(.denied, of: key)
             #expect(
                 task.status.message == """
-                    no policy allows agents to change ConfigMap settings; an admin can name ConfigMap in spec.match.kinds of a \
-                    GuardPolicy
+                    no policy allows agents to change ConfigMap settings; an administrator can add ConfigMap to \
+                    spec.match.kinds of a GuardPolicy
                     """)
             #expect(task.status.plan == nil)
             #expect(!task.json.text().contains("hidden"))
@@ -119,7 +119,7 @@ struct ObjectScenarioTests {
             try await objects.write(.configMap, "settings", ["data": ["stage": "mine"]], as: "alice")
             try await objects.clock.advance(by: .seconds(3_700))
             let task = try await objects.cluster.expectPhase(.failed, of: key)
-            #expect(task.status.message?.hasSuffix("ConfigMap settings was changed since") == true)
+            #expect(task.status.message?.hasSuffix("ConfigMap settings has since been changed") == true)
             #expect(try await objects.read(.configMap, "settings")?[path: "data", "stage"] == "mine")
         }
     }
@@ -194,7 +194,7 @@ struct ObjectScenarioTests {
             let second = try await objects.scenario.submit(
                 [ObjectScenario.change(Self.deployments, "web", ["paused": true])], as: "second")
             try await objects.cluster.expect(AgentTask.self, second, to: "wait for the first task") {
-                $0.status.message == "AgentTask first is changing Deployment web; this task waits for its end"
+                $0.status.message == "AgentTask first is changing Deployment web; this task is waiting for it to finish"
             }
             _ = try await objects.cluster.access.merge(
                 objects.reference(ObjectScenario.deployment, "web"),
@@ -218,7 +218,7 @@ struct ObjectScenarioTests {
                 ObjectScenario.change(.configMap, name, ["revision": "mine"])
             ])
             let task = try await objects.cluster.expectPhase(.denied, of: key)
-            #expect(task.status.message?.contains("Interlock wrote this ConfigMap") == true)
+            #expect(task.status.message?.contains("Interlock manages this ConfigMap") == true)
         }
     }
 }

@@ -176,7 +176,7 @@ private final class Life: Sendable {
             case .verifying, .awaitingApproval: !isDue
             case .applying: !isDue && status.steps.contains { $0.phase == .waiting && ($0.job != nil || isHalted) }
             case .planning: message.contains("wait")
-            case .rollingBack: isHalted && message.contains("waits")
+            case .rollingBack: isHalted && message.contains("waiting")
             case nil: false
             default: true
             }

@@ -74,7 +74,7 @@ struct PoolDeletionTests {
             try await scenario.deletePool()
             let waiting = try await scenario.cluster.expectReason(
                 "AwaitingApproval", of: GPUNodePool.self, scenario.pool)
-            #expect(waiting.status.message?.contains("one of the approvers may be that person") == true)
+            #expect(waiting.status.message?.contains("one of the approvers may be that user") == true)
             #expect(waiting.status.approvals?.needed.map(\.quorum) == [2])
             let digest = try #require(waiting.status.plan?.digest)
             try await scenario.cluster.note(by: "alice", digest: digest, on: GPUNodePool.self, scenario.pool)

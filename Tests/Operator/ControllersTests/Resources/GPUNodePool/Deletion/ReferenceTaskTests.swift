@@ -100,7 +100,7 @@ struct ReferenceTaskTests {
             let key = try await bill.scenario.base.submit([.delete(.gpuNodePool, "gpus")])
             let plan = try await bill.cluster.expectPhase(.succeeded, of: key).status.plan
             #expect(
-                plan?.changes.first?.effect?.hasPrefix("lets go of NodePool team, whose nodes keep running") == true)
+                plan?.changes.first?.effect?.hasPrefix("releases NodePool team, whose nodes keep running") == true)
             #expect(plan?.cost?.hourlyDelta == .zero)
             try await Self.expectLimit(20, bill)
             #expect(try await bill.machines().filter { !$0.isLeaving }.map(\.name) == names)

@@ -52,7 +52,7 @@ struct NodeDriftTests {
     @Test("surplus nodes are reported after the time that a provider may take")
     func tooMany() {
         let nodes = ["a", "b", "c"].map { Self.node($0, age: 4_000) }
-        #expect(Self.judge(nodes).message?.contains("3 nodes exist, and at most 2") == true)
+        #expect(Self.judge(nodes).message?.contains("3 nodes exist, but at most 2") == true)
         // Taken back only just now: the provider is at it.
         let lately = Self.judge(nodes, scaling: [Self.record(3, 2, ago: 60)])
         #expect(lately.message == nil)

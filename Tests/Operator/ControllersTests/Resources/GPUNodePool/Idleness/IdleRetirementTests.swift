@@ -80,6 +80,6 @@ struct IdleRetirementTests {
         spec.replicas = 16
         let prices = PriceTable(books: [PriceBook.make()], at: Base.start)
         let note = try finding(Self.two).retirementNote(for: spec, at: prices)
-        #expect(note?.hasPrefix("Idle: removes 2 nodes, -20.00 USD per hour") == true)
+        #expect(note?.hasPrefix("Idle: removing 2 nodes, -20.00 USD per hour") == true)
     }
 }

@@ -182,12 +182,12 @@ struct IdlenessScenarioTests {
         try await run { stage in
             stage.prometheus.answer(.error(status))
             _ = try await stage.pass(atMost: .seconds(600), until: "said to be unknown") {
-                $0.status.idle?.message?.contains("not idle, because the GPU utilisation is unknown") == true
+                $0.status.idle?.message?.contains("not idle, because the GPU utilization is unknown") == true
             }
             let policy = ObjectKey(name: "guard")
             let told = try await stage.cluster.expectReason("IdlenessUnknown", of: GuardPolicy.self, policy)
             let message = try #require(told.status.conditions[ConditionType.ready]?.message)
-            #expect(message.contains("idleness.query finds no idle pool: Prometheus cannot evaluate the query"))
+            #expect(message.contains("idleness.query cannot detect idle pools: Prometheus cannot evaluate the query"))
             #expect(message.contains("GPUNodePool ml/h100"))
             #expect(told.status.conditions[ConditionType.ready]?.status == .yes, "it holds in everything else")
             stage.prometheus.answer(.value("0"))

@@ -175,8 +175,8 @@ struct LeaseScenarioTests {
         ("may only set replicas", [.delete(.gpuNodePool, "h100")], .hours(1)),
         ("does not exist", [.scale("l4", to: 6)], .hours(1)),
         ("at most 20 nodes", [.scale("h100", to: 21)], .hours(1)),
-        ("a lease only adds", [.scale("h100", to: 2)], .hours(1)),
-        ("over before it begins", [.scale("h100", to: 6)], DurationString(milliseconds: 999)),
+        ("a lease can only scale up", [.scale("h100", to: 2)], .hours(1)),
+        ("is too short; it must be at least 1s", [.scale("h100", to: 6)], DurationString(milliseconds: 999)),
     ]
 
     @Test("a task whose change cannot be a lease is denied with a message, and nothing is written", arguments: invalid)

@@ -15,7 +15,7 @@ struct PoolLeaseTests {
             try await leases.expectNodes(5)
             try await leases.clock.advance(by: .seconds(7200 - 600))
             let warned = try await leases.cluster.expect(GPUNodePool.self, leases.pool, to: "warn of the end") {
-                $0.status.conditions[ConditionType.leaseEnding]?.message.contains("floor of 1") == true
+                $0.status.conditions[ConditionType.leaseEnding]?.message.contains("minimum size of 1") == true
             }
             #expect(warned.status.admitted?.desiredReplicas == 5)
             try await leases.clock.advance(by: .seconds(700))

@@ -124,7 +124,7 @@ struct BillTests {
     @Test(
         "fewer zones are High and replace the nodes outside, and more zones replace none",
         arguments: [
-            (["eu-west-1b"], "replaces 2 nodes"), (["eu-west-1a"], "replaces no node that exists now"),
+            (["eu-west-1b"], "replaces 2 nodes"), (["eu-west-1a"], "replaces no existing nodes"),
             (["eu-west-1a", "eu-west-1b", "eu-west-1c"], nil),
         ] as [([String], String?)])
     func zones(zones: [String], effect: String?) async throws {

@@ -46,7 +46,7 @@ struct KarpenterLimitsTests {
                 karpenter.set(.stuck)
                 try await scenario.cluster.edit(GPUNodePool.self, scenario.pool, ["spec": ["replicas": 1]])
                 let note = try await scenario.cluster.expectEvent("Surge", about: GPUNodePool.self, scenario.pool)
-                #expect(note.contains("2 nodes run and cost money beside the admitted 1"))
+                #expect(note.contains("2 nodes are running and incurring cost in addition to the admitted 1"))
                 #expect(note.contains("without spec.provider.karpenter.terminationGracePeriod"))
                 karpenter.set(.plenty)
                 try await scenario.expectReady(1)

@@ -103,7 +103,7 @@ struct KarpenterPoolTests {
                     shadow.message.contains(
                         "\"kubectl-edit\" changed \(field) of NodePool \(scenario.nodePool.key.name)"))
                 let conflict = try #require(pool.status.conditions[ConditionType.conflict])
-                #expect(conflict.message.contains("belongs to \"kubectl-edit\""))
+                #expect(conflict.message.contains("is managed by \"kubectl-edit\""))
                 _ = try await scenario.cluster.expectAny(.event, "an event") { $0["reason"] == "ShadowChange" }
                 let object = try await scenario.cluster.access.get(scenario.nodePool)
                 let parts = field.split(separator: ".").map(String.init)
@@ -147,7 +147,7 @@ struct KarpenterPoolTests {
                 try await scenario.cluster.access.delete(scenario.nodePool, uid: uid, resourceVersion: nil)
                 let pool = try await scenario.expect("say that it was deleted") {
                     $0.status.conditions[ConditionType.drift]?.message.contains(
-                        "was deleted, and Interlock did not admit that")
+                        "was deleted without admission by Interlock")
                         == true
                 }
                 #expect(pool.status.admitted?.desiredReplicas == 1)
@@ -215,7 +215,7 @@ struct KarpenterPoolTests {
                 let scaleDown = try #require(pool.status.scaleDowns.first)
                 #expect(scaleDown.reason == .noCapacity)
                 #expect(scaleDown.replicas == 1)
-                #expect(scaleDown.message.contains("did not make 2 of 3 nodes within 600 min"))
+                #expect(scaleDown.message.contains("did not provision 2 of 3 nodes within 600 min"))
                 #expect(scaleDown.message.contains("no capacity of this type"))
                 #expect(pool.status.admittedBase?.desiredReplicas == 3)
                 try await scenario.expectReady(1)

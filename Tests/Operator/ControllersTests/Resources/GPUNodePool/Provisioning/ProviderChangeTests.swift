@@ -26,7 +26,8 @@ struct ProviderChangeTests {
                     #expect(leaving.status.nodes == 2)
                     #expect(leaving.status.provider?.kind == "NodePool")
                     #expect(
-                        leaving.status.message?.contains("leave NodePool \(scenario.nodePool.key.name) first") == true)
+                        leaving.status.message?.contains("release NodePool \(scenario.nodePool.key.name) first") == true
+                    )
                     #expect(try await scenario.machines() == nil)
                     karpenter.set(.plenty)
                     let moved = try await scenario.expectReady(3)

@@ -34,7 +34,7 @@ struct ProviderGoneTests {
                 // Somebody took the NodePool away with its kind.
                 #expect(
                     back.status.conditions[ConditionType.drift]?.message.contains(
-                        "was deleted, and Interlock did not admit that")
+                        "was deleted without admission by Interlock")
                         == true)
                 #expect(
                     try await scenario.cluster.access.get(scenario.nodePool)?[path: "spec", "replicas"] == 2)
@@ -94,7 +94,7 @@ struct ProviderGoneTests {
                 message = found
                 if message.contains("no longer has") { break }
             }
-            #expect(message.contains("so the machines of MachineDeployment checkout-prod/workers are unknown"))
+            #expect(message.contains("so the nodes of MachineDeployment checkout-prod/workers are unknown"))
             try await scenario.cluster.install(ProviderDefinitions.clusterAPI())
             for await _ in changes {
                 if case .known = nodes.usage(of: scenario.pool) { break }

@@ -90,7 +90,7 @@ struct ReferencedNodePoolTests {
     @Test("a pool that is too small takes nothing over")
     func tooSmall() async throws {
         try await Self.run(gpus: 4) { bill, names in
-            try await bill.expect("say so") { $0.message?.hasSuffix("raise spec.replicas to 10 first") == true }
+            try await bill.expect("say so") { $0.message?.hasSuffix("increase spec.replicas to 10 first") == true }
             try await Self.expectLimit(10, bill)
             #expect(try await bill.machines().map(\.name) == names)
         }

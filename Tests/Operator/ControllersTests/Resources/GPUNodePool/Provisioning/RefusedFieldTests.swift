@@ -16,8 +16,8 @@ struct RefusedFieldTests {
     private static func budget(_ fields: JSONValue) -> JSONObject { karpenter(["disruption": ["budgets": [fields]]]) }
 
     static let refused: [(fields: JSONObject, says: String)] = [
-        (budget(["nodes": "1", "reasons": ["Old"]]), "which Karpenter does not know"),
-        (budget(["nodes": "1", "schedule": "nightly", "duration": "1h"]), "no cron expression"),
+        (budget(["nodes": "1", "reasons": ["Old"]]), "which Karpenter does not support"),
+        (budget(["nodes": "1", "schedule": "nightly", "duration": "1h"]), "not a cron expression"),
         (budget(["nodes": "1", "schedule": "@daily", "duration": "5m2h"]), "hours before minutes"),
         (["taints": [["key": "gpu", "value": "", "effect": "NoSchedule"]]], "has an empty value"),
         (["taints": [["key": "a", "effect": "NoSchedule"], ["key": "a", "effect": "NoSchedule"]]], "is set twice"),

@@ -29,7 +29,7 @@ struct NodeRemovalTests {
             try await bill.expectNodes(2)
             #expect(try await bill.machines().map(\.name) == [nodes[2], nodes[3]])
             let note = try await bill.cluster.expectEvent("NodesRemoved", about: GPUNodePool.self, bill.key("gpus"))
-            #expect(note == "the nodes that had to go are gone; 2 nodes exist")
+            #expect(note == "node removal is complete; 2 nodes remain")
         }
     }
 
@@ -50,10 +50,12 @@ struct NodeRemovalTests {
             try await bill.expect("give notice") { $0.leaving.first?.noticeUntil != nil }
             try await bill.scenario.skip(.seconds(901))
             let status = try await bill.expect("be held") { $0.conditions[ConditionType.nodesHeld] != nil }
-            let reason = "PodDisruptionBudget keep allows no eviction of pod checkout-prod/server"
+            let reason = "PodDisruptionBudget keep does not allow the eviction of pod checkout-prod/server"
             #expect(status.leaving.map(\.heldBy) == [reason])
             #expect(try await bill.machines().map(\.isLeaving) == [false])
-            #expect(status.message?.hasSuffix("node \(node) stays and costs 72.00 USD per hour: \(reason)") == true)
+            #expect(
+                status.message?.hasSuffix("node \(node) cannot be removed and costs 72.00 USD per hour: \(reason)")
+                    == true)
             #expect(status.conditions[ConditionType.ready]?.reason == "Draining")
             #expect(status.hourlyCost == .whole(72) && status.admittedHourlyCost == .zero)
             #expect(try await bill.ask("more", for: ["replicas": 1], in: "other").status.verdict?.decision == .deny)
@@ -89,7 +91,9 @@ struct NodeRemovalTests {
             let event = try await bill.cluster.expectAny(.event, "the notice") {
                 $0["reason"] == "NodeLeaving" && $0[path: "regarding", "name"] == "trainer"
             }
-            #expect(event["note"]?.stringValue?.hasPrefix("node \(node) leaves GPUNodePool checkout-prod/gpus") == true)
+            #expect(
+                event["note"]?.stringValue?.hasPrefix(
+                    "node \(node) is being removed from GPUNodePool checkout-prod/gpus") == true)
             let leaving = try #require(try await bill.expect("give notice") { !$0.leaving.isEmpty }.leaving.first)
             #expect(leaving.drainAt.map { $0 - leaving.since } == .seconds(1_200))
             #expect(try await bill.machines().map(\.isLeaving) == [false])
@@ -135,7 +139,7 @@ struct NodeRemovalTests {
             #expect(bounded.status.verdict?.rules.map(\.rule) == ["maxTotal"])
             let task = try await bill.ask("burst", for: ["replicas": 2]) { $0.spec.lease = .minutes(10) }
             let cost = try #require(task.status.plan?.cost)
-            #expect(cost.worstCase == nil && cost.note?.contains("keeps nodes until their pods have ended") == true)
+            #expect(cost.worstCase == nil && cost.note?.contains("keeps nodes until their pods have finished") == true)
             try await bill.expectNodes(2)
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
             let node = try #require(try await bill.machines().first).name
@@ -144,7 +148,7 @@ struct NodeRemovalTests {
             let status = try await bill.expectNodes(1)
             #expect(
                 status.leaving.map(\.heldBy) == [
-                    "pod checkout-prod/trainer has not ended, and the pool waits for its pods"
+                    "pod checkout-prod/trainer has not terminated, and the pool waits for its pods to finish"
                 ])
             #expect(try await bill.machines().map(\.name) == [node])
             // Also after the time in which a provider should have removed it, nobody has changed anything.

@@ -23,7 +23,7 @@ struct UnmanagedCapacityTests {
                 try await scenario.addNodePool("shadow", type: CapacityScenario.type)
                 let story = try await scenario.story(of: "shadow", "(0 run)")
                 #expect(story.contains("no GPUNodePool manages it"))
-                #expect(story.contains("names it in spec.provider.nodePool, which restarts no node"))
+                #expect(story.contains("names it in spec.provider.nodePool, which does not restart any nodes"))
                 karpenter.set(.plenty)
                 #expect(try await scenario.story(of: "shadow", "(1 runs)").contains("their 80.00 USD per hour"))
                 #expect(await scenario.namesWithEvents(of: .nodePool) == ["shadow"])

@@ -9,7 +9,7 @@ tests:
   inputPath: testdata/admitted.yaml
 - healthStatus:
     status: Healthy
-    message: 'AwaitingApproval: waits for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
+    message: 'AwaitingApproval: waiting for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
   inputPath: testdata/awaiting_approval.yaml
 - healthStatus:
     status: Degraded
@@ -25,7 +25,7 @@ tests:
   inputPath: testdata/unseen.yaml
 - healthStatus:
     status: Progressing
-    message: 'Evaluating: no session gets revision 5e5e5e5e yet; safety: waits for a signed result'
+    message: 'Evaluating: no session gets revision 5e5e5e5e yet; safety: waiting for a signed result'
   inputPath: testdata/evaluating.yaml
 - healthStatus:
     status: Progressing
@@ -33,9 +33,9 @@ tests:
   inputPath: testdata/rolling_out.yaml
 - healthStatus:
     status: Healthy
-    message: 'RolloutPaused: 20% of new sessions get revision 5e5e5e5e; waits for interlock agent promote'
+    message: 'RolloutPaused: 20% of new sessions get revision 5e5e5e5e; waiting for interlock agent promote'
   inputPath: testdata/rollout_paused.yaml
 - healthStatus:
     status: Degraded
-    message: 'RolledBack: revision 5e5e5e5e was rolled back, and all sessions have devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it'
+    message: 'RolledBack: revision 5e5e5e5e was rolled back, and all sessions use devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it'
   inputPath: testdata/rolled_back.yaml

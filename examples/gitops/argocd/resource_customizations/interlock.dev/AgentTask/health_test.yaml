@@ -1,11 +1,11 @@
 tests:
 - healthStatus:
     status: Progressing
-    message: 'Planning: waits until agenttasks have been read completely; nothing is admitted before'
+    message: 'Planning: waiting until agenttasks have been fully synced; nothing is admitted until then'
   inputPath: testdata/planning.yaml
 - healthStatus:
     status: Healthy
-    message: 'AwaitingApproval: waits for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
+    message: 'AwaitingApproval: waiting for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
   inputPath: testdata/awaiting_approval.yaml
 - healthStatus:
     status: Degraded
@@ -13,7 +13,7 @@ tests:
   inputPath: testdata/denied.yaml
 - healthStatus:
     status: Progressing
-    message: 'Applying: written; waits for GPUNodePool h100'
+    message: 'Applying: written; waiting for GPUNodePool h100'
   inputPath: testdata/applying.yaml
 - healthStatus:
     status: Progressing
@@ -21,7 +21,7 @@ tests:
   inputPath: testdata/verifying.yaml
 - healthStatus:
     status: Healthy
-    message: 'Succeeded: every change is applied'
+    message: 'Succeeded: all changes were applied'
   inputPath: testdata/succeeded.yaml
 - healthStatus:
     status: Progressing
@@ -33,7 +33,7 @@ tests:
   inputPath: testdata/rolled_back.yaml
 - healthStatus:
     status: Degraded
-    message: 'Failed: the task did not end within its deadline of 2h; edit its spec to start it again'
+    message: 'Failed: the task did not finish within its deadline of 2h; edit its spec to start it again'
   inputPath: testdata/failed.yaml
 - healthStatus:
     status: Degraded

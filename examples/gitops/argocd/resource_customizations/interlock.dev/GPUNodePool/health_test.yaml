@@ -9,7 +9,7 @@ tests:
   inputPath: testdata/admitted.yaml
 - healthStatus:
     status: Healthy
-    message: 'AwaitingApproval: waits for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
+    message: 'AwaitingApproval: waiting for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
   inputPath: testdata/awaiting_approval.yaml
 - healthStatus:
     status: Degraded

@@ -5,7 +5,7 @@ tests:
   inputPath: testdata/valid.yaml
 - healthStatus:
     status: Degraded
-    message: 'Invalid: the policy blocks what it matches until it is corrected: spec.rules.validations[0].expression: undeclared reference'
+    message: 'Invalid: the policy blocks what it matches until it is fixed: spec.rules.validations[0].expression: undeclared reference'
   inputPath: testdata/invalid.yaml
 - healthStatus:
     status: Healthy

@@ -14,17 +14,17 @@ spec:
   model: large-1
 status:
   observedGeneration: 2
-  message: 'no session gets revision 5e5e5e5e yet; safety: waits for a signed result'
+  message: 'no session gets revision 5e5e5e5e yet; safety: waiting for a signed result'
   conditions:
   - type: Ready
     status: 'False'
     reason: Evaluating
-    message: 'no session gets revision 5e5e5e5e yet; safety: waits for a signed result'
+    message: 'no session gets revision 5e5e5e5e yet; safety: waiting for a signed result'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: Evaluating
-    message: 'no session gets revision 5e5e5e5e yet; safety: waits for a signed result'
+    message: 'no session gets revision 5e5e5e5e yet; safety: waiting for a signed result'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

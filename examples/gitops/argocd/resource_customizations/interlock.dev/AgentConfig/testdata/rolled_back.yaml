@@ -14,17 +14,17 @@ spec:
   model: large-1
 status:
   observedGeneration: 2
-  message: revision 5e5e5e5e was rolled back, and all sessions have devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
+  message: revision 5e5e5e5e was rolled back, and all sessions use devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
   conditions:
   - type: Ready
     status: 'False'
     reason: RolledBack
-    message: revision 5e5e5e5e was rolled back, and all sessions have devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
+    message: revision 5e5e5e5e was rolled back, and all sessions use devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Stalled
     status: 'True'
     reason: RolledBack
-    message: revision 5e5e5e5e was rolled back, and all sessions have devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
+    message: revision 5e5e5e5e was rolled back, and all sessions use devops-assistant-5e5e5e5e; errors was 0.3, above 0.1; change the configuration, or retry it
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

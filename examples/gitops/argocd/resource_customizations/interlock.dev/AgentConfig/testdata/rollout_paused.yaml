@@ -14,17 +14,17 @@ spec:
   model: large-1
 status:
   observedGeneration: 2
-  message: 20% of new sessions get revision 5e5e5e5e; waits for interlock agent promote
+  message: 20% of new sessions get revision 5e5e5e5e; waiting for interlock agent promote
   conditions:
   - type: Ready
     status: 'False'
     reason: RolloutPaused
-    message: 20% of new sessions get revision 5e5e5e5e; waits for interlock agent promote
+    message: 20% of new sessions get revision 5e5e5e5e; waiting for interlock agent promote
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: RolloutPaused
-    message: 20% of new sessions get revision 5e5e5e5e; waits for interlock agent promote
+    message: 20% of new sessions get revision 5e5e5e5e; waiting for interlock agent promote
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

@@ -23,7 +23,7 @@ spec:
 status:
   observedGeneration: 2
   phase: Applying
-  message: written; waits for GPUNodePool h100
+  message: written; waiting for GPUNodePool h100
   held: false
   session:
     id: 0f1e2d3c-2
@@ -33,12 +33,12 @@ status:
   - type: Ready
     status: 'False'
     reason: Applying
-    message: written; waits for GPUNodePool h100
+    message: written; waiting for GPUNodePool h100
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: Applying
-    message: written; waits for GPUNodePool h100
+    message: written; waiting for GPUNodePool h100
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

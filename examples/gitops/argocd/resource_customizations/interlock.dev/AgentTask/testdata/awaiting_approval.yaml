@@ -23,7 +23,7 @@ spec:
 status:
   observedGeneration: 2
   phase: AwaitingApproval
-  message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
+  message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
   held: false
   needs: 2 of group platform-approvers
   session:
@@ -34,12 +34,12 @@ status:
   - type: Ready
     status: 'False'
     reason: AwaitingApproval
-    message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
+    message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: AwaitingApproval
-    message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
+    message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 2 of group platform-approvers'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

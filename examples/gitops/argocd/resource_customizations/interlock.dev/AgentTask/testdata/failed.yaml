@@ -23,7 +23,7 @@ spec:
 status:
   observedGeneration: 2
   phase: Failed
-  message: the task did not end within its deadline of 2h; edit its spec to start it again
+  message: the task did not finish within its deadline of 2h; edit its spec to start it again
   held: false
   session:
     id: 0f1e2d3c-2
@@ -33,12 +33,12 @@ status:
   - type: Ready
     status: 'False'
     reason: Failed
-    message: the task did not end within its deadline of 2h; edit its spec to start it again
+    message: the task did not finish within its deadline of 2h; edit its spec to start it again
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Stalled
     status: 'True'
     reason: Failed
-    message: the task did not end within its deadline of 2h; edit its spec to start it again
+    message: the task did not finish within its deadline of 2h; edit its spec to start it again
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

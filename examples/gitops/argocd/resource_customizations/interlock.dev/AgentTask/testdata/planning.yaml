@@ -23,7 +23,7 @@ spec:
 status:
   observedGeneration: 2
   phase: Planning
-  message: waits until agenttasks have been read completely; nothing is admitted before
+  message: waiting until agenttasks have been fully synced; nothing is admitted until then
   held: false
   session:
     id: 0f1e2d3c-2
@@ -33,12 +33,12 @@ status:
   - type: Ready
     status: 'False'
     reason: Planning
-    message: waits until agenttasks have been read completely; nothing is admitted before
+    message: waiting until agenttasks have been fully synced; nothing is admitted until then
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: Planning
-    message: waits until agenttasks have been read completely; nothing is admitted before
+    message: waiting until agenttasks have been fully synced; nothing is admitted until then
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

@@ -23,7 +23,7 @@ spec:
 status:
   observedGeneration: 2
   phase: Succeeded
-  message: every change is applied
+  message: all changes were applied
   held: false
   session:
     id: 0f1e2d3c-2
@@ -33,6 +33,6 @@ status:
   - type: Ready
     status: 'True'
     reason: Succeeded
-    message: every change is applied
+    message: all changes were applied
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

@@ -16,17 +16,17 @@ spec:
     none: {}
 status:
   observedGeneration: 2
-  message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
+  message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
   conditions:
   - type: Ready
     status: 'False'
     reason: AwaitingApproval
-    message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
+    message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Reconciling
     status: 'True'
     reason: AwaitingApproval
-    message: 'waits for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
+    message: 'waiting for approval of plan sha256:5e5e5e5e5e5e: 1 of group platform-approvers'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'

@@ -16,12 +16,12 @@ status:
   - type: Ready
     status: 'False'
     reason: Invalid
-    message: 'the policy blocks what it matches until it is corrected: spec.rules.validations[0].expression: undeclared reference'
+    message: 'the policy blocks what it matches until it is fixed: spec.rules.validations[0].expression: undeclared reference'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
   - type: Stalled
     status: 'True'
     reason: Invalid
-    message: 'the policy blocks what it matches until it is corrected: spec.rules.validations[0].expression: undeclared reference'
+    message: 'the policy blocks what it matches until it is fixed: spec.rules.validations[0].expression: undeclared reference'
     observedGeneration: 2
     lastTransitionTime: '2026-11-18T11:06:40Z'
