@@ -99,7 +99,7 @@ private struct JSONPatchRun {
             case .array(var elements)?:
                 guard let index = last == "-" ? elements.count : JSONPointer.index(last), index <= elements.count else {
                     throw JSONPatchError(
-                        "an array of \(elements.count) has no place \"\(last)\" to add to", path: path.description)
+                        "an array of \(elements.count) has no index \"\(last)\" to add at", path: path.description)
                 }
                 parent = nil
                 elements.insert(value, at: index)

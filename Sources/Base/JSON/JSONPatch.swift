@@ -61,7 +61,7 @@ public struct JSONPatch: Sendable, Hashable {
             throw JSONPatchError("an operation must be an object (found \(element.typeName))")
         }
         guard let name = element["op"]?.stringValue else {
-            throw JSONPatchError("the member \"op\" is missing or no string")
+            throw JSONPatchError("the member \"op\" is missing or is not a string")
         }
         let path = try pointer("path", of: element)
         switch name {
@@ -80,7 +80,7 @@ public struct JSONPatch: Sendable, Hashable {
 
     private static func pointer(_ member: String, of element: JSONValue) throws(JSONPatchError) -> JSONPointer {
         guard let text = element[member]?.stringValue else {
-            throw JSONPatchError("the member \"\(member)\" is missing or no string")
+            throw JSONPatchError("the member \"\(member)\" is missing or is not a string")
         }
         return try JSONPointer(parsing: text)
     }

@@ -22,11 +22,11 @@ struct ParserMessage {
     var start: SourcePosition? { mark == nil ? nil : context?.start }
 
     var text: String {
-        if let mark { return "a text cannot start with \(mark); put it in quotes" }
+        if let mark { return "a string cannot start with \(mark); put it in quotes" }
         switch error {
         case "found character that cannot start any token", "found a tab character that violates indentation":
             if byte == UInt8(ascii: "\t") { return "a tab cannot indent YAML; use spaces" }
-            return "a text cannot start with '\(Unicode.Scalar(byte))'; put it in quotes"
+            return "a string cannot start with '\(Unicode.Scalar(byte))'; put it in quotes"
         case "did not find expected ',' or ']'":
             return "expected ',' or ']' in the list\(from)"
         case "did not find expected ',' or '}'":
@@ -42,7 +42,7 @@ struct ParserMessage {
         case "found unexpected document indicator":
             return "the text in quotes\(from) is not closed before the next document"
         case "mapping values are not allowed in this context":
-            return "a key is not allowed here; check the indentation, or put a text with ': ' in quotes"
+            return "a key is not allowed here; check the indentation, or put a string with ': ' in quotes"
         case "found unknown escape character":
             return "unknown escape in the text\(from); write '\\\\' for a backslash, or use single quotes"
         case "control characters are not allowed":
@@ -52,9 +52,9 @@ struct ParserMessage {
         case "did not find expected <document start>":
             return "there is text after the end of the document; another one begins with '---'"
         case "did not find expected node content":
-            return "a value cannot start with '\(Unicode.Scalar(byte))'; put a text in quotes"
+            return "a value cannot start with '\(Unicode.Scalar(byte))'; put a string in quotes"
         case "block sequence entries are not allowed in this context":
-            return "a list cannot start here; begin it on a line of its own, or put a text with '- ' in quotes"
+            return "a list cannot start here; begin it on a line of its own, or put a string with '- ' in quotes"
         default:
             guard let context else { return error }
             return "\(error) \(context.words)\(from)"

@@ -89,7 +89,7 @@ struct YAMLComposer: ~Copyable {
         }
         guard let node = anchors[name] else {
             throw error(
-                "there is no anchor &\(name) before the alias *\(name); a text that starts with * needs quotes",
+                "there is no anchor &\(name) before the alias *\(name); a string that starts with * needs quotes",
                 at: position)
         }
         try expand(by: node, at: position)
@@ -178,7 +178,7 @@ struct YAMLComposer: ~Copyable {
     private mutating func key(_ event: YAMLEvent) throws(YAMLError) -> String {
         switch event.kind {
         case .scalar, .alias: break
-        default: throw error("a key must be a text, not a list or a mapping", at: event.position)
+        default: throw error("a key must be a string, not a list or a mapping", at: event.position)
         }
         switch try node(event).value {
         case .string(let text): return text
@@ -186,8 +186,8 @@ struct YAMLComposer: ~Copyable {
         case .integer(let value): return String(value)
         case .double(let value) where value.magnitude < 0x1p63: return JSONValue.double(value).text()
         case .double: throw error("a number this large cannot be a key; put it in quotes", at: event.position)
-        case .null: throw error("a key is missing; if it is the text \"null\" put it in quotes", at: event.position)
-        case .array, .object: throw error("a key must be a text, not a list or a mapping", at: event.position)
+        case .null: throw error("a key is missing; if it is the string \"null\", put it in quotes", at: event.position)
+        case .array, .object: throw error("a key must be a string, not a list or a mapping", at: event.position)
         }
     }
 }

@@ -25,7 +25,7 @@ enum YAMLScalar {
             throw InvalidScalar(message: "the tag !!binary is not supported; leave it out to keep the base64 text")
         default:
             throw InvalidScalar(
-                message: "the tag \(short(tag)) is not supported; leave it out, or put a text with ! in quotes")
+                message: "the tag \(short(tag)) is not supported; leave it out, or put a string with ! in quotes")
         }
     }
 
@@ -57,7 +57,7 @@ enum YAMLScalar {
     private static func number(_ text: String) throws(InvalidScalar) -> JSONValue? {
         switch text {
         case ".nan", ".NaN", ".NAN", ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF":
-            throw InvalidScalar(message: "JSON has no number \(text); if it is a text put it in quotes")
+            throw InvalidScalar(message: "JSON has no number \(text); if it is a string, put it in quotes")
         default: break
         }
         // Underscores between digits are ignored, but a number cannot begin with one.
@@ -107,7 +107,7 @@ enum YAMLScalar {
     }
 
     private static func tooLarge(_ text: String) -> InvalidScalar {
-        InvalidScalar(message: "the number \(text.prefix(40)) is too large; if it is a text put it in quotes")
+        InvalidScalar(message: "the number \(text.prefix(40)) is too large; if it is a string, put it in quotes")
     }
 
     /// Digits with at most one point, and an exponent.

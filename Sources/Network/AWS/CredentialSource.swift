@@ -31,7 +31,7 @@ package actor CredentialSource {
         do throws(AWSError) {
             let keys = try await signIn.fetch(read: read, environment: environment)
             guard keys.expiry.map({ now < $0 }) ?? true else {
-                throw signIn.failure("the new keys have already ended; check the clock of this machine")
+                throw signIn.failure("the new keys have already expired; check the clock of this machine")
             }
             return kept.record(.success(keys), at: now)
         } catch {

@@ -26,7 +26,7 @@ package enum SignIn: Sendable, Hashable {
         if let keys = AWSCredentials(environment: environment) {
             self = .keys(keys)
         } else if environment.setting("AWS_ACCESS_KEY_ID") ?? environment.setting("AWS_SECRET_ACCESS_KEY") != nil {
-            throw AWSError("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY need each other; set both, or neither")
+            throw AWSError("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be used together; set both, or neither")
         } else if let tokenFile = environment.setting("AWS_WEB_IDENTITY_TOKEN_FILE") {
             guard let role = environment.setting("AWS_ROLE_ARN") else {
                 throw AWSError("AWS_WEB_IDENTITY_TOKEN_FILE needs AWS_ROLE_ARN; set it to the role to assume")

@@ -124,8 +124,8 @@ extension HTTPError: CustomStringConvertible {
         case .streamOverflow(let limit):
             "the stream from \(origin) was not read fast enough and exceeded its buffer of \(limit) bytes; start it again"
         case .bodyTooLarge(let limit):
-            "the answer of \(origin) is larger than \(limit) bytes; ask for less at a time"
-        case .truncated: "the answer of \(origin) broke off before its end; try again\(words)"
+            "the answer of \(origin) is larger than \(limit) bytes; request less data at a time"
+        case .truncated: "the answer of \(origin) ended prematurely; try again\(words)"
         case .connectionLost: "the connection to \(origin) was lost before an answer came; \(outcome)\(words)"
         case .protocolViolation: "\(origin) violates the HTTP protocol; check which program listens there\(words)"
         case .shutDown: "the HTTP client was shut down before \(origin) answered"

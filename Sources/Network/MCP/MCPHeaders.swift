@@ -28,7 +28,7 @@ public enum MCPHeaders {
         let known = MCPServer.revisions + MCPServer.earlierRevisions
         guard known.contains(header) else { return .unsupported(header, supported: known) }
         if message.arrayValue != nil, header != MCPServer.batchRevision {
-            return MCPError(.invalidRequest, "revision \(header) has no batches; send each message by itself")
+            return MCPError(.invalidRequest, "revision \(header) has no batches; send each message separately")
         }
         guard MCPServer.revisions.contains(header), message["id"] != nil else { return nil }
         return MCPError(.invalidParameters, "_meta needs \(MCPRequest.versionKey)")

@@ -60,13 +60,13 @@ struct PrometheusAnswer: Sendable, Hashable {
             case .array(let all)?:
                 let lines = all.filter { field == "warnings" && !isInfo($0) || isOfMissingSamples($0) }
                 guard let first = lines.first else { continue }
-                let text = first.stringValue ?? "a value that is not a text"
+                let text = first.stringValue ?? "a value that is not a string"
                 throw PrometheusError(
                     .incomplete,
                     "Prometheus answered with \(field), so a part may be missing: \(TerminalText.line(text, limit: 300))"
                 )
             default:
-                throw PrometheusError(.malformed, "Prometheus' answer has \(field) that are not a list of texts")
+                throw PrometheusError(.malformed, "Prometheus' answer has \(field) that are not a list of strings")
             }
         }
         switch document["isPartial"] {
@@ -114,7 +114,7 @@ struct PrometheusAnswer: Sendable, Hashable {
                 throw PrometheusError(.malformed, "Prometheus' answer has the series \(name(labels)) twice")
             }
             if one["histogram"] != nil {
-                throw PrometheusError(.wrongType, "the series \(name(labels)) is a histogram and no number")
+                throw PrometheusError(.wrongType, "the series \(name(labels)) is a histogram, not a number")
             }
             samples.append(PrometheusSample(labels: labels, value: try value(of: one["value"], labels, at: seconds)))
         }
@@ -128,7 +128,7 @@ struct PrometheusAnswer: Sendable, Hashable {
         var labels: [String: String] = [:]
         for (key, value) in object {
             guard let text = value.stringValue else {
-                throw PrometheusError(.malformed, "Prometheus' answer has a label that is not a text")
+                throw PrometheusError(.malformed, "Prometheus' answer has a label that is not a string")
             }
             labels[key] = text
         }
@@ -144,7 +144,7 @@ struct PrometheusAnswer: Sendable, Hashable {
         guard abs(time - Double(seconds)) <= 1 else {
             throw PrometheusError(
                 .incomplete,
-                "Prometheus' answer is for another time than requested; a proxy may have cached it")
+                "Prometheus' answer is for a time other than the requested one; a proxy may have cached it")
         }
         guard let value = number(text) else {
             throw PrometheusError(

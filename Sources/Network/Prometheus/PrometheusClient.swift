@@ -73,7 +73,7 @@ public final class PrometheusClient: Sendable {
     private func request(for text: String, at seconds: Int64) throws(PrometheusError) -> HTTPRequest {
         guard text.utf8.count <= Self.maximumQueryBytes else {
             throw PrometheusError(
-                .configuration, "the query is longer than \(Self.maximumQueryBytes) bytes; select less at once")
+                .configuration, "the query is longer than \(Self.maximumQueryBytes) bytes; shorten it")
         }
         let headers: HTTPHeaders = [
             "Content-Type": "application/x-www-form-urlencoded", "Accept": "application/json",

@@ -81,7 +81,7 @@ struct QueryTemplateScanner {
                 take()
             }
         }
-        guard position < bytes.count else { throw Problem(description: "a quoted text of the query is not closed") }
+        guard position < bytes.count else { throw Problem(description: "a quoted string in the query is not closed") }
         take()
     }
 
@@ -97,7 +97,7 @@ struct QueryTemplateScanner {
             }
             take()
         }
-        guard position < bytes.count else { throw Problem(description: "a quoted text of the query is not closed") }
+        guard position < bytes.count else { throw Problem(description: "a quoted string in the query is not closed") }
         take()
     }
 
@@ -111,7 +111,7 @@ struct QueryTemplateScanner {
         guard second == UInt8(ascii: "="), first != UInt8(ascii: "=") else {
             throw Problem(
                 description:
-                    "$\(variable.rawValue) is in a text that is not a label matcher; it is only safe after =, !=, =~ and !~"
+                    "$\(variable.rawValue) is in a string that is not a label matcher; it is only safe after =, !=, =~ and !~"
             )
         }
         guard variable != .nodes else {

@@ -94,7 +94,7 @@ struct JSONPatchTests {
             fails: #"operation 0, path "/a/b": a value cannot be moved into itself"#),
         PatchCase(
             "a place after the end", #"{"a":[]}"#, #"[{"op":"add","path":"/a/1","value":0}]"#,
-            fails: #"operation 0, path "/a/1": an array of 0 has no place "1" to add to"#),
+            fails: #"operation 0, path "/a/1": an array of 0 has no index "1" to add at"#),
         PatchCase(
             "an index with a leading zero", #"{"a":[1,2]}"#, #"[{"op":"remove","path":"/a/01"}]"#,
             fails: #"operation 0, path "/a/01": there is no value here"#),
@@ -117,10 +117,10 @@ struct JSONPatchTests {
             fails: #"operation 0, path "/a": the member "value" is missing"#),
         PatchCase(
             "no path", "{}", #"[{"op":"remove"}]"#,
-            fails: #"operation 0: the member "path" is missing or no string"#),
+            fails: #"operation 0: the member "path" is missing or is not a string"#),
         PatchCase(
             "no from", "{}", #"[{"op":"copy","path":"/a"}]"#,
-            fails: #"operation 0: the member "from" is missing or no string"#),
+            fails: #"operation 0: the member "from" is missing or is not a string"#),
         PatchCase("no operation", "{}", "[1]", fails: "operation 0: an operation must be an object (found integer)"),
         PatchCase("no array", "{}", "{}", fails: "a JSON patch must be an array of operations (found object)"),
         PatchCase(

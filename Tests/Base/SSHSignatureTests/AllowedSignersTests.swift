@@ -54,7 +54,7 @@ import Testing
     @Test(
         "an invalid line is ignored and reported with its number and reason",
         arguments: [
-            ("alice", "no key behind its principals"), (key, "not known"),
+            ("alice", "no key after its principals"), (key, "not known"),
             ("alice ssh-ed25519", "kind and its base64"), ("alice ssh-ed25519 AAAA", "ends within"),
             ("alice ssh-ed999 AAAA", "ssh-ed999"), ("alice ssh-dss AAAAB3NzaC1kc3MAAAAA", "too weak"),
             ("alice cert-authority \(key)", "certificate authority"),
@@ -66,7 +66,7 @@ import Testing
             ("alice namespaces \(key)", "allow none"), ("alice namespaces=\"a\",namespaces=\"b\" \(key)", "twice"),
             ("alice namespaces=\"a\"b \(key)", "not a comma"), ("alice namespaces=\"a\", \(key)", "not known"),
             ("alice ,namespaces=\"a\" \(key)", "not known"), ("alice no-touch-required \(key)", "no-touch-required"),
-            ("alice namespaces=\"a\"", "no key behind its options"),
+            ("alice namespaces=\"a\"", "no key after its options"),
             ("\"alice \(key)", "not closed"), ("al\"ic\"e \(key)", "quote within"),
             ("\"alice\"x \(key)", "closing quote"), ("\"\" \(key)", "has no principal"),
             (", \(key)", "has no principal"),

@@ -14,7 +14,7 @@ extension MalformedEnvelopeTests {
         Malformed("the largest version", words: "version 4294967295") { $0.version = .max },
         Malformed("no key", words: "ends within the kind") { $0.key = [] },
         Malformed("a key without a body", words: "ends within the point") { $0.key = Wire.string("ssh-ed25519") },
-        Malformed("a byte behind the key", words: "goes on for 1 bytes") { $0.key += [0] },
+        Malformed("a byte behind the key", words: "has 1 trailing bytes") { $0.key += [0] },
         Malformed("a long key", words: "has 3073 bytes") { $0.key = [UInt8](repeating: 0, count: 3_073) },
         Malformed("an unknown kind of key", words: "ssh-ed448") {
             $0.key = Wire.string("ssh-ed448") + Wire.string([UInt8](repeating: 3, count: 57))
@@ -61,8 +61,8 @@ extension MalformedEnvelopeTests {
         Malformed("a hash with a long name", words: "33 bytes") { $0.hash = [UInt8](repeating: 0x61, count: 33) },
         Malformed("no signature", words: "ends within the kind") { $0.signature = [] },
         Malformed("a long signature", words: "has 1281 bytes") { $0.signature = [UInt8](repeating: 0, count: 1_281) },
-        Malformed("a byte behind the envelope", words: "goes on for 1 bytes") { $0.trailer = [0] },
-        Malformed("a second envelope behind the first", words: "goes on") { $0.trailer = $0.blob },
+        Malformed("a byte behind the envelope", words: "has 1 trailing bytes") { $0.trailer = [0] },
+        Malformed("a second envelope behind the first", words: "trailing bytes") { $0.trailer = $0.blob },
     ]
 
     static let inner: [Malformed] = [
@@ -75,8 +75,8 @@ extension MalformedEnvelopeTests {
         Malformed("65 bytes of Ed25519", words: "has 65") {
             $0.signature = Wire.string("ssh-ed25519") + Wire.string([UInt8](repeating: 1, count: 65))
         },
-        Malformed("a byte behind an Ed25519 signature", words: "goes on for 1 bytes") { $0.signature += [0] },
-        Malformed("flags behind a software key's signature", words: "goes on for 5 bytes") {
+        Malformed("a byte behind an Ed25519 signature", words: "has 1 trailing bytes") { $0.signature += [0] },
+        Malformed("flags behind a software key's signature", words: "has 5 trailing bytes") {
             $0.signature += [1] + Wire.uint32(7)
         },
         Malformed("RSA with SHA-1", .rsa, words: "SHA-1") {
@@ -99,13 +99,13 @@ extension MalformedEnvelopeTests {
         Malformed("ECDSA with s of zero", .ecdsaP256, words: "s of the ECDSA signature is zero") {
             $0.signature = ecdsa(Wire.integer([5]) + Wire.string([]))
         },
-        Malformed("ECDSA with a zero that is written", .ecdsaP256, words: "zeros in front") {
+        Malformed("ECDSA with a zero that is written", .ecdsaP256, words: "has leading zeros") {
             $0.signature = ecdsa(Wire.string([0]) + Wire.integer([5]))
         },
         Malformed("ECDSA with a negative r", .ecdsaP256, words: "negative") {
             $0.signature = ecdsa(Wire.string([0x85]) + Wire.integer([5]))
         },
-        Malformed("ECDSA with zeros in front of s", .ecdsaP256, words: "zeros in front") {
+        Malformed("ECDSA with zeros in front of s", .ecdsaP256, words: "has leading zeros") {
             $0.signature = ecdsa(Wire.integer([5]) + Wire.string([0, 5]))
         },
         Malformed("ECDSA with a large r", .ecdsaP256, words: "more than 32 bytes") {
@@ -114,7 +114,7 @@ extension MalformedEnvelopeTests {
         Malformed("ECDSA with a far too large r", .ecdsaP256, words: "has 34 bytes") {
             $0.signature = ecdsa(Wire.string([UInt8](repeating: 5, count: 34)) + Wire.integer([5]))
         },
-        Malformed("a byte behind s", .ecdsaP256, words: "goes on for 1 bytes") {
+        Malformed("a byte behind s", .ecdsaP256, words: "has 1 trailing bytes") {
             $0.signature = ecdsa(Wire.integer([5]) + Wire.integer([5]) + [0])
         },
         Malformed("ECDSA as X.509 writes it", .ecdsaP256, words: "r of the ECDSA signature has 805437712 bytes") {
@@ -130,7 +130,7 @@ extension MalformedEnvelopeTests {
             $0.signature.removeLast(4)
         },
         Malformed("half a counter", .skECDSA, words: "ends within the counter") { $0.signature.removeLast(2) },
-        Malformed("a byte behind the counter", .skECDSA, words: "goes on for 1 bytes") { $0.signature += [0] },
+        Malformed("a byte behind the counter", .skECDSA, words: "has 1 trailing bytes") { $0.signature += [0] },
         Malformed("the other security key's signature", .skEd25519, words: "of kind \"sk-ecdsa") {
             $0.signature = Wire.string("sk-ecdsa-sha2-nistp256@openssh.com") + $0.signature.dropFirst(30)
         },

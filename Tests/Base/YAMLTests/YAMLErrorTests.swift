@@ -9,17 +9,20 @@ struct YAMLErrorTests {
         ("1: a\n\"1\": b\n", "2:1: the key \"1\" occurs twice in this mapping, first at 1:1"),
         ("a:\n\tb: 1\n", "2:1: a tab cannot indent YAML; use spaces"),
         ("a:\n  - b\n\t- c\n", "3:1: a tab cannot indent YAML; use spaces"),
-        ("a: @b\n", "1:4: a text cannot start with '@'; put it in quotes"),
-        ("a: `b`\n", "1:4: a text cannot start with '`'; put it in quotes"),
-        ("a: %b\n", "1:4: a text cannot start with '%'; put it in quotes"),
+        ("a: @b\n", "1:4: a string cannot start with '@'; put it in quotes"),
+        ("a: `b`\n", "1:4: a string cannot start with '`'; put it in quotes"),
+        ("a: %b\n", "1:4: a string cannot start with '%'; put it in quotes"),
         ("a: [1, 2\nb: 3\n", "2:2: expected ',' or ']' in the list that starts at 1:4"),
         ("a: {b: 1\n", "2:1: expected ',' or '}' in the mapping that starts at 1:4"),
         ("a: 'b\n", "2:1: the text in quotes that starts at 1:4 is not closed"),
-        ("a: b: c\n", "1:5: a key is not allowed here; check the indentation, or put a text with ': ' in quotes"),
-        ("a: 1\n  b: 2\n", "2:4: a key is not allowed here; check the indentation, or put a text with ': ' in quotes"),
+        ("a: b: c\n", "1:5: a key is not allowed here; check the indentation, or put a string with ': ' in quotes"),
+        (
+            "a: 1\n  b: 2\n",
+            "2:4: a key is not allowed here; check the indentation, or put a string with ': ' in quotes"
+        ),
         ("a: 1\n- b\n", "2:1: expected a key of the mapping that starts at 1:1; check the indentation"),
         ("a:\n - b\n c: 1\n", "3:2: expected a '-' of the list that starts at 2:2; check the indentation"),
-        ("a\nb: 1\n", "2:2: a key is not allowed here; check the indentation, or put a text with ': ' in quotes"),
+        ("a\nb: 1\n", "2:2: a key is not allowed here; check the indentation, or put a string with ': ' in quotes"),
         ("a: 1\nb\n", "3:1: expected ':' after the key that starts at 2:1"),
         ("a: \"b\n---\nc: 1\n", "2:1: the text in quotes that starts at 1:4 is not closed before the next document"),
         (
@@ -29,7 +32,7 @@ struct YAMLErrorTests {
         ("[a]\nb: 1\n", "2:1: there is text after the end of the document; another one begins with '---'"),
         (
             "a: *x\n",
-            "1:4: there is no anchor &x before the alias *x; a text that starts with * needs quotes"
+            "1:4: there is no anchor &x before the alias *x; a string that starts with * needs quotes"
         ),
         (
             "a:\u{A0}1\nb: 2\n",
@@ -39,32 +42,32 @@ struct YAMLErrorTests {
             "a:\n\u{A0}\u{A0}b: 1\n  c: 2\n",
             "2:1: there is a no-break space here, as in text from a web page; type a normal one"
         ),
-        ("a: *.example.com\n", "1:4: a text cannot start with *; put it in quotes"),
-        ("a: [b, */5 * * * *]\n", "1:8: a text cannot start with *; put it in quotes"),
-        ("a: &&b\n", "1:4: a text cannot start with &; put it in quotes"),
-        ("a: !<b\n", "1:4: a text cannot start with !; put it in quotes"),
-        ("a: >5.0\n", "1:4: a text cannot start with | or >; put it in quotes"),
-        ("a: ]b\n", "1:4: a value cannot start with ']'; put a text in quotes"),
+        ("a: *.example.com\n", "1:4: a string cannot start with *; put it in quotes"),
+        ("a: [b, */5 * * * *]\n", "1:8: a string cannot start with *; put it in quotes"),
+        ("a: &&b\n", "1:4: a string cannot start with &; put it in quotes"),
+        ("a: !<b\n", "1:4: a string cannot start with !; put it in quotes"),
+        ("a: >5.0\n", "1:4: a string cannot start with | or >; put it in quotes"),
+        ("a: ]b\n", "1:4: a value cannot start with ']'; put a string in quotes"),
         (
             "a: - b\n",
-            "1:4: a list cannot start here; begin it on a line of its own, or put a text with '- ' in quotes"
+            "1:4: a list cannot start here; begin it on a line of its own, or put a string with '- ' in quotes"
         ),
         ("a: &x [*x]\n", "1:8: the alias *x is inside the value that it repeats"),
-        ("? [a]\n: b\n", "1:3: a key must be a text, not a list or a mapping"),
-        ("{{a: 1}: b}\n", "1:2: a key must be a text, not a list or a mapping"),
-        ("a: &x [1]\n*x : 2\n", "2:1: a key must be a text, not a list or a mapping"),
-        ("~: x\n", "1:1: a key is missing; if it is the text \"null\" put it in quotes"),
+        ("? [a]\n: b\n", "1:3: a key must be a string, not a list or a mapping"),
+        ("{{a: 1}: b}\n", "1:2: a key must be a string, not a list or a mapping"),
+        ("a: &x [1]\n*x : 2\n", "2:1: a key must be a string, not a list or a mapping"),
+        ("~: x\n", "1:1: a key is missing; if it is the string \"null\", put it in quotes"),
         ("18446744073709551615: x\n", "1:1: a number this large cannot be a key; put it in quotes"),
-        ("a: .inf\n", "1:4: JSON has no number .inf; if it is a text put it in quotes"),
-        ("a: .NaN\n", "1:4: JSON has no number .NaN; if it is a text put it in quotes"),
-        ("a: 1e400\n", "1:4: the number 1e400 is too large; if it is a text put it in quotes"),
+        ("a: .inf\n", "1:4: JSON has no number .inf; if it is a string, put it in quotes"),
+        ("a: .NaN\n", "1:4: JSON has no number .NaN; if it is a string, put it in quotes"),
+        ("a: 1e400\n", "1:4: the number 1e400 is too large; if it is a string, put it in quotes"),
         (
             "a: 0xFFFFFFFFFFFFFFFFF\n",
-            "1:4: the number 0xFFFFFFFFFFFFFFFFF is too large; if it is a text put it in quotes"
+            "1:4: the number 0xFFFFFFFFFFFFFFFFF is too large; if it is a string, put it in quotes"
         ),
         ("a: !!int x\n", "1:4: \"x\" does not fit its tag !!int"),
         ("a: !!binary aGk=\n", "1:4: the tag !!binary is not supported; leave it out to keep the base64 text"),
-        ("a: !Ref b\n", "1:4: the tag !Ref is not supported; leave it out, or put a text with ! in quotes"),
+        ("a: !Ref b\n", "1:4: the tag !Ref is not supported; leave it out, or put a string with ! in quotes"),
         ("a: !!set {b}\n", "1:4: the tag !!set is not supported on a mapping; leave it out"),
         ("a: !x [b]\n", "1:4: the tag !x is not supported on a list; leave it out"),
         ("{<<: 3}\n", "1:2: \"<<\" needs a mapping or a list of mappings (found integer)"),

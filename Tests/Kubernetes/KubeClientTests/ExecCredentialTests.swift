@@ -53,7 +53,10 @@ struct ExecCredentialTests {
         "the error for unusable output does not contain the output",
         arguments: [
             ("", "printed no JSON"), (secret, "printed no JSON"), ("{}", "not an ExecCredential"),
-            (answer(#"{"token":"\#(secret)"}"#, version: "client.authentication.k8s.io/v1beta1"), "another version"),
+            (
+                answer(#"{"token":"\#(secret)"}"#, version: "client.authentication.k8s.io/v1beta1"),
+                "a version other than"
+            ),
             (answer("null"), "without a status"), (answer("{}"), "neither a token nor"),
             (answer(#"{"token":"\#(secret) x"}"#), "spaces"), (answer(#"{"token":5}"#), "not as a string"),
             (answer(#"{"token":"\#(secret)","clientKeyData":"-----BEGIN X-----END "}"#), "only one of"),

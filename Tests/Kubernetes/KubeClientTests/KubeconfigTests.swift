@@ -64,7 +64,7 @@ struct KubeconfigTests {
             ),
             (
                 text(cluster: "{server: 'https://h', certificate-authority-data: '*'}"),
-                "/etc/kube/0:4: clusters[0].cluster.certificate-authority-data: is not base64; it holds the base64 of a PEM file"
+                "/etc/kube/0:4: clusters[0].cluster.certificate-authority-data: is not base64; it must contain a base64-encoded PEM file"
             ),
             (
                 text(user: "{exec: {command: x}}"),

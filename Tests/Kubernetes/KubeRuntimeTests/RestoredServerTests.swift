@@ -85,7 +85,7 @@ struct RestoredServerTests {
     func stalled() async {
         await withInformer { server, informer in
             server.set([object("b", 11), object("c", 12)], at: 12)
-            #expect(await informer.confirm() == "the watch of test stays behind the API server")
+            #expect(await informer.confirm() == "the watch of test lags behind the API server")
             await until { !informer.isRelisting }
             #expect(informer.store.objects.map(\.key.name).sorted() == ["b", "c"])
             #expect(informer.signOfRestore == nil)

@@ -34,7 +34,7 @@ struct SignInTests {
     @Test(
         "half a way to sign in is an error that names the variable",
         arguments: [
-            ([:], "AWS_ACCESS_KEY_ID"), (["AWS_SECRET_ACCESS_KEY": "very-secret"], "need each other"),
+            ([:], "AWS_ACCESS_KEY_ID"), (["AWS_SECRET_ACCESS_KEY": "very-secret"], "must be used together"),
             (["AWS_WEB_IDENTITY_TOKEN_FILE": "/token"], "AWS_ROLE_ARN"),
             (["AWS_CONTAINER_CREDENTIALS_RELATIVE_URI": "v2"], "slash"),
             (["AWS_CONTAINER_CREDENTIALS_FULL_URI": "http://keys.invalid/very-secret"], "https"),

@@ -116,7 +116,7 @@ struct PrometheusAnswerTests {
             says: "histogram"),
         Refusal(
             name: "an answer for another time", text: vector(#"{"metric":{},"value":[1794999000,"0"]}"#),
-            kind: .incomplete, says: "another time"),
+            kind: .incomplete, says: "a time other than the requested one"),
         Refusal(
             name: "one series twice", text: vector(series("0") + "," + series("1")), kind: .malformed, says: "twice"),
         Refusal(

@@ -27,7 +27,8 @@ public struct PrivateKey: Sendable {
         }
         guard try reader.text("the cipher", maximum: 64) == "none" else {
             throw SSHSignatureError(
-                "the private key has a passphrase, which nobody could type here; make one with ssh-keygen -N ''")
+                "the private key has a passphrase, which cannot be entered here; create a key without one with ssh-keygen -N ''"
+            )
         }
         _ = try reader.string("the key derivation", maximum: 64)
         _ = try reader.string("the options of the key derivation", maximum: 256)

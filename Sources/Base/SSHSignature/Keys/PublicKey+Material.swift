@@ -9,7 +9,8 @@ extension PublicKey.Material {
         let bytes = Array(try reader.string("the point", maximum: 32))
         guard bytes.count == 32 else { throw SSHSignatureError("the key has \(bytes.count) bytes instead of 32") }
         guard !Ed25519Point.isUnsafe(bytes) else {
-            throw SSHSignatureError("the key is a point of low order or none at all, with which anybody could sign")
+            throw SSHSignatureError(
+                "the key is a point of low order or not a point at all, so anyone could forge its signatures")
         }
         return .ed25519(bytes)
     }
@@ -17,7 +18,7 @@ extension PublicKey.Material {
     static func ecdsa(_ curve: EllipticCurve, reader: inout WireReader) throws(SSHSignatureError) -> Self {
         let name = try reader.text("the curve", maximum: 16)
         guard name.utf8.elementsEqual(curve.sshName.utf8) else {
-            throw SSHSignatureError("the key is on the curve \"\(name)\", and its kind on \(curve.sshName)")
+            throw SSHSignatureError("the key is on the curve \"\(name)\", but its type requires \(curve.sshName)")
         }
         let point = Array(try reader.string("the point", maximum: 2 * curve.byteCount + 1))
         guard point.count == 2 * curve.byteCount + 1, point[0] == 4 else {

@@ -29,14 +29,15 @@ extension PublicKey {
         guard let blob = Base64.decode(words[1]) else { throw SSHSignatureError("the key is not valid base64") }
         try self.init(blob: blob[...])
         guard self.kind == kind else {
-            throw SSHSignatureError("the key says \(kind.rawValue), and is one of \(self.kind.rawValue) inside")
+            throw SSHSignatureError(
+                "the key is labeled \(kind.rawValue), but contains a key of type \(self.kind.rawValue)")
         }
     }
 
     /// Parses the wire form, without trailing bytes.
     init(blob: ArraySlice<UInt8>) throws(SSHSignatureError) {
         guard blob.count <= Self.maximumBlob else {
-            throw SSHSignatureError("the key has \(blob.count) bytes; \(Self.maximumBlob) are the most it can have")
+            throw SSHSignatureError("the key has \(blob.count) bytes; the maximum is \(Self.maximumBlob)")
         }
         var reader = WireReader(blob, of: "the key")
         kind = try Self.kind(named: try reader.text("the kind", maximum: 64))
@@ -76,7 +77,7 @@ extension PublicKey {
         case "ssh-dss": throw SSHSignatureError("ssh-dss keys are too weak; make one with ssh-keygen -t ed25519")
         default:
             throw SSHSignatureError(
-                "\"\(shown)\" is not a kind of key that is known here; those are "
+                "\"\(shown)\" is not a supported key type; the supported types are "
                     + Kind.allCases.map(\.rawValue).joined(separator: ", "))
         }
     }

@@ -23,7 +23,7 @@ extension Signature {
             throw SSHSignatureError("the signature does not end with a line \"\(Self.footer)\"")
         }
         guard let blob = Base64.decode(lines[1..<(lines.count - 1)].flatMap(Array.init)) else {
-            throw SSHSignatureError("what is between the signature's header and footer is not valid base64")
+            throw SSHSignatureError("the text between the signature's header and footer is not valid base64")
         }
         try self.init(blob: blob)
     }

@@ -24,7 +24,7 @@ extension Signature {
         case .sha512: signed.string(Digest.sha512(message))
         }
         guard Self.isValid(body, signed.bytes, key: key) else {
-            throw SSHSignatureError("the signature is not one of \(key) over this text")
+            throw SSHSignatureError("the signature was not made by \(key) for this text")
         }
         guard case .hardware(_, let authenticator) = body else { return Proof(key: key) }
         return Proof(

@@ -21,7 +21,7 @@ extension AllowedSigners.Entry {
             throw SSHSignatureError("has no principal; write it as: principals [options] kind base64")
         }
         principals = list
-        guard !scanner.isAtEnd else { throw SSHSignatureError("has no key behind its principals") }
+        guard !scanner.isAtEnd else { throw SSHSignatureError("has no key after its principals") }
         let options = scanner.isAtKey ? SignerOptions() : try scanner.options()
         namespaces = options.namespaces
         validAfter = options.validAfter
@@ -39,7 +39,7 @@ extension AllowedSigners.Entry {
             : scalars.first { !$0.isASCII && ($0.properties.isWhitespace || !TerminalText.isSafe($0)) }
         guard let odd else { return }
         throw SSHSignatureError(
-            "has the character U+\(String(odd.value, radix: 16, uppercase: true)) in its principals; type them anew")
+            "has the character U+\(String(odd.value, radix: 16, uppercase: true)) in its principals; retype them")
     }
 }
 
@@ -101,7 +101,7 @@ struct SignerLine {
                 skipBlanks()
                 try options.check()
                 return options
-            case nil: throw SSHSignatureError("has no key behind its options")
+            case nil: throw SSHSignatureError("has no key after its options")
             default: throw SSHSignatureError("has something between two options that is not a comma")
             }
         }

@@ -83,10 +83,10 @@ extension AllowedSigners.Entry {
             return "may not sign in the namespace \(namespace) (line \(line))"
         }
         if let validAfter, unixSeconds < validAfter {
-            return "may sign from \(SignerTime.text(validAfter)) on and not before (line \(line))"
+            return "may not sign before \(SignerTime.text(validAfter)) (line \(line))"
         }
         if let validBefore, unixSeconds > validBefore {
-            return "could sign until \(SignerTime.text(validBefore)) and no longer (line \(line))"
+            return "may not sign after \(SignerTime.text(validBefore)) (line \(line))"
         }
         return nil
     }

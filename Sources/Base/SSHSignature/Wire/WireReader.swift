@@ -30,7 +30,7 @@ struct WireReader {
     mutating func string(_ what: String, maximum: Int) throws(SSHSignatureError) -> ArraySlice<UInt8> {
         let length = try uint32(what)
         guard length <= UInt32(clamping: maximum) else {
-            throw SSHSignatureError("\(what) of \(subject) has \(length) bytes; \(maximum) are the most it can have")
+            throw SSHSignatureError("\(what) of \(subject) has \(length) bytes; the maximum is \(maximum)")
         }
         return try bytes(Int(length), what)
     }
@@ -52,7 +52,7 @@ struct WireReader {
         let digits = first == 0 ? bytes.dropFirst() : bytes
         // A zero byte is only allowed in front of a number that would otherwise be negative.
         guard let leading = digits.first, first != 0 || leading & 0x80 != 0 else {
-            throw SSHSignatureError("\(what) of \(subject) is written with zeros in front")
+            throw SSHSignatureError("\(what) of \(subject) has leading zeros")
         }
         guard digits.count <= maximum else {
             throw SSHSignatureError("\(what) of \(subject) has more than \(maximum) bytes")
@@ -62,7 +62,7 @@ struct WireReader {
 
     func finish() throws(SSHSignatureError) {
         guard rest.isEmpty else {
-            throw SSHSignatureError("\(subject) goes on for \(rest.count) bytes after its end")
+            throw SSHSignatureError("\(subject) has \(rest.count) trailing bytes")
         }
     }
 

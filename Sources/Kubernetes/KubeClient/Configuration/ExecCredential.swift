@@ -33,7 +33,7 @@ struct ExecCredential: Sendable, Hashable {
         }
         guard json["apiVersion"]?.stringValue == version.rawValue else {
             throw InvalidExecCredential(
-                "answered in another version than \(version.rawValue); set apiVersion to the plugin's version")
+                "answered in a version other than \(version.rawValue); set apiVersion to the plugin's version")
         }
         guard let status = json["status"], status.objectValue != nil else {
             throw InvalidExecCredential("printed an ExecCredential without a status")

@@ -67,7 +67,7 @@ struct KubeconfigSection: Sendable {
         if let text = try string(dataKey) {
             // Long values may be wrapped.
             guard let bytes = Base64.decode(text.utf8.filter { $0 > 0x20 }), !bytes.isEmpty else {
-                throw error(dataKey, "is not base64; it holds the base64 of a PEM file")
+                throw error(dataKey, "is not base64; it must contain a base64-encoded PEM file")
             }
             try check(bytes, dataKey)
             return .bytes(bytes)

@@ -44,7 +44,7 @@ public enum WatchEvent: Sendable {
             do throws(DecodingFailure) {
                 self = .error(try Status(json: object.value))
             } catch {
-                throw WatchDecodingError(message: "an ERROR event must hold a Status: \(error)")
+                throw WatchDecodingError(message: "an ERROR event must contain a Status: \(error)")
             }
         }
     }

@@ -29,7 +29,7 @@ extension Informer: Confirming {
         }
         if Task.isCancelled { return "the comparison of \(name) was cancelled" }
         let contradiction = comparison.contradiction ?? missedDeletion(in: comparison)
-        let problem = contradiction ?? "the watch of \(name) stays behind the API server"
+        let problem = contradiction ?? "the watch of \(name) lags behind the API server"
         logger.warning("the cache is listed again", metadata: ["reason": "\(problem)"])
         relist(contradiction: contradiction)
         return problem

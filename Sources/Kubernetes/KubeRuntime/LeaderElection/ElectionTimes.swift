@@ -25,7 +25,7 @@ public struct ElectionTimes: Sendable, Hashable {
             return "the lease duration must be a whole number of seconds, and at least one"
         }
         if renewDeadline >= leaseDuration { return "the renew deadline must be shorter than the lease duration" }
-        if retryPeriod <= .zero { return "the retry period must be longer than nothing" }
+        if retryPeriod <= .zero { return "the retry period must be greater than zero" }
         if retryPeriod * 1.2 >= renewDeadline {
             return "the renew deadline must be longer than 1.2 times the retry period"
         }

@@ -195,7 +195,7 @@ extension LeaderElector {
         case .acquired: acquired(began)
         case .renewed: logger.debug("renewed")
         case .lost(let loss): try await lost(loss)
-        case .released: logger.notice("released the lease; another process can lead at once")
+        case .released: logger.notice("released the lease; another process can take over immediately")
         case .slowPath: metrics.countSlowPath()
         case .held(let holder): logger.notice("another process leads", metadata: ["leader": .string(holder)])
         case .created:

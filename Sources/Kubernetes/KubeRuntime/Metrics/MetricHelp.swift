@@ -49,9 +49,9 @@ public enum MetricHelp {
         "event_recorder_events_total":
             "Events by result: created, counted, dropped_rate, dropped_queue_full or dropped_error.",
         // gauge: informer
-        "interlock_informer_objects": "Objects that a cache holds.",
+        "interlock_informer_objects": "Objects in a cache.",
         // gauge: informer
-        "interlock_informer_synced": "1 once a cache has held its whole collection.",
+        "interlock_informer_synced": "1 once a cache has completed its initial sync.",
         // gauge: informer
         "interlock_informer_last_contact_seconds": "How long ago the server last confirmed a cache.",
         // counter: informer
@@ -59,7 +59,7 @@ public enum MetricHelp {
         // counter: informer, reason
         "interlock_informer_watch_errors_total": "Watches that failed, by reason. Normal ends do not count.",
         // counter
-        "interlock_log_lines_dropped_total": "Log lines that could not be written at once.",
+        "interlock_log_lines_dropped_total": "Log lines that could not be written immediately.",
         // counter: metric
         "interlock_metric_series_overflowed_total":
             "Uses of series beyond the limit; they count in the series with the label value overflow.",

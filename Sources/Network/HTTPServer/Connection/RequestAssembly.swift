@@ -71,7 +71,7 @@ struct RequestAssembly {
     }
 
     static func tooManyAtOnce(_ limit: Int) -> String {
-        "The bodies of all open requests are larger than the \(limit) bytes that are accepted at once; try again."
+        "The bodies of all open requests are larger than the \(limit) bytes that are accepted concurrently; try again."
     }
 
     static func headerTooLarge(_ limit: Int) -> String {

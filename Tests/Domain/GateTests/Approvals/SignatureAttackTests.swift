@@ -127,12 +127,12 @@ struct SignatureAttackTests {
             try $0.addSignature(
                 $1, as: alice, madeAt: $0.now + .seconds(-3600), until: $0.now + .seconds(3600))
         },
-        Attack("by a key whose time is over", "could sign until") {
+        Attack("by a key whose time is over", "may not sign after") {
             let key = StatementSigner()
             $0.allowedSigners("\(alice) valid-before=\"20270115070000Z\" \(key.publicKey)")
             try $0.addSignature(key, as: alice, madeAt: $0.now + .seconds(-7200), until: $0.now + .seconds(60))
         },
-        Attack("by a key whose time is to come", "may sign from") {
+        Attack("by a key whose time is to come", "may not sign before") {
             let key = StatementSigner()
             $0.allowedSigners("\(alice) valid-after=\"20270115090000Z\" \(key.publicKey)")
             try $0.addSignature(key, as: alice)

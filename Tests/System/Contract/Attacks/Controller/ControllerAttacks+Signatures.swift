@@ -86,7 +86,7 @@ extension ControllerAttack {
         },
         row(
             "a statement is changed after it was signed",
-            "has an invalid signature: the signature is not one of ssh-ed25519 KEY over this text"
+            "has an invalid signature: the signature was not made by ssh-ed25519 KEY for this text"
         ) { fixture in
             let signed = try fixture.statement().signed(by: .alice)
             try await fixture.carry(signed.replacing("looks right", with: "looks wrong"))
@@ -197,7 +197,7 @@ extension ControllerAttack {
         },
         row(
             "an envelope names alice's key, and another has signed",
-            "has an invalid signature: the signature is not one of ssh-ed25519 KEY over this text"
+            "has an invalid signature: the signature was not made by ssh-ed25519 KEY for this text"
         ) { fixture in
             try await fixture.carry(fixture.statement().signed(by: .mallory, claimed: .alice))
         },

@@ -74,10 +74,10 @@ extension ControllerAttack {
         },
         file(
             "a key signs whose time is over",
-            "does not count: the key KEY could sign until TIME and no longer (line 1)", "valid-before=\"20250101Z\" "),
+            "does not count: the key KEY may not sign after TIME (line 1)", "valid-before=\"20250101Z\" "),
         file(
             "a key signs whose time has not come",
-            "does not count: the key KEY may sign from TIME on and not before (line 1)", "valid-after=\"21000101Z\" "),
+            "does not count: the key KEY may not sign before TIME (line 1)", "valid-after=\"21000101Z\" "),
         file(
             "a key signs that may sign files only",
             "does not count: the key KEY may not sign in the namespace plan@interlock.dev (line 1)",
