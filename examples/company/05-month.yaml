@@ -1,5 +1,5 @@
-# Six pools, and a month of their life. The controller decides each step anew; a step that ends otherwise stops the demo.
-# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
+# Six pools over one month. The controller evaluates each step on every run; a step with an unexpected result stops the demo.
+# A step with `takes` gives its changes a long timeout: the clock jumps ahead there, and could otherwise time out a slow simulated target.
 - by: dana
   create:
     apiVersion: interlock.dev/v1alpha1

@@ -1,5 +1,5 @@
-# The last day: what runs now, and what waits for alice.
-# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
+# The last day: the running tasks, and the approvals that are pending for alice.
+# A step with `takes` gives its changes a long timeout: the clock jumps ahead there, and could otherwise time out a slow simulated target.
 - ago: 22h
   task: checkout-dev/larger-feature-cache
   spec:

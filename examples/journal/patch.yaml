@@ -1,4 +1,4 @@
-# Adds a journal to a controller that Helm did not install; for Helm, there is values.yaml. Each pod writes files of its own to one
+# Adds a journal to a controller that Helm did not install; for Helm, there is values.yaml. Each pod writes its own files to one
 # volume, and they are copied to a bucket each minute:
 #   kubectl apply -f examples/journal/claim.yaml
 #   kubectl patch deployment interlock -n interlock-system --type json --patch-file examples/journal/patch.yaml

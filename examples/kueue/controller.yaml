@@ -1,4 +1,4 @@
-# Asks for the nodes of workloads that Kueue queues: docs/guides/nodes/workloads.md. Install it after Interlock and Kueue, with your image.
+# Requests nodes for the workloads that Kueue queues: docs/guides/nodes/workloads.md. Install it after Interlock and Kueue, with your image.
 # The Helm chart installs these objects with kueue.enabled=true.
 apiVersion: v1
 kind: ServiceAccount
@@ -16,11 +16,11 @@ rules:
 - apiGroups: [kueue.x-k8s.io]
   resources: [admissionchecks, workloads]
   verbs: [get, list, watch]
-# To start workloads again that waited for people.
+# To reactivate workloads that waited for approval.
 - apiGroups: [kueue.x-k8s.io]
   resources: [workloads]
   verbs: [patch]
-# The answers. Kueue decides with them when a workload starts.
+# The results of admission checks. Kueue uses them to decide when a workload starts.
 - apiGroups: [kueue.x-k8s.io]
   resources: [admissionchecks/status, workloads/status]
   verbs: [patch]
@@ -31,8 +31,8 @@ rules:
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]
   verbs: [get]
-# It asks for nodes like everybody else, and changes and deletes only its own tasks. Without the verb update, the
-# admission policies would let it change no spec, and so renew no lease.
+# It requests nodes like any other requester, and changes and deletes only its own tasks. Without the verb update, the
+# admission policies would not let it change a spec, so it could not renew a lease.
 - apiGroups: [interlock.dev]
   resources: [agenttasks]
   verbs: [create, get, list, watch, patch, update, delete]
@@ -53,7 +53,7 @@ metadata:
   namespace: interlock-system
   labels: {app.kubernetes.io/name: interlock-kueue, app.kubernetes.io/part-of: interlock}
 spec:
-  # It elects no leader, so there is one pod, and a rollout stops it first.
+  # It does not use leader election, so there is one pod, and a rollout stops it first.
   replicas: 1
   strategy:
     type: RollingUpdate
@@ -94,7 +94,7 @@ spec:
   ports:
   - {name: http, port: 8080, targetPort: http, protocol: TCP}
 ---
-# Only health and metrics come in.
+# Ingress is allowed only for health checks and metrics.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
 # State: Ready without nodes. It needs Karpenter, and files 01 to 04 of the story.
-# Why: Karpenter makes nodes for pods, up to the admitted number, and none is admitted yet.
+# Why: Karpenter provisions nodes for pods, up to the admitted number, and no nodes are admitted yet.
 apiVersion: interlock.dev/v1alpha1
 kind: PriceBook
 metadata:

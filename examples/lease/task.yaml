@@ -1,4 +1,4 @@
-# State: Succeeded. Pool h100-burst may have 2 nodes for the time of the lease. Then they are drained, even if pods still run.
+# State: Succeeded. Pool h100-burst may have 2 nodes for the duration of the lease. Then they are drained, even if pods still run.
 # The lease is this short for the demo. A real node needs minutes to start.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask

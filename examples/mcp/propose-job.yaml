@@ -1,5 +1,5 @@
-# A task with an objective and no changes, and a Job in which its agent has a model work them out: docs/guides/agents/mcp.md. The Job creates the
-# task faster-checkout-proposal, and faster-checkout ends as that one does. The service account needs the ClusterRoles
+# A task with an objective and no changes, and a Job in which its agent uses a model to draft the changes: docs/guides/agents/mcp.md. The Job creates the
+# task faster-checkout-proposal, and faster-checkout ends with the same result. The service account needs the ClusterRoles
 # interlock-agent and interlock-reader: docs/concepts/threat-model.md.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask

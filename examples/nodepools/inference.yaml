@@ -1,4 +1,4 @@
-# Two large machines fill this limit, but so do sixteen small ones.
+# Two large nodes fill this limit, but so do sixteen small ones.
 apiVersion: karpenter.sh/v1
 kind: NodePool
 metadata:

@@ -12,7 +12,7 @@ spec:
   approvals:
   - name: destructive
     when: plan.impact == 'Destructive'
-    message: A committee approves what cannot be undone.
+    message: Irreversible changes require the committee's approval.
     committee:
     - name: owners
       quorum: 2

@@ -20,13 +20,13 @@ spec:
   approvals:
   - name: risky-or-dear
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50.0
-    message: In production, people approve what is risky or adds more than 50 USD an hour.
+    message: In production, changes that are risky or add more than 50 USD per hour require approval.
     quorum: 2
     from:
       groups: [platform-approvers]
     requireJustification: true
     validFor: 4h
-  # Tasks of an agent wait if it has too many of them, or if too many failed.
+  # An agent's tasks are held if it has too many of them, or if too many failed.
   autonomy:
     maxConcurrentTasks: 2
     maxTasksPerHour: 12

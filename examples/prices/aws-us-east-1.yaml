@@ -1,5 +1,5 @@
 # 16 prices and 11 instance types from examples/prices/aws-us-east-1.csv.
-# Read them, keep them in version control, and apply them: prices decide what is let through.
+# Review the prices and keep them in version control, because they determine what Interlock admits.
 apiVersion: interlock.dev/v1alpha1
 kind: PriceBook
 metadata:

@@ -1,4 +1,4 @@
-# State: Succeeded, without approval. Pool l4-batch grows from 2 to 3 nodes, from 1.61 to 2.41 USD per hour.
+# State: Succeeded, without approval. Pool l4-batch scales up from 2 to 3 nodes, from 1.61 to 2.41 USD per hour.
 # Why: one more node has Medium impact, and no policy for checkout-dev requires an approval.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask

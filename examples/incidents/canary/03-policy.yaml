@@ -1,5 +1,5 @@
 # State: GuardPolicy shop-routes is Ready.
-# Why: tasks can change a kind only if a policy names it. No version gets all requests at once.
+# Why: tasks can change a kind only if a policy names it. No version gets all requests in one step.
 apiVersion: interlock.dev/v1alpha1
 kind: GuardPolicy
 metadata:

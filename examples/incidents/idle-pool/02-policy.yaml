@@ -1,6 +1,6 @@
 # State: GuardPolicy research-gpus is Ready.
-# Why: after a day without use, a pool shrinks to its floor; a pool can set a shorter time. The query is only for trying this without
-# machines. With a real provider leave it out: Interlock then reads the metrics of DCGM.
+# Why: a pool that is idle for a day scales down to its floor; a pool can set a shorter time. The query is only for trying this without
+# real nodes. With a real provider, omit it: Interlock then reads the DCGM metrics.
 apiVersion: interlock.dev/v1alpha1
 kind: GuardPolicy
 metadata:
@@ -18,7 +18,7 @@ spec:
   approvals:
   - name: deletions
     when: plan.impact == 'Destructive'
-    message: A person approves what cannot be undone.
+    message: Irreversible changes require approval.
     from:
       groups: [platform-approvers]
   # No approval for anything else. Without this rule, a new pool would need one (the baseline approval).

@@ -18,7 +18,7 @@ spec:
   approvals:
   - name: dear-or-destructive
     when: plan.impact == 'Destructive' || cost.hourlyDelta > 100
-    message: A person approves what cannot be undone, or adds more than 100 USD an hour.
+    message: Changes that are irreversible or add more than 100 USD per hour require approval.
     from:
       groups: [platform-approvers]
     requireJustification: true

@@ -1,4 +1,4 @@
-# State: Denied, +393.28 USD per hour. This is the change from the incident: three times the nodes, without an end.
+# State: Denied, +393.28 USD per hour. This is the change from the incident: three times the nodes, permanently.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
 metadata:

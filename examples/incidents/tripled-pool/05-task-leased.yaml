@@ -1,5 +1,5 @@
 # State: Succeeded, without approval: 3 nodes for two hours (+98.32 USD per hour, at most 196.64 USD), then 2 nodes again.
-# Why: the change is within the bounds, and the lease ends by itself.
+# Why: the change is within the bounds, and the lease ends automatically.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
 metadata:

@@ -1,5 +1,5 @@
 # State: GuardPolicy checkout-gpus is Ready.
-# Why: a task may triple the pool if an approver agrees, because its result is checked. A change that does not help goes back by itself.
+# Why: a task may triple the pool if an approver agrees, because its result is checked. A change that does not help is rolled back automatically.
 apiVersion: interlock.dev/v1alpha1
 kind: GuardPolicy
 metadata:
@@ -17,7 +17,7 @@ spec:
   approvals:
   - name: dear-or-destructive
     when: plan.impact == 'Destructive' || cost.hourlyDelta > 100
-    message: A person approves what cannot be undone, or adds more than 100 USD an hour.
+    message: Changes that are irreversible or add more than 100 USD per hour require approval.
     from:
       groups: [platform-approvers]
     requireJustification: true

@@ -1,5 +1,5 @@
 # State: waits for an approval, then has 6 nodes. The latency has another cause and stays at 0.93 s, so the check fails after a quarter of an
-# hour: RolledBack, with 2 nodes again. To keep the nodes would cost 393.28 USD per hour.
+# hour: RolledBack, with 2 nodes again. Keeping the nodes would cost 393.28 USD per hour.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
 metadata:
