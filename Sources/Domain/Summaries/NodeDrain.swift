@@ -50,10 +50,10 @@ package struct NodeDrain: Sendable, Hashable {
 
     /// `a halt pauses the drain; the node costs 98.32 USD an hour`; nil if nothing keeps the node.
     package var obstacle: String? {
-        guard let heldBy = node.heldBy else { return nil }
-        guard let cost = node.hourlyCost else { return "\(heldBy); the node's hourly cost is unknown" }
+        guard let blockedBy = node.heldBy else { return nil }
+        guard let cost = node.hourlyCost else { return "\(blockedBy); the node's hourly cost is unknown" }
         let unit: String = currency.map { " \($0)" } ?? ""
-        return "\(heldBy); the node costs \(cost.text)\(unit) per hour"
+        return "\(blockedBy); the node costs \(cost.text)\(unit) per hour"
     }
 
     /// At most `limit` pods of these nodes and the number of the others; nil if none is known.

@@ -17,7 +17,7 @@ extension [PodSet] {
         for set in self where set.count > 0 {
             let pod = set.accelerators(on: pool, prices)
             guard pod.total > 0 else { continue }
-            let large = machines.filter { Swift.min($0.gpusPerNode, 1 << 20) * Accelerators.partsPerGPU >= pod.total }
+            let large = machines.filter { Swift.min($0.gpusPerNode, 1 << 20) * Accelerators.unitsPerGPU >= pod.total }
             let fitting = large.filter { machine in
                 !pool.isMixed || pod.foreignResource(besidesAny: prices.resources(of: machine)) == nil
             }
@@ -25,13 +25,13 @@ extension [PodSet] {
             byNodeSize[Swift.min(gpus, 1 << 20), default: []].append(PodGroup(count: set.count, size: pod.total))
         }
         return byNodeSize.reduce(0) { sum, share in
-            let nodes = PodGroup.nodes(for: share.value, ofSize: share.key * Accelerators.partsPerGPU) ?? 0
+            let nodes = PodGroup.nodes(for: share.value, ofSize: share.key * Accelerators.unitsPerGPU) ?? 0
             return sum + nodes * (pool.countsGPUs ? share.key : 1)
         }
     }
 
     /// Whole GPUs of all pods.
     func gpus(on pool: GPUNodePoolSpec, _ prices: PriceTable) -> Int {
-        reduce(0) { $0 + Accelerators.gpus(inParts: $1.count * $1.accelerators(on: pool, prices).total) }
+        reduce(0) { $0 + Accelerators.gpus(inUnits: $1.count * $1.accelerators(on: pool, prices).total) }
     }
 }

@@ -11,7 +11,7 @@ enum WorkloadAction: Sendable, Hashable {
     /// Delete the task, which ends its lease.
     case release
     /// Deactivate the workload while it waits for this.
-    case hold(String)
+    case deactivate(String)
     /// Activate it again.
     case activate
     /// Ask again with a new task: somebody activated the workload after a denial.

@@ -52,7 +52,7 @@ struct WorkloadReconciler: Reconciler {
             try await perform(action, tasks: tasks, situation: situation)
             switch action {
             case .rest(let wait): next = [next, wait].compactMap(\.self).min()
-            case .ask, .change, .renew, .release, .hold, .activate, .restart, .answer:
+            case .ask, .change, .renew, .release, .deactivate, .activate, .restart, .answer:
                 next = min(next ?? .seconds(10), .seconds(10))
             }
         }
@@ -80,7 +80,7 @@ struct WorkloadReconciler: Reconciler {
             guard let task else { return }
             try await edit(key, task: task, spec: ["lease": .string(tasks.renewedLength(of: task).description)])
         case .release: try await delete(key, uid: task?.metadata.uid)
-        case .hold(let reason):
+        case .deactivate(let reason):
             try await setActive(false, waitingFor: .string(String(reason.prefix(1_024))), tasks.workload)
         case .activate: try await setActive(true, waitingFor: .null, tasks.workload)
         case .restart:

@@ -46,7 +46,7 @@ struct WorkloadSituation: Sendable {
         if task.isRefused { return .restart }
         return switch task.status.phase {
         case .applying, .verifying, .succeeded, .failed, .rollingBack, .rolledBack: .activate
-        case .denied: workload.waitsFor == denial(of: task) ? .rest(nil) : .hold(denial(of: task))
+        case .denied: workload.waitsFor == denial(of: task) ? .rest(nil) : .deactivate(denial(of: task))
         case .awaitingApproval, .planning, .stalled, .suspended, nil: .rest(nil)
         }
     }
@@ -78,8 +78,8 @@ struct WorkloadSituation: Sendable {
         }
         if size == 0 { return .answer(.ready, "the workload requests no GPUs") }
         // A lease would be denied, and the workload would then wait for a person instead of the budget.
-        if admitted.desiredReplicas < needed, let closure = pool.status.scaleDowns.first(where: \.isClosure) {
-            return .answer(.retry, "a budget has closed \(title(pool)): \(closure.message)", requeueAfter: Self.retry)
+        if admitted.desiredReplicas < needed, let closing = pool.status.scaleDowns.first(where: \.isBudgetClosing) {
+            return .answer(.retry, "a budget has closed \(title(pool)): \(closing.message)", requeueAfter: Self.retry)
         }
         guard needed > own else { return isReady(needed, of: pool) }
         guard let task else { return .ask(nodes: needed) }
@@ -95,13 +95,13 @@ struct WorkloadSituation: Sendable {
             // A limit on asking passes by itself, so the workload needs no person.
             let since = task.status.session?.lastProgressAt ?? now
             return since + Self.retry <= now ? .release : again(after: task)
-        case .denied: return .hold(denial(of: task))
+        case .denied: return .deactivate(denial(of: task))
         case .failed, .rollingBack, .rolledBack: return again(after: task)
-        case .awaitingApproval: return held(task)
+        case .awaitingApproval: return deactivated(task)
         case .planning, .stalled, .suspended, nil:
             let since = task.status.session?.startedAt ?? now
             return since + Self.patience <= now
-                ? held(task) : waiting("Interlock is evaluating the request for \(needed) \(admitted.sizeUnit)")
+                ? deactivated(task) : waiting("Interlock is evaluating the request for \(needed) \(admitted.sizeUnit)")
         }
     }
 
@@ -155,9 +155,9 @@ struct WorkloadSituation: Sendable {
     }
 
     /// Frees the quota for others. Only a deactivation does: with Retry, Kueue keeps it until the next attempt.
-    private func held(_ task: AgentTask) -> WorkloadAction {
+    private func deactivated(_ task: AgentTask) -> WorkloadAction {
         let reason = task.status.needs.map { "the approval of \($0)" } ?? task.status.message ?? "a decision"
-        return .hold("AgentTask \(task.key): \(reason)")
+        return .deactivate("AgentTask \(task.key): \(reason)")
     }
 
     /// The workload stays as it is until somebody activates it.

@@ -137,9 +137,9 @@ struct WorkloadSituationTests {
 
     @Test("a workload tries again while a budget has closed its pool")
     func closed() throws {
-        var (pool, closure) = (Self.pool(own: 8, now: 0), ScaleDown())
-        closure.until = Self.now + .seconds(3_600)
-        pool.status.scaleDowns = [closure]
+        var (pool, closing) = (Self.pool(own: 8, now: 0), ScaleDown())
+        closing.until = Self.now + .seconds(3_600)
+        pool.status.scaleDowns = [closing]
         #expect(try answered(next(Self.workload(), nil, pool)) == .retry)
         #expect(try answered(next(Self.workload(pods: 9), nil, pool)) == .retry)
     }
@@ -230,9 +230,9 @@ struct WorkloadSituationTests {
         let waiting = try Self.task(.awaitingApproval) { $0.status.needs = "sre-leads" }
         #expect(
             try next(try Self.workload(), waiting)
-                == .hold("AgentTask team/t: the approval of sre-leads"))
+                == .deactivate("AgentTask team/t: the approval of sre-leads"))
         let denied = "AgentTask team/t is denied: ; activate the workload to ask again"
-        #expect(try next(try Self.workload(), try Self.task(.denied)) == .hold(denied))
+        #expect(try next(try Self.workload(), try Self.task(.denied)) == .deactivate(denied))
         let told = try Self.workload(quota: false, isActive: false, waitsFor: denied)
         #expect(try next(told, try Self.task(.denied)) == .rest(nil))
         let again = try Self.workload(quota: false, waitsFor: denied)

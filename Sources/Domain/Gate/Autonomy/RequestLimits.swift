@@ -44,14 +44,15 @@ package struct RequestLimits: Sendable {
 
     /// The limits that one more request would exceed: the enforced ones, and those of policies in Warn and Audit.
     ///
-    /// - Parameter held: the accounts for which the task is open already. It keeps these places.
-    package func excesses(in tally: RequestTally, holding held: [RequestAccount], at time: Timestamp) -> [RequestExcess]
+    /// - Parameter openAccounts: the accounts for which the task is open already. It keeps these places.
+    package func excesses(in tally: RequestTally, alreadyOpenFor openAccounts: [RequestAccount], at time: Timestamp)
+        -> [RequestExcess]
     {
         terms.compactMap { term in
             switch term.limit {
             case .openTasks:
                 let open = tally.openTasks(of: term.account)
-                return open < term.most || held.contains(term.account) ? nil : RequestExcess(term, open: open)
+                return open < term.most || openAccounts.contains(term.account) ? nil : RequestExcess(term, open: open)
             case .requestRate:
                 return tally.nextRequest(of: term.account, limitedTo: term.most, at: time)
                     .map { RequestExcess(term, retryAt: $0) }
@@ -94,7 +95,7 @@ extension CompiledPolicy {
     fileprivate func limits(_ account: RequestAccount) -> Bool {
         guard let match = spec?.match else { return false }
         let namesUsers = !match.users.isEmpty || !match.groups.isEmpty
-        return switch account.holder {
+        return switch account.owner {
         case .agent: !namesUsers
         case .requester: namesUsers || match.agents == nil
         }
@@ -132,7 +133,7 @@ package struct RequestExcess: Sendable, Hashable {
 
     private init(_ term: RequestLimits.Term, fact: String, retryAt: Timestamp?, remedy: String) {
         let who =
-            switch term.account.holder {
+            switch term.account.owner {
             case .agent(let name): "agent \(name.shown)"
             case .requester(let name?): "user \(name.shown)"
             case .requester(nil): "the group of unverified requesters"

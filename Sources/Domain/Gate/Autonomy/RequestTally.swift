@@ -3,7 +3,7 @@ import KubeCore
 
 /// The agent or requester whose tasks are counted together. Each namespace is counted separately.
 package struct RequestAccount: Sendable, Hashable {
-    package enum Holder: Sendable, Hashable {
+    package enum Owner: Sendable, Hashable {
         /// The tasks of all users who may act as this agent.
         case agent(String)
         /// The tasks of a user, whatever agent they name. Nil stands for all requesters who are not proven.
@@ -11,17 +11,17 @@ package struct RequestAccount: Sendable, Hashable {
     }
 
     package let namespace: String
-    package let holder: Holder
+    package let owner: Owner
 
-    package init(namespace: String, holder: Holder) {
+    package init(namespace: String, owner: Owner) {
         self.namespace = namespace
-        self.holder = holder
+        self.owner = owner
     }
 
     /// The accounts for which one task counts.
     package static func all(in namespace: String, requester: String?, agent: String?) -> [RequestAccount] {
-        let holders: [Holder] = (agent.map { [.agent($0)] } ?? []) + [.requester(requester)]
-        return holders.map { RequestAccount(namespace: namespace, holder: $0) }
+        let owners: [Owner] = (agent.map { [.agent($0)] } ?? []) + [.requester(requester)]
+        return owners.map { RequestAccount(namespace: namespace, owner: $0) }
     }
 }
 

@@ -22,11 +22,11 @@ struct ConditionFacts {
     mutating func facts(of condition: Expression, being truth: Bool) -> [String] {
         if case .literal = condition.form { return [] }
         steps -= 1
-        let found = steps > 0 ? parts(of: condition, being: truth) : nil
+        let found = steps > 0 ? decidingFacts(of: condition, being: truth) : nil
         return found ?? ["\(words.name(of: condition)) is \(truth)"]
     }
 
-    private mutating func parts(of condition: Expression, being truth: Bool) -> [String]? {
+    private mutating func decidingFacts(of condition: Expression, being truth: Bool) -> [String]? {
         if let definition = condition.dottedName.flatMap({ variables[$0] }) {
             return facts(of: definition, being: truth)
         }

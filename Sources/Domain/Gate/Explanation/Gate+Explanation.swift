@@ -76,7 +76,7 @@ extension PlanExplanation {
 
 extension BudgetEffect {
     /// An amount counts as changed when it differs by more than the limit divided by this number, which is 5%.
-    private static let parts: Int64 = 20
+    private static let toleranceDivisor: Int64 = 20
 
     fileprivate init(_ outlook: BudgetOutlook) {
         self.init()
@@ -101,7 +101,7 @@ extension BudgetEffect {
         func isClose(_ one: Money?, _ other: Money?) -> Bool {
             guard let one, let other else { return one == other }
             return (one > limit) == (other > limit)
-                && (one - other).millionths.magnitude <= (limit.millionths / Self.parts).magnitude
+                && (one - other).millionths.magnitude <= (limit.millionths / Self.toleranceDivisor).magnitude
         }
         return policy == earlier.policy && window == earlier.window && scope == earlier.scope
             && currency == earlier.currency && limit == earlier.limit && isClose(before, earlier.before)

@@ -13,7 +13,7 @@ extension PolicyScope {
             let rule = validation.rule
             let messages = own.filter { $0.rule == rule.name }.map(\.message)
             guard !messages.isEmpty else { return nil }
-            let found = findings(of: validation.program, being: .fails, by: evaluator, isOneChange: isOneChange)
+            let found = findings(of: validation.program, being: .isFalse, by: evaluator, isOneChange: isOneChange)
             // The verdict says why a rule has no answer.
             guard found.unanswered.isEmpty, !found.facts.isEmpty else { return nil }
             let hasWords = rule.message != nil || rule.messageExpression != nil
@@ -24,7 +24,7 @@ extension PolicyScope {
         let approvals = policy.rules.approvals.compactMap { approval -> ExplainedRule? in
             let rule = approval.rule
             guard own.contains(where: { $0.rule == rule.name && $0.decision == .requireApproval }) else { return nil }
-            let found = findings(of: approval.when, being: .holds, by: evaluator, isOneChange: isOneChange)
+            let found = findings(of: approval.when, being: .isTrue, by: evaluator, isOneChange: isOneChange)
             // The rule's message assumes that the condition is true, so it is omitted if the condition could not be
             // evaluated.
             return explained(
@@ -40,15 +40,18 @@ extension PolicyScope {
     ) -> (facts: [String], unanswered: [RuleEvaluator.Answer]) {
         var found: [(title: String, facts: [String])] = []
         var unanswered: [RuleEvaluator.Answer] = []
-        for (index, change) in placed where found.count < Self.maximumFacts && (wanted == .holds || change.hasChanges) {
+        for (index, change) in placed where found.count < Self.maximumFacts && (wanted == .isTrue || change.hasChanges)
+        {
             let subjects = subjects(ofChange: index)
             let answers = zip(subjects, evaluator.answers(expression, of: subjects))
             unanswered += answers.map(\.1).filter { $0.whyUnanswered != nil && !unanswered.contains($0) }.prefix(1)
             guard let (subject, _) = answers.first(where: { $0.1 == wanted }) else { continue }
             let machine = evaluator.suffix(for: subject, of: expression)
-            var facts = evaluator.facts(of: expression, being: wanted == .holds, for: subject)
+            var facts = evaluator.facts(of: expression, being: wanted == .isTrue, for: subject)
             if facts.isEmpty {
-                facts = ["it \(wanted == .holds ? "requires approval for" : "applies to") every change that it matches"]
+                facts = [
+                    "it \(wanted == .isTrue ? "requires approval for" : "applies to") every change that it matches"
+                ]
             }
             facts[facts.count - 1] += machine
             found.append((change.title, facts))

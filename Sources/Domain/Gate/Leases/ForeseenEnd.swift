@@ -56,11 +56,11 @@ extension GPUNodePoolStatus {
             guard let at = closings.filter({ !$0.isClosed && $0.of == scope.title }).compactMap(\.at).min(),
                 at <= horizon
             else { return nil }
-            var closure = ScaleDown(closing: scope, in: namespace)
-            closure.policy = policy.name
-            closure.replicas = admittedBase?.desiredReplicas ?? 0
-            closure.until = place == 0 ? at : nil
-            let after = place == 0 ? closed(by: closure, at: now) : scaledDown(by: closure, at: now)
+            var budgetClosing = ScaleDown(closing: scope, in: namespace)
+            budgetClosing.policy = policy.name
+            budgetClosing.replicas = admittedBase?.desiredReplicas ?? 0
+            budgetClosing.until = place == 0 ? at : nil
+            let after = place == 0 ? closed(by: budgetClosing, at: now) : scaledDown(by: budgetClosing, at: now)
             guard let size = after?.admitted?.desiredReplicas, size < admitted.desiredReplicas else { return nil }
             let cause = "the budget of policy \(policy.name) runs out; to keep the node, increase the budget"
             return ForeseenEnd(at: at, size: size, cause: cause)

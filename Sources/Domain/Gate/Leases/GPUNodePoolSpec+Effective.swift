@@ -46,10 +46,10 @@ extension GPUNodePoolSpec {
 
 extension ScaleDown {
     /// Whether this scale-down limits a lease. It limits leases of its agent or task that were admitted before it. A
-    /// budget closure also limits later leases.
+    /// budget closing also limits later leases.
     public func binds(_ activeLease: ActiveLease) -> Bool {
         guard concerns(agent: activeLease.agent, task: activeLease.task) else { return false }
-        guard !isClosure, let at, let from = activeLease.from else { return true }
+        guard !isBudgetClosing, let at, let from = activeLease.from else { return true }
         return from <= at
     }
 }

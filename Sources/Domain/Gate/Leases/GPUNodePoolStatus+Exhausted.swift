@@ -17,8 +17,8 @@ extension GPUNodePoolStatus {
         if case .agent(_, let name?) = scope { scaleDown.agent = name }
         if case .task(_, let name?) = scope { scaleDown.task = "\(namespace)/\(name)" }
         if scaleDown.isForOneOwner {
-            let holders = [(admittedBy?.agent, admittedBy?.task)] + activeLeases.map { ($0.agent, $0.task) }
-            guard holders.contains(where: { scaleDown.concerns(agent: $0.0, task: $0.1) }) else { return nil }
+            let owners = [(admittedBy?.agent, admittedBy?.task)] + activeLeases.map { ($0.agent, $0.task) }
+            guard owners.contains(where: { scaleDown.concerns(agent: $0.0, task: $0.1) }) else { return nil }
             paid = PoolOwners(self).shares(of: admitted.desiredReplicas).reduce(0) { sum, share in
                 scope.counts(namespace: namespace, agent: share.agent, task: share.task) ? sum + share.nodes : sum
             }

@@ -5,7 +5,7 @@ extension GPUNodePoolStatus {
     /// The admitted spec, without leases and scale-downs.
     public var admittedBase: GPUNodePoolSpec? { base ?? admitted }
 
-    /// The effective spec without leases and budget closures. Plans start from this spec, so that a change that makes
+    /// The effective spec without leases and budget closings. Plans start from this spec, so that a change that makes
     /// leased nodes permanent pays for them. See `docs/decisions/0024`.
     public var withoutLeases: GPUNodePoolSpec? {
         admittedBase?.effectiveSpec(leases: [], scaleDowns: lastingScaleDowns, at: Self.always)
@@ -23,12 +23,12 @@ extension GPUNodePoolStatus {
     /// A time at which every listed lease is active.
     static let always = Timestamp(microseconds: .min)
 
-    /// Admits a spec: it becomes the base, and earlier scale-downs end, except closures.
+    /// Admits a spec: it becomes the base, and earlier scale-downs end, except budget closings.
     ///
     /// - Parameter uid: of the task that brought it. The task's own lease on the pool ends.
     public mutating func admit(_ spec: GPUNodePoolSpec, broughtBy uid: String?, at now: Timestamp) {
         recordStep(to: spec, at: now)
-        scaleDowns = closures(over: spec)
+        scaleDowns = closingScaleDowns(over: spec)
         if let uid { activeLeases.removeAll { $0.taskUID == uid } }
         if let base = admittedBase, !spec.hasSameNodes(as: base) {
             // The leases were not admitted for this node type, so the owner of the new base pays for their nodes.

@@ -7,29 +7,29 @@ extension GPUNodePoolStatus {
 
     /// This status after a scale-down; nil if the scale-down removes no node.
     ///
-    /// - Parameter moment: leases that were admitted later are not limited; now by default.
+    /// - Parameter cutoff: leases that were admitted later are not limited; now by default.
     public func scaledDown(
-        by scaleDown: ScaleDown, since moment: Timestamp? = nil, at now: Timestamp
+        by scaleDown: ScaleDown, since cutoff: Timestamp? = nil, at now: Timestamp
     ) -> GPUNodePoolStatus? {
         guard let base = admittedBase, let admitted = whenOpen else { return nil }
         var next = self
         var scaleDown = scaleDown
         scaleDown.replicas = max(0, scaleDown.replicas)
         // Also limits a lease whose admission time is in the future because of clock skew.
-        scaleDown.at = moment ?? activeLeases.compactMap(\.from).reduce(now, max)
+        scaleDown.at = cutoff ?? activeLeases.compactMap(\.from).reduce(now, max)
         // A stricter scale-down is kept, because it limits earlier leases and takes effect when later leases end.
         next.scaleDowns.removeAll {
             $0.reason == scaleDown.reason && $0.policy == scaleDown.policy && $0.agent == scaleDown.agent
-                && $0.task == scaleDown.task && $0.replicas >= scaleDown.replicas && !$0.isClosure
+                && $0.task == scaleDown.task && $0.replicas >= scaleDown.replicas && !$0.isBudgetClosing
         }
         while next.scaleDowns.count >= Self.maximumScaleDowns {
             if let idle = next.scaleDowns.firstIndex(where: {
-                $0.isForOneOwner && !$0.isClosure && $0.replicas >= base.desiredReplicas
+                $0.isForOneOwner && !$0.isBudgetClosing && $0.replicas >= base.desiredReplicas
             }) {
                 // This scale-down only ended leases and no longer limits anything.
                 next.scaleDowns.remove(at: idle)
             } else {
-                let oldest = next.scaleDowns.remove(at: next.scaleDowns.firstIndex { !$0.isClosure } ?? 0)
+                let oldest = next.scaleDowns.remove(at: next.scaleDowns.firstIndex { !$0.isBudgetClosing } ?? 0)
                 scaleDown.replicas = min(scaleDown.replicas, oldest.replicas)
                 (scaleDown.agent, scaleDown.task) = (nil, nil)
             }

@@ -24,8 +24,8 @@ public struct CostSplit: Sendable {
         if shares.allSatisfy({ $0.weight == 0 }) { shares = owners.map { ($0, Int128(max(1, $0.nodes))) } }
     }
 
-    /// What each owner pays of an amount. The parts add up to it exactly.
-    public func parts(of amount: Money) -> [(owner: PoolOwners.Share, amount: Money)] {
+    /// What each owner pays of an amount. The results add up to it exactly.
+    public func amountsByOwner(of amount: Money) -> [(owner: PoolOwners.Share, amount: Money)] {
         let whole = shares.reduce(0) { $0 + $1.weight }
         var (weight, given) = (Int128(0), Int128(0))
         return shares.filter { $0.weight > 0 }.map { share in

@@ -1,24 +1,24 @@
 import InterlockAPI
 import KubeCore
 
-/// An amount in units of 1/3600 of a millionth, the smallest fraction that an hourly price multiplied by seconds can
-/// produce. See `docs/decisions/0008`.
+/// An amount in ticks. A tick is 1/3600 of a millionth, the smallest fraction that an hourly price multiplied by
+/// seconds can produce. See `docs/decisions/0008`.
 public struct ExactAmount: Sendable, Hashable, Comparable {
     /// Never negative.
-    public private(set) var parts: Int128
+    public private(set) var ticks: Int128
 
     /// The most that a status can store. Larger amounts are stored as this, which is above every limit.
     private static let most = Int128(1_000_000_000_000_000_000) * unit - 1
-    private static let unit: Int128 = Balance.partsPerMillionth
+    private static let unit: Int128 = Balance.ticksPerMillionth
 
-    init(parts: Int128) {
-        self.parts = min(max(0, parts), Self.most)
+    init(ticks: Int128) {
+        self.ticks = min(max(0, ticks), Self.most)
     }
 
     /// Zero for a negative balance.
-    init(_ balance: Balance) { self.init(parts: balance.parts) }
+    init(_ balance: Balance) { self.init(ticks: balance.ticks) }
 
-    public static let zero = ExactAmount(parts: 0)
+    public static let zero = ExactAmount(ticks: 0)
 
     /// The cost of nodes with an hourly price over some seconds.
     public init(hourly: Money, count: Int = 1, seconds: Int64) {
@@ -29,30 +29,30 @@ public struct ExactAmount: Sendable, Hashable, Comparable {
     /// - Parameter rate: millionths per hour.
     init(rate: Int128, seconds: Int64) {
         let product = max(0, rate).multipliedReportingOverflow(by: Int128(max(0, seconds)))
-        self.init(parts: product.overflow ? Self.most : product.partialValue)
+        self.init(ticks: product.overflow ? Self.most : product.partialValue)
     }
 
     public init(_ amount: SpentAmount) {
         self.init(
-            parts: Int128(amount.amount.millionths) * Self.unit + min(Int128(max(0, amount.remainder)), Self.unit - 1))
+            ticks: Int128(amount.amount.millionths) * Self.unit + min(Int128(max(0, amount.remainder)), Self.unit - 1))
     }
 
     public static func + (left: ExactAmount, right: ExactAmount) -> ExactAmount {
-        ExactAmount(parts: left.parts + right.parts)
+        ExactAmount(ticks: left.ticks + right.ticks)
     }
 
     public static func += (left: inout ExactAmount, right: ExactAmount) { left = left + right }
 
-    public static func < (left: ExactAmount, right: ExactAmount) -> Bool { left.parts < right.parts }
+    public static func < (left: ExactAmount, right: ExactAmount) -> Bool { left.ticks < right.ticks }
 
     /// Rounded up to a millionth, so that spending is never reported too low.
-    public var money: Money { Money(millionths: Int64(clamping: (parts + Self.unit - 1) / Self.unit)) }
+    public var money: Money { Money(millionths: Int64(clamping: (ticks + Self.unit - 1) / Self.unit)) }
 
     /// For a status.
     public func spent(since: Timestamp?) -> SpentAmount {
         var amount = SpentAmount()
-        amount.amount = Money(millionths: Int64(clamping: parts / Self.unit))
-        amount.remainder = Int(parts % Self.unit)
+        amount.amount = Money(millionths: Int64(clamping: ticks / Self.unit))
+        amount.remainder = Int(ticks % Self.unit)
         amount.since = since
         return amount
     }

@@ -49,7 +49,7 @@ extension PoolUsage {
         let owners = status.forecastShares
         return add(from: start, until: end, at: prices) { table in
             table.hourly(ofNodesIn: status).map { hourly in
-                CostSplit(among: owners, of: admitted, at: table).parts(of: hourly).map { part in
+                CostSplit(among: owners, of: admitted, at: table).amountsByOwner(of: hourly).map { part in
                     var share = part.owner
                     share.nodes = 1
                     return (share, part.amount)

@@ -84,7 +84,7 @@ public struct SpendBook: Sendable {
     ) -> BudgetClosing? {
         guard budget.chargesRunning else { return nil }
         return matching(policy, budget).lazy.flatMap(\.status.closings).first {
-            $0.isFor(window) && $0.of == scope.title && $0.holds(under: limit)
+            $0.isFor(window) && $0.of == scope.title && $0.staysClosed(under: limit)
         }
     }
 

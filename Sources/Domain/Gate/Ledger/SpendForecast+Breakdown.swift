@@ -28,7 +28,7 @@ extension SpendForecast {
         for (name, amount) in bounded().sorted(by: { $0.key < $1.key }) {
             // Rounding the running sum, and not each part, keeps the total exact.
             let before = sum.money
-            sum += ExactAmount(parts: amount)
+            sum += ExactAmount(ticks: amount)
             var part = ForecastPart()
             part.namespace = name.namespace
             part.pool = name.pool

@@ -11,7 +11,7 @@ package struct SpendForecast: Sendable {
 
     private let start: Timestamp
     private let end: Timestamp
-    /// In the unit of `ExactAmount.parts`.
+    /// In the unit of `ExactAmount.ticks`.
     private(set) var amounts: [Payer: Int128] = [:]
     /// The payers of each pool, from its oldest node to its newest.
     private var payers: [ObjectKey: [Payer]] = [:]
@@ -22,7 +22,7 @@ package struct SpendForecast: Sendable {
         self.end = end
         for pool in usage {
             for nodes in pool.nodes {
-                let amount = nodes.amount(from: start, until: end).parts
+                let amount = nodes.amount(from: start, until: end).ticks
                 guard amount > 0 else { continue }
                 let payer = Payer(pool: pool.key, agent: nodes.agent, task: nodes.task)
                 if amounts[payer] == nil { payers[pool.key, default: []].append(payer) }
@@ -48,7 +48,7 @@ package struct SpendForecast: Sendable {
     ) {
         var closable: [Payer: Closable] = [:]
         for pool in pools where pool.status.isClosable {
-            for (payer, part) in closableParts(of: pool, at: prices) { closable[payer] = part }
+            for (payer, part) in closableByPayer(of: pool, at: prices) { closable[payer] = part }
         }
         var scopes: [SpendScope: [Payer]] = [:]
         // The order decides who absorbs a rounding difference, so it must be the same in every update.
@@ -66,7 +66,7 @@ package struct SpendForecast: Sendable {
             let limits = ScopeOutlook.Amount.all(of: budget, for: scope, in: ledger, at: start, zone: zone)
             guard let allowed = limits.map({ $0.allowed(until: end) }).min() else { continue }
             let whole: Int128 = members.reduce(0) { $0 + (amounts[$1] ?? 0) }
-            var excess: Int128 = min(open, whole - allowed.parts)
+            var excess: Int128 = min(open, whole - allowed.ticks)
             for payer in members {
                 guard excess > 0, let part = closable[payer] else { continue }
                 let cut = Self.scaled(excess, by: part.aboveFloor, over: open)
@@ -94,7 +94,7 @@ package struct SpendForecast: Sendable {
 
     /// The oldest nodes are the floor, and the newest are the blocked ones. The status does not say which instance type
     /// a node has, so each counts at the pool's average price.
-    private func closableParts(of pool: GPUNodePool, at prices: PriceTable) -> [Payer: Closable] {
+    private func closableByPayer(of pool: GPUNodePool, at prices: PriceTable) -> [Payer: Closable] {
         let key = ObjectKey(namespace: pool.metadata.namespace, name: pool.metadata.name)
         var lasting = pool.status
         lasting.activeLeases = []
@@ -102,21 +102,21 @@ package struct SpendForecast: Sendable {
         guard size > 0, let owners = payers[key], let admitted = pool.status.admitted,
             let usage = PoolUsage(forecasting: lasting, of: key, from: start, until: end, at: prices)
         else { return [:] }
-        let whole: Int128 = usage.nodes.reduce(0) { $0 + $1.amount(from: start, until: end).parts }
+        let whole: Int128 = usage.nodes.reduce(0) { $0 + $1.amount(from: start, until: end).ticks }
         var floor = Self.scaled(whole, by: Int128(min(max(0, admitted.floor), size)), over: Int128(size))
         var blocked = Self.scaled(whole, by: Int128(pool.status.blockedSize), over: Int128(size))
-        var parts: [Payer: Closable] = [:]
+        var byPayer: [Payer: Closable] = [:]
         for payer in owners {
             let amount = amounts[payer] ?? 0
-            if amount > floor { parts[payer] = Closable(aboveFloor: amount - floor, blocked: 0) }
+            if amount > floor { byPayer[payer] = Closable(aboveFloor: amount - floor, blocked: 0) }
             floor = max(0, floor - amount)
         }
         for payer in owners.reversed() {
-            let own = min(blocked, parts[payer]?.aboveFloor ?? 0)
-            parts[payer]?.blocked = own
+            let own = min(blocked, byPayer[payer]?.aboveFloor ?? 0)
+            byPayer[payer]?.blocked = own
             blocked -= own
         }
-        return parts
+        return byPayer
     }
 
     /// The product of two amounts can need more than 128 bits.

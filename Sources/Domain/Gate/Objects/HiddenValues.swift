@@ -14,7 +14,7 @@ package struct HiddenValues: Sendable {
     /// The values in the task.
     private let requested: Set<JSONValue>
     /// The values of the target outside of open fields.
-    private let closed: [JSONValue]
+    private let hiddenValues: [JSONValue]
 
     /// - Parameters:
     ///   - content: the spec or data of the target.
@@ -22,7 +22,7 @@ package struct HiddenValues: Sendable {
     package init(in content: JSONValue?, of kind: TargetKind, requested: JSONValue?) {
         self.kind = kind
         self.requested = Set(Self.leaves(of: requested ?? .null).map(\.value))
-        closed =
+        hiddenValues =
             kind.isOwn
             ? [] : Self.leaves(of: content ?? .null).filter { !OpenFields.contain($0.path, of: kind) }.map(\.value)
     }
@@ -33,14 +33,14 @@ package struct HiddenValues: Sendable {
             requested: FieldSummary.requestedContent(of: change.name, in: request.task?["spec"]))
     }
 
-    package var isEmpty: Bool { closed.isEmpty }
+    package var isEmpty: Bool { hiddenValues.isEmpty }
 
     /// A message without the hidden texts. Rules and the API server can quote them.
     package func redacting(_ message: String) -> String {
         let known = requested.compactMap(\.stringValue)
         // Values that the task itself contains are not redacted. Otherwise a requester could test guesses by looking
         // for the placeholder.
-        let texts = closed.compactMap(\.stringValue).flatMap {
+        let texts = hiddenValues.compactMap(\.stringValue).flatMap {
             [$0] + $0.split(whereSeparator: \.isNewline).map(String.init)
         }
         .filter { text in text.utf8.count >= Self.shortestText && !known.contains { $0.contains(text) } }
@@ -77,7 +77,7 @@ package struct HiddenValues: Sendable {
         Self.leaves(of: value, at: path).contains { path, value in
             guard !requested.contains(value), !OpenFields.contain(path, of: kind) else { return false }
             return kind == .configMap || path.contains("env") || path.first == "values"
-                || (path.contains { Int($0) != nil } && value.stringValue != nil && closed.contains(value))
+                || (path.contains { Int($0) != nil } && value.stringValue != nil && hiddenValues.contains(value))
         }
     }
 

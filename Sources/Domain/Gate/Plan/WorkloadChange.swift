@@ -12,7 +12,7 @@ final class WorkloadChange: Sendable {
         var before: WorkloadSize
         var after: WorkloadSize
 
-        var growth: (hourly: Money, parts: Int) { after.growth(from: before) }
+        var growth: (hourly: Money, gpuUnits: Int) { after.growth(from: before) }
     }
 
     /// The change under which the plan shows this workload.

@@ -29,12 +29,12 @@ public struct WorkloadList: Sendable, Hashable {
         /// Of a Job.
         let startedAt: Timestamp?
         /// Whether a task may still give it the admitted size.
-        let isHeld: Bool
+        let mayStillBeWritten: Bool
 
-        public init(live: TargetChange?, startedAt: Timestamp? = nil, isHeld: Bool) {
+        public init(live: TargetChange?, startedAt: Timestamp? = nil, mayStillBeWritten: Bool) {
             self.live = live
             self.startedAt = startedAt
-            self.isHeld = isHeld
+            self.mayStillBeWritten = mayStillBeWritten
         }
     }
 
@@ -114,17 +114,17 @@ public struct WorkloadList: Sendable, Hashable {
         let most = size(.most)
         let isStored = live != nil && most.gpusOutside >= entry.gpus && most.hourly >= entry.hourly
         let isReserved = entry.isReserved(at: now) && !isStored
-        let isHeld = reading.isHeld || isReserved
-        guard isHeld || most.isUnbound else { return replace(entry, by: nil, at: now) }
+        let keepsAdmittedSize = reading.mayStillBeWritten || isReserved
+        guard keepsAdmittedSize || most.isUnbound else { return replace(entry, by: nil, at: now) }
         var next = entry
         if !isReserved { next.reservedUntil = nil }
         next.labels = live?.labels ?? entry.labels
-        if !isHeld {
+        if !keepsAdmittedSize {
             next.set(most)
             next.setMinimum(size(.least))
             next.until = nil
         }
-        if let deadline = shape?.deadline, !isHeld || entry.kind == .job {
+        if let deadline = shape?.deadline, !keepsAdmittedSize || entry.kind == .job {
             next.until = (reading.startedAt ?? now) + deadline.duration
         }
         // If the price is missing, the last known cost continues to apply.

@@ -83,7 +83,7 @@ extension PolicyMatch {
         guard let selector else { return .surely }
         guard let labels, selector.isUsable else { return .possibly }
         if unproven.isEmpty { return MatchAnswer(selector.matches(labels)) }
-        return selector.parts.map { key, part in
+        return selector.selectorsByKey.map { key, part in
             let isOpen = unproven.keys[key] != nil || (unproven.others != nil && labels[key] == nil)
             return isOpen ? .possibly : MatchAnswer(part.matches(labels))
         }.min() ?? .surely
@@ -95,7 +95,7 @@ extension LabelSelector {
     var isUsable: Bool { matchExpressions.allSatisfy(\.isUsable) }
 
     /// One selector for each label that it tests.
-    fileprivate var parts: [(key: String, part: LabelSelector)] {
+    fileprivate var selectorsByKey: [(key: String, part: LabelSelector)] {
         matchLabels.map { ($0.key, LabelSelector(matchLabels: [$0.key: $0.value])) }
             + matchExpressions.map { ($0.key, LabelSelector(matchExpressions: [$0])) }
     }

@@ -4,7 +4,7 @@ import InterlockAPI
 struct DeviceCatalog: Sendable {
     enum Device: Sendable, Hashable {
         /// - Parameter resource: under which nodes offer the whole accelerator; nil if that may be any.
-        case accelerator(parts: Int, resource: String?)
+        case accelerator(units: Int, resource: String?)
         /// Memory or cores of an accelerator. A pod that names only these gets one.
         case property(resource: String)
         case other
@@ -16,13 +16,13 @@ struct DeviceCatalog: Sendable {
     private let offered: Set<String>
 
     init(books: [PriceBook]) {
-        let parts = books.flatMap(\.spec.devices).map { device in
+        let units = books.flatMap(\.spec.devices).map { device in
             let gpus = min(max(device.gpus, .zero), FixedDecimal(1 << 10))
             return (
-                device.name, Int(gpus.scaled(by: Int64(Accelerators.partsPerGPU), over: FixedDecimal.scale).millionths)
+                device.name, Int(gpus.scaled(by: Int64(Accelerators.unitsPerGPU), over: FixedDecimal.scale).millionths)
             )
         }
-        declared = Dictionary(parts, uniquingKeysWith: max)
+        declared = Dictionary(units, uniquingKeysWith: max)
         offered = Set(books.flatMap(\.spec.instanceTypes).compactMap(\.resource))
     }
 
@@ -31,16 +31,16 @@ struct DeviceCatalog: Sendable {
         let classPrefix = "deviceclass.resource.kubernetes.io/"
         let name = name.hasPrefix(classPrefix) ? String(name.dropFirst(classPrefix.count)) : name
         let known = Self.builtIn(name, on: gpuClass)
-        guard let parts = declared[name] else {
+        guard let units = declared[name] else {
             return known ?? (offered.contains(name) ? Self.whole(name) : nil)
         }
-        if parts == 0 { return .other }
-        if case .accelerator(_, let resource)? = known { return .accelerator(parts: parts, resource: resource) }
-        return .accelerator(parts: parts, resource: offered.contains(name) ? name : nil)
+        if units == 0 { return .other }
+        if case .accelerator(_, let resource)? = known { return .accelerator(units: units, resource: resource) }
+        return .accelerator(units: units, resource: offered.contains(name) ? name : nil)
     }
 
     private static func whole(_ resource: String) -> Device {
-        .accelerator(parts: Accelerators.partsPerGPU, resource: resource)
+        .accelerator(units: Accelerators.unitsPerGPU, resource: resource)
     }
 
     /// A shared GPU counts as a whole one: only its node knows how many pods share it.
@@ -79,10 +79,10 @@ struct DeviceCatalog: Sendable {
         if let entry = properties.first(where: { $0.value.contains(name) }) { return .property(resource: entry.key) }
         // Every Neuron device has at least two cores.
         if name == "aws.amazon.com/neuroncore" {
-            return .accelerator(parts: Accelerators.partsPerGPU / 2, resource: AcceleratorResources.neuron)
+            return .accelerator(units: Accelerators.unitsPerGPU / 2, resource: AcceleratorResources.neuron)
         }
         if let slices = slicesPerGPU(of: name, on: gpuClass) {
-            return .accelerator(parts: Accelerators.partsPerGPU / slices, resource: AcceleratorResources.nvidia)
+            return .accelerator(units: Accelerators.unitsPerGPU / slices, resource: AcceleratorResources.nvidia)
         }
         return others.matchesName(name) ? .other : nil
     }

@@ -22,7 +22,7 @@ struct MachineFields: OptionSet, Sendable {
     /// - Parameter variables: what the variables of the policy read together.
     static func read(by expression: Expression, variables: MachineFields) -> MachineFields {
         guard let path = expression.path else {
-            return expression.parts.reduce([]) { $0.union(read(by: $1, variables: variables)) }
+            return expression.subexpressions.reduce([]) { $0.union(read(by: $1, variables: variables)) }
         }
         if path[0] == "variables" { return variables }
         guard path[0] == "object" || path[0] == "oldObject" else { return [] }
@@ -43,7 +43,7 @@ extension Expression {
     }
 
     /// The expressions directly inside of this one.
-    var parts: [Expression] {
+    var subexpressions: [Expression] {
         switch form {
         case .literal, .identifier: []
         case .select(let operand, _, _): [operand]

@@ -29,11 +29,11 @@ public struct ObjectExpression: Sendable {
     }
 
     /// Whether it is true for an object.
-    public func holds(for object: JSONValue) throws(Problem) -> Bool {
+    public func isTrue(for object: JSONValue) throws(Problem) -> Bool {
         var activation = Activation(Self.environment)
         activation["object"] = Value(object)
         switch program.evaluate(activation, limits: Limits(cost: RuleLimits.perExpression)).value {
-        case .bool(let holds): return holds
+        case .bool(let isTrue): return isTrue
         case .error(let error): throw Problem(description: String(error.message.prefix(300)))
         case let other: throw Problem(description: "its value is of type \(other.typeName), not a boolean")
         }

@@ -31,7 +31,7 @@ enum UnknownWords {
         if case .call(let function, _, let arguments) = expression.form, arguments.count == 2 {
             compare(arguments[0], arguments[1], by: function, &found)
         }
-        for part in expression.parts { walk(part, &found) }
+        for part in expression.subexpressions { walk(part, &found) }
     }
 
     private static func compare(

@@ -16,7 +16,7 @@ enum OpenKinds {
             guard matching.contains(where: { $0.policy.spec?.match.kinds.contains(kind) == true }) else {
                 if input.request.isManifest { return [] }
                 let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
-                return [denial("kind", .closedTarget, closed(title, kind), at: place)]
+                return [denial("kind", .closedTarget, unlistedKindMessage(title, kind), at: place)]
             }
             // A deny list alone allows nothing, because it cannot cover service accounts that are created later.
             if matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts?.allow.isEmpty == false }) {
@@ -47,7 +47,7 @@ enum OpenKinds {
         ]
     }
 
-    static func closed(_ title: String, _ kind: TargetKind) -> String {
+    static func unlistedKindMessage(_ title: String, _ kind: TargetKind) -> String {
         "no policy allows agents to change \(title); an administrator can add \(kind.rawValue) to spec.match.kinds of a GuardPolicy"
     }
 
@@ -92,6 +92,6 @@ extension PolicySet {
             policy.enforcement == .enforce && policy.problems.isEmpty && policy.spec?.match.kinds.contains(kind) == true
                 && policy.spec?.match.answer(for: request) == .surely
         }
-        return isOpen ? nil : OpenKinds.closed(title, kind)
+        return isOpen ? nil : OpenKinds.unlistedKindMessage(title, kind)
     }
 }

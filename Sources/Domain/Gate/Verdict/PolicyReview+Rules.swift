@@ -23,7 +23,7 @@ extension PolicyReview {
         let subjects = scope.subjects(ofChange: index)
         var seen: Set<RuleEvaluator.Answer> = []
         return zip(subjects, evaluator.answers(validation.program, of: subjects))
-            .filter { $1 != .holds && seen.insert($1).inserted }.map { (subject: $0, answer: $1) }
+            .filter { $1 != .isTrue && seen.insert($1).inserted }.map { (subject: $0, answer: $1) }
     }
 
     private mutating func review(
@@ -33,8 +33,8 @@ extension PolicyReview {
         let name = validation.rule.name
         let place = VerdictPlace(change: change.change.stepName)
         switch answer {
-        case .holds, .foreign: return
-        case .fails:
+        case .isTrue, .foreign: return
+        case .isFalse:
             apply(validation, to: change, message(self))
         case .unproven(let reason):
             add(
@@ -83,7 +83,7 @@ extension PolicyReview {
                 var subjects = scope.subjects(ofChange: index)
                 if reason != nil { subjects.removeAll(where: answered.contains) }
                 for (subject, answer) in zip(subjects, evaluator.answers(approval.when, of: subjects)) {
-                    let applies = answer != .fails && answer != .foreign
+                    let applies = answer != .isFalse && answer != .foreign
                     if applies || approval.requiresNoApproval { skipBaseline(for: subject) }
                     guard reason == nil, let why = Self.reason(for: approval, answer) else { continue }
                     reason = why + evaluator.suffix(for: subject, of: approval.when)
@@ -101,8 +101,8 @@ extension PolicyReview {
     /// contain changing values. `Gate.explain` provides the detailed explanation.
     private static func reason(for approval: CompiledRules.Approval, _ answer: RuleEvaluator.Answer) -> String? {
         switch answer {
-        case .fails, .foreign: nil
-        case .holds: approval.quote
+        case .isFalse, .foreign: nil
+        case .isTrue: approval.quote
         case .unproven, .broken, .gone: answer.whyUnanswered
         }
     }
@@ -112,7 +112,7 @@ extension PolicyReview {
         guard let evaluator = scope.evaluator else { return }
         for validation in policy.rules.validations where validation.rule.decision == .deny {
             for (index, change) in scope.placed {
-                for case (let subject, .fails) in answers(of: validation, toChange: index, by: evaluator) {
+                for case (let subject, .isFalse) in answers(of: validation, toChange: index, by: evaluator) {
                     deny(
                         .expression(validation.rule.name), message(of: validation, for: change, subject, by: evaluator))
                 }

@@ -69,8 +69,8 @@ extension RuleEvaluator {
         conditions.reduce(subjects.map { (subject: $0, answer: best) }) { matches, condition in
             zip(matches, answers(condition.program, of: matches.map(\.subject))).compactMap { match, answer in
                 switch answer {
-                case .holds: match
-                case .fails, .foreign: nil
+                case .isTrue: match
+                case .isFalse, .foreign: nil
                 case .unproven, .broken, .gone: (subject: match.subject, answer: .possibly)
                 }
             }

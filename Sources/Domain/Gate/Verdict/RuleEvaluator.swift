@@ -8,8 +8,8 @@ import KubeCore
 /// A class, because all expressions share the rest of that limit.
 final class RuleEvaluator {
     enum Answer: Hashable {
-        case holds
-        case fails
+        case isTrue
+        case isFalse
         /// The value depends on something that is not known, with the reason.
         case unproven(String)
         /// It cannot be evaluated, with the reason.
@@ -22,7 +22,7 @@ final class RuleEvaluator {
         /// Nil if it is known whether the rule applies.
         var whyUnanswered: String? {
             switch self {
-            case .holds, .fails, .foreign: nil
+            case .isTrue, .isFalse, .foreign: nil
             case .unproven(let why): "its condition cannot be evaluated yet: \(why)"
             case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
             }
@@ -90,7 +90,7 @@ final class RuleEvaluator {
     private func answer(_ program: Program, of subject: Subject) -> Answer {
         let index = subject.change
         switch value(of: program, for: subject) {
-        case .bool(let isTrue): return isTrue ? .holds : .fails
+        case .bool(let isTrue): return isTrue ? .isTrue : .isFalse
         case .unknown(let unknown): return .unproven(facts.reason(for: unknown, of: view(of: subject)))
         case .error(let error):
             if policy.content.match.kinds.isEmpty, facts.isForeign(error.attribute, toChange: index) { return .foreign }

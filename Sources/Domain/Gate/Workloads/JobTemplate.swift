@@ -62,7 +62,7 @@ public enum JobTemplate {
         if pool.admitted.isReference {
             // The taints are defined in the referenced object and are unknown here. By convention, the taint key is the
             // accelerator's resource name.
-            let asked = PodDevices(pod: .object(pod)).accelerators(claims: [:], prices: .none, gpuClass: nil).parts.keys
+            let asked = PodDevices(pod: .object(pod)).accelerators(claims: [:], prices: .none, gpuClass: nil).units.keys
             taints += HarmlessJobs.acceleratorTaints.filter { key in
                 asked.contains(key) && !taints.contains { $0.key == key }
             }

@@ -88,7 +88,7 @@ private struct DeviceCount {
 
     var result: Accelerators {
         var result = sum
-        for resource in implied where sum.parts[resource] == nil { result.add(Accelerators.partsPerGPU, of: resource) }
+        for resource in implied where sum.units[resource] == nil { result.add(Accelerators.unitsPerGPU, of: resource) }
         return result
     }
 
@@ -97,9 +97,9 @@ private struct DeviceCount {
         switch catalog.device(named: name, on: gpuClass) {
         case .other?: break
         case .property(let resource)?: implied.insert(resource)
-        case .accelerator(let parts, let resource)?:
+        case .accelerator(let units, let resource)?:
             guard let amount else { return miss("a claim requests all devices of class \(name.shown); set a count") }
-            sum.add(min(amount, 1 << 20) * parts, of: resource)
+            sum.add(min(amount, 1 << 20) * units, of: resource)
         case nil: miss("\(name.shown) may be an accelerator; list it in spec.devices of a PriceBook")
         }
     }
@@ -119,7 +119,7 @@ private struct DeviceCount {
                 return one.result
             }
             if let reason = choices.lazy.compactMap(\.unknown).first { miss(reason) }
-            let resources = Set(choices.flatMap(\.parts.keys))
+            let resources = Set(choices.flatMap(\.units.keys))
             sum.add(choices.map(\.total).max() ?? 0, of: resources.count == 1 ? resources.first ?? nil : nil)
         }
     }

@@ -16,13 +16,13 @@ extension PriceTable {
         var memoryGiB: Int?
 
         /// The largest of the shares that the pods take by GPUs, CPU and memory.
-        func cost(parts: Int, _ requests: PodRequests, pods: Int) -> Money {
-            guard let gpus, parts > 0 || hasSize else { return hourly * pods }
+        func cost(gpuUnits: Int, _ requests: PodRequests, pods: Int) -> Money {
+            guard let gpus, gpuUnits > 0 || hasSize else { return hourly * pods }
             func share(_ needed: Int, of capacity: Int?) -> Money {
                 capacity.map { hourly.scaled(by: Int64(min(needed, $0) * pods), over: Int64(max(1, $0))) } ?? .zero
             }
             return max(
-                hourly.scaled(by: Int64(parts * pods), over: Int64(gpus * Accelerators.partsPerGPU)),
+                hourly.scaled(by: Int64(gpuUnits * pods), over: Int64(gpus * Accelerators.unitsPerGPU)),
                 share(requests.milliCPUs, of: cpus.map { $0 * 1_000 }),
                 share(requests.memoryMiB, of: memoryGiB.map { $0 * 1_024 }))
         }
@@ -40,22 +40,22 @@ extension PriceTable {
         if let problem { return .failure(PriceProblem(message: problem)) }
         var sum = Money.zero
         var assumption: String?
-        let demands: [String?: Int] = pod.parts.isEmpty ? [nil: 0] : pod.parts
-        for (resource, parts) in demands.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
+        let demands: [String?: Int] = pod.units.isEmpty ? [nil: 0] : pod.units
+        for (resource, gpuUnits) in demands.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
             let found: [Offer]
             do throws(PriceProblem) {
                 found = try rememberedOffers(for: Selection(resource: resource, placement: placement)).get()
             } catch {
                 return .failure(error)
             }
-            let costs = found.map { (offer: $0, cost: $0.cost(parts: parts, requests, pods: pods)) }
+            let costs = found.map { (offer: $0, cost: $0.cost(gpuUnits: gpuUnits, requests, pods: pods)) }
             guard let (dearest, cost) = costs.max(by: { ($0.cost, $1.offer.name) < ($1.cost, $0.offer.name) }) else {
                 continue
             }
             sum = sum + cost
             if dearest.gpus == nil {
                 assumption = "each pod is priced as a whole \(dearest.name), whose GPUs no PriceBook lists"
-            } else if parts == 0 {
+            } else if gpuUnits == 0 {
                 assumption =
                     dearest.hasSize
                     ? "pods without a GPU are priced by their share of the CPUs or memory of \(dearest.name)"

@@ -5,10 +5,10 @@ import KubeCore
 struct WorkloadSize: Sendable, Hashable {
     /// The pods that have accelerators or take GPU machines, without those that can run only on a pool.
     private(set) var pods: Int = 0
-    /// In parts of a GPU.
-    private var parts: Int = 0
-    private var partsOnPool: Int = 0
-    private var partsOutside: Int = 0
+    /// In the units of `Accelerators.unitsPerGPU`.
+    private var gpuUnits: Int = 0
+    private var gpuUnitsOnPool: Int = 0
+    private var gpuUnitsOutside: Int = 0
     /// The pool on which its pods run; of several, the first.
     private(set) var pool: ObjectKey?
     /// Whether some of its pods may run outside of pools. Otherwise pools pay for all, and their sizes limit them.
@@ -65,13 +65,13 @@ struct WorkloadSize: Sendable, Hashable {
             pool = pool ?? key
             isBound = pools.binds(set.placement, to: key, spec)
             // Unless the pods provably run on the pool, the pool covers no more GPUs than it has available.
-            let room = key == pool ? pools.room(in: key) * Accelerators.partsPerGPU - partsOnPool : 0
+            let room = key == pool ? pools.room(in: key) * Accelerators.unitsPerGPU - gpuUnitsOnPool : 0
             paid = isBound ? own : min(own, max(0, room))
-            if key == pool { partsOnPool += paid }
+            if key == pool { gpuUnitsOnPool += paid }
         }
         guard !pod.isNothing || prices.hasOnlyGPUMachines(at: set.placement) else { return }
         hasAccelerators = hasAccelerators || !pod.isNothing
-        parts += own
+        gpuUnits += own
         let unknown = set.unlimited ?? (set.count > 0 ? pod.unknown : nil)
         unknownGPUs = unknownGPUs ?? unknown
         guard !isBound else { return }
@@ -79,7 +79,7 @@ struct WorkloadSize: Sendable, Hashable {
         isUncountable = isUncountable || set.unlimited != nil
         unknownOutside = unknownOutside ?? unknown
         pods += set.count
-        partsOutside += own - paid
+        gpuUnitsOutside += own - paid
         guard set.count > 0, own > paid || pod.isNothing else { return }
         switch prices.hourly(of: pod, set.requests, pods: set.count, at: set.placement) {
         case .success(let price):
@@ -103,25 +103,26 @@ struct WorkloadSize: Sendable, Hashable {
     }
 
     /// Whole ones, rounded up.
-    var gpus: Int { Accelerators.gpus(inParts: parts) }
+    var gpus: Int { Accelerators.gpus(inUnits: gpuUnits) }
 
-    var gpusOnPool: Int { Accelerators.gpus(inParts: partsOnPool) }
+    var gpusOnPool: Int { Accelerators.gpus(inUnits: gpuUnitsOnPool) }
 
     /// Those that count toward limits.
-    var gpusOutside: Int { Accelerators.gpus(inParts: partsOutside) }
+    var gpusOutside: Int { Accelerators.gpus(inUnits: gpuUnitsOutside) }
 
     /// Why the cost outside of pools is not known.
     var problem: String? { unknownOutside ?? unknownPrice }
 
-    /// What it adds to another size: first the cost, then parts of GPUs.
-    func growth(from other: WorkloadSize) -> (hourly: Money, parts: Int) {
-        (hourly - other.hourly, partsOutside - other.partsOutside)
+    /// What it adds to another size: first the cost, then the GPU units.
+    func growth(from other: WorkloadSize) -> (hourly: Money, gpuUnits: Int) {
+        (hourly - other.hourly, gpuUnitsOutside - other.gpuUnitsOutside)
     }
 
-    func exceeds(_ other: WorkloadSize) -> Bool { partsOutside > other.partsOutside || hourly > other.hourly }
+    func exceeds(_ other: WorkloadSize) -> Bool { gpuUnitsOutside > other.gpuUnitsOutside || hourly > other.hourly }
 
     /// The cost of the GPUs on the pool, from the hourly cost of one of its nodes.
     func hourlyOnPool(node: Money, gpusPerNode: Int) -> Money {
-        node.scaled(by: Int64(partsOnPool), over: Int64(min(max(1, gpusPerNode), 1 << 20) * Accelerators.partsPerGPU))
+        node.scaled(
+            by: Int64(gpuUnitsOnPool), over: Int64(min(max(1, gpusPerNode), 1 << 20) * Accelerators.unitsPerGPU))
     }
 }

@@ -25,7 +25,7 @@ enum WorkShares {
     /// Running and answered tasks come first, then new plans, then plans that are only being refreshed.
     static func urgency(of task: CachedObject<AgentTask>) -> WorkShare.Urgency {
         guard let phase = task.phase else { return .ordinary }
-        if phase.isInProgress || task.holdsSomething { return .urgent }
+        if phase.isInProgress || task.hasLeaseOrJobs { return .urgent }
         if !task.isObserved { return .ordinary }
         if phase.isEnd || phase == .suspended { return .background }
         if task.hasAnswers { return .urgent }
@@ -63,7 +63,7 @@ extension CachedObject {
 
 extension CachedObject<AgentTask> {
     /// Whether the task has a lease or Jobs, which incur cost until the controller ends them.
-    fileprivate var holdsSomething: Bool {
+    fileprivate var hasLeaseOrJobs: Bool {
         hasEntries("endingJobs")
             || document["status"]?["lease"] != nil && document.string(at: "status", "lease", "endedAt") == nil
     }

@@ -33,7 +33,7 @@ struct DeviceUse {
         for node in nodes {
             let asked = self.asked(on: node)
             let sum = asked.values.reduce(0) { $0 + $1.parts }
-            let room = node.hardware.gpus.map { Double($0 * Accelerators.partsPerGPU) }
+            let room = node.hardware.gpus.map { Double($0 * Accelerators.unitsPerGPU) }
             let scale = room.map { min(1, $0 / max(sum, 1)) } ?? 1
             for (namespace, part) in asked {
                 taken[node.machine, default: [:]][namespace, default: Taken()].add(part.parts * scale, pods: part.pods)
@@ -80,7 +80,7 @@ struct DeviceUse {
 
     private mutating func parts(of device: DynamicDevice, on node: AcceleratorNodes.Node) -> Double {
         guard let profile = node.record.evidence.drivers[device.driver]?.profiles[device.name] else {
-            return Double(Accelerators.partsPerGPU)
+            return Double(Accelerators.unitsPerGPU)
         }
         // The resource of the profile `1g.10gb+me` ends with `1g.10gb.me`.
         return parts(of: "nvidia.com/mig-" + profile.split(separator: "+").joined(separator: "."), on: node.hardware)
@@ -101,7 +101,7 @@ extension ScannedMachines {
     fileprivate func share(of amount: Double) -> GPUShare {
         let parts = Int(min(amount, 1e15).rounded())
         guard parts > 0 else { return GPUShare() }
-        let hourly = gpusPerNode.flatMap { price?.scaled(by: Int64(parts), over: Int64($0 * Accelerators.partsPerGPU)) }
+        let hourly = gpusPerNode.flatMap { price?.scaled(by: Int64(parts), over: Int64($0 * Accelerators.unitsPerGPU)) }
         return GPUShare(parts: parts, hourly: Amount(hourly))
     }
 }

@@ -32,9 +32,9 @@ struct DeviceNames {
         let meaning: Meaning =
             if one.unknown != nil {
                 Self.soundsLikeAccelerator(name)
-                    ? .accelerator(parts: Accelerators.partsPerGPU, resource: name) : .unknown
+                    ? .accelerator(parts: Accelerators.unitsPerGPU, resource: name) : .unknown
             } else if count(2).total > one.total {
-                .accelerator(parts: one.total, resource: one.parts.keys.compactMap(\.self).first ?? name)
+                .accelerator(parts: one.total, resource: one.units.keys.compactMap(\.self).first ?? name)
             } else {
                 // Memory or cores of a GPU say nothing about the number of GPUs.
                 .other

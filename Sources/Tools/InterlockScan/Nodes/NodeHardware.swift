@@ -31,12 +31,12 @@ struct NodeHardware: Hashable {
         gpuClass = facts?.gpuClass ?? model.map { Self.gpuClass(ofModel: $0, preferring: classes) }
         let offers = Self.offers(of: evidence, on: gpuClass, names: &names)
         let parts = Dictionary(grouping: offers, by: \.resource).mapValues(Self.parts).values.reduce(0, +)
-        let counted = [Accelerators.gpus(inParts: parts / evidence.replicas), dynamic].first { $0 > 0 }
+        let counted = [Accelerators.gpus(inUnits: parts / evidence.replicas), dynamic].first { $0 > 0 }
         if facts == nil, shape == nil, counted == nil, !Self.isSuggested(by: evidence) { return nil }
         gpus = facts?.gpus ?? shape?.gpus ?? evidence.labelledCount ?? counted
         for offer in offers {
             let together = offer.resource == Self.nvidia ? offers.filter { $0.resource == offer.resource } : [offer]
-            let share = Double((gpus ?? 1) * Accelerators.partsPerGPU) / Double(max(1, Self.parts(together)))
+            let share = Double((gpus ?? 1) * Accelerators.unitsPerGPU) / Double(max(1, Self.parts(together)))
             partsPerUnit[offer.name] = Double(offer.parts) * min(1, share)
         }
     }

@@ -26,7 +26,7 @@ package struct Amount: Sendable, Hashable {
 
 /// Some GPUs, and their part of the price of their nodes.
 package struct GPUShare: Sendable, Hashable {
-    /// `Accelerators.partsPerGPU` are one GPU.
+    /// `Accelerators.unitsPerGPU` are one GPU.
     package var parts: Int = 0
     package var hourly: Amount = .zero
     /// If not, there are at least `parts`.
@@ -35,7 +35,7 @@ package struct GPUShare: Sendable, Hashable {
     static let unknown: GPUShare = GPUShare(parts: 0, hourly: .unknown, isCounted: false)
 
     /// Rounded to hundredths.
-    package var gpus: Double { (Double(parts) * 100 / Double(Accelerators.partsPerGPU)).rounded() / 100 }
+    package var gpus: Double { (Double(parts) * 100 / Double(Accelerators.unitsPerGPU)).rounded() / 100 }
 
     package static func + (left: GPUShare, right: GPUShare) -> GPUShare {
         GPUShare(

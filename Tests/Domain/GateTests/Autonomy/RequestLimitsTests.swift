@@ -31,13 +31,13 @@ struct RequestLimitsTests {
 
     private static func excesses(
         _ policies: [CompiledPolicy], _ tally: RequestTally, by user: String? = "bot", as agent: String? = "ops",
-        holding held: [RequestAccount] = [], after seconds: Int64 = 0
+        alreadyOpenFor openAccounts: [RequestAccount] = [], after seconds: Int64 = 0
     ) -> [RequestExcess] {
         let request = ChangeRequest(
             uid: "u", namespace: "shop", namespaceLabels: [:], requester: user,
             agent: agent.map { RequestingAgent(name: $0, riskClass: .changeMaking, isEnabled: true) }, changes: [])
         return RequestLimits(for: request, under: PolicySet(policies))
-            .excesses(in: tally, holding: held, at: now + .seconds(seconds))
+            .excesses(in: tally, alreadyOpenFor: openAccounts, at: now + .seconds(seconds))
     }
 
     @Test("without a policy, 500 tasks may be open, and the next one learns why not")
@@ -101,10 +101,10 @@ struct RequestLimitsTests {
     }
 
     @Test("an open task keeps its place when the number is lowered, but gets none with another agent")
-    func holding() {
+    func alreadyOpenFor() {
         let (policies, tally) = ([Self.policy("low", open: 1)], Self.tally(open: 5))
-        #expect(Self.excesses(policies, tally, holding: Self.accounts()).isEmpty)
-        #expect(!Self.excesses(policies, tally, holding: Self.accounts("bot", "other")).isEmpty)
+        #expect(Self.excesses(policies, tally, alreadyOpenFor: Self.accounts()).isEmpty)
+        #expect(!Self.excesses(policies, tally, alreadyOpenFor: Self.accounts("bot", "other")).isEmpty)
     }
 
     @Test("a request counts once and for 60 seconds, and a refusal says when the next one passes")

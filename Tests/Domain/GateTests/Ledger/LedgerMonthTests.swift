@@ -66,7 +66,7 @@ struct LedgerMonthTests {
                 let ofDay = status.accounts.reduce(Int128(0)) { sum, account in
                     guard let amount = account.day, let since = amount.since else { return sum }
                     let isToday = naive.localDay(since.microseconds / 1_000_000) == day
-                    return isToday ? sum + ExactAmount(amount).parts : sum
+                    return isToday ? sum + ExactAmount(amount).ticks : sum
                 }
                 #expect(ofDay == naive.sum(day: day), seed)
             }
@@ -76,10 +76,10 @@ struct LedgerMonthTests {
                         && $0.task == owner.task
                 }
                 let expected = naive.months.reduce(Int128(0)) { $0 + naive.sum(month: $1) { $0 == owner } }
-                #expect(account.map { ExactAmount($0.month).parts } == expected, seed)
+                #expect(account.map { ExactAmount($0.month).ticks } == expected, seed)
             }
             let total = naive.months.reduce(Int128(0)) { $0 + naive.sum(month: $1) }
-            #expect(SpendMeter.spent(status).parts == total, seed)
+            #expect(SpendMeter.spent(status).ticks == total, seed)
             #expect(status.through == Self.end && naive.months.count == 1, seed)
             #expect(status.forecast == status.spent, seed)
         }

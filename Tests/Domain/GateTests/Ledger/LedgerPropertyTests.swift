@@ -98,9 +98,9 @@ struct LedgerPropertyTests {
                         && $0.task == owner.task
                 }
                 let expected = world.naive.sum(month: month) { $0 == owner }
-                #expect(account.map { ExactAmount($0.month).parts } ?? 0 == expected, "\(seed) \(owner)")
+                #expect(account.map { ExactAmount($0.month).ticks } ?? 0 == expected, "\(seed) \(owner)")
             }
-            let total = months[month].map { SpendMeter.spent($0.status).parts }
+            let total = months[month].map { SpendMeter.spent($0.status).ticks }
             #expect(total == world.naive.sum(month: month), seed)
         }
     }

@@ -249,7 +249,7 @@ struct RunningBudgetTests {
         #expect(world.decide().step(for: world.pools[0], by: world.policy, mayOpen: true, at: world.now) == .keepLow)
     }
 
-    @Test("another scale-down of a closed pool outlasts the closure")
+    @Test("another scale-down of a closed pool outlasts the closing")
     func otherScaleDown() throws {
         let world = Self.closed()
         var ended = ScaleDown()

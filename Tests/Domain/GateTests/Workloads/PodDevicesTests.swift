@@ -22,7 +22,7 @@ struct PodDevicesTests {
             claims: claims, prices: PriceTable(books: [book], at: Fixture.now), gpuClass: gpuClass)
     }
 
-    private static let whole = Accelerators.partsPerGPU
+    private static let whole = Accelerators.unitsPerGPU
 
     static let named: [(JSONValue, Int)] = [
         (["cpu": "4", "hugepages-2Mi": "1Gi"], 0), (["amd.com/gpu": "3"], 3), (["nvidia.com/gpu": "2000m"], 2),

@@ -76,7 +76,7 @@ struct RequesterSumTests {
                 world.now = world.now + .seconds(60)
                 for entry in world.list.entries where entry.endedAt == nil {
                     let context = world.context
-                    world.list.follow(entry, .init(live: cluster.live(entry), isHeld: false), in: context)
+                    world.list.follow(entry, .init(live: cluster.live(entry), mayStillBeWritten: false), in: context)
                 }
                 #expect(cluster.hourly(atLoad: 0) - start.idle <= threshold, "seed \(random.seed)")
                 #expect(cluster.hourly(atLoad: 1) - start.busy <= threshold, "seed \(random.seed)")

@@ -33,7 +33,7 @@ struct WorkloadTotalTests {
         var world = World(maxGPUs: 10)
         let more = World.scale("search", from: 0, to: 2)
         world.admit(World.scale(from: 1, to: 4))
-        world.follow(World.scale(from: 1, to: 1), isHeld: true)
+        world.follow(World.scale(from: 1, to: 1), mayStillBeWritten: true)
         #expect(world.assess(more).verdict.decision == .deny)
         world.follow(World.scale(from: 3, to: 3))
         #expect(world.assess(more).verdict.decision == .allow)

@@ -130,9 +130,9 @@ struct WorkloadWorld {
     }
 
     /// Reads the first counted workload again.
-    mutating func follow(_ live: TargetChange?, isHeld: Bool = false) {
+    mutating func follow(_ live: TargetChange?, mayStillBeWritten: Bool = false) {
         let context = context
         guard let entry = list.entries.first(where: { $0.endedAt == nil }) else { return }
-        list.follow(entry, WorkloadList.Reading(live: live, isHeld: isHeld), in: context)
+        list.follow(entry, WorkloadList.Reading(live: live, mayStillBeWritten: mayStillBeWritten), in: context)
     }
 }

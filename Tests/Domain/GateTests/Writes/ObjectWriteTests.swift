@@ -77,7 +77,8 @@ struct ObjectWriteTests {
         func read() throws -> Int? {
             let (context, live) = (world.context, World.scale(from: 3, to: 3, gpus: 2).change(named: "live"))
             world.list.follow(
-                try #require(world.list.entries.last), WorkloadList.Reading(live: live, isHeld: false), in: context)
+                try #require(world.list.entries.last), WorkloadList.Reading(live: live, mayStillBeWritten: false),
+                in: context)
             return world.list.entries.last?.gpus
         }
         #expect(try read() == 8)

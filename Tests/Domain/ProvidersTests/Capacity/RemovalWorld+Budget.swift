@@ -93,7 +93,7 @@ extension RemovalWorld {
         let limit = Double(money.limit.millionths) / 1e6
         switch closings.step(for: pool, by: policy, mayOpen: true, at: now) {
         case .close(let closed)?:
-            let isNew = status.closure(by: "guard") == nil
+            let isNew = status.closingScaleDown(by: "guard") == nil
             #expect(!isNew || money.isListed || money.spent >= limit - 1, "a missing price closes nothing; \(seed)")
             if isNew, limit > 1 { outcomes[.closedByBudget, default: 0] += 1 }
             status = closed

@@ -26,7 +26,7 @@ struct IdentityMap {
     private var labels: [Int: Set<String>] = [:]
     private var logins: [ID: SharedLogin] = [:]
     /// For each shared login, the indices of its names and of the people that those names claim to be.
-    private var holders: [SharedLogin: Set<Int>] = [:]
+    private var membersByLogin: [SharedLogin: Set<Int>] = [:]
 
     init(_ identities: [PersonIdentity]) {
         for identity in identities {
@@ -58,7 +58,7 @@ struct IdentityMap {
         case .personal(let spelling): unite(own, place(of: .name(spelling)))
         case .shared(let login, let claim):
             let claimed = claim.map { [place(of: .name($0))] } ?? []
-            holders[login, default: []].formUnion([own] + claimed)
+            membersByLogin[login, default: []].formUnion([own] + claimed)
         }
         return root(own)
     }
@@ -88,7 +88,7 @@ struct IdentityMap {
 
     private func candidates(for person: ID) -> Set<ID> {
         guard let login = logins[person] else { return [root(person)] }
-        var known = holders[login] ?? []
+        var known = membersByLogin[login] ?? []
         // A single generated session name shows that callers control whatever follows this prefix.
         if case .sessions(let prefix) = login, !prefix.isEmpty {
             for case (.name(let name), let place) in places where name.hasPrefix(prefix) { known.insert(place) }

@@ -6,17 +6,17 @@ extension BudgetClosing {
     func isFor(_ other: BudgetWindow) -> Bool { window == other.kind.rawValue && until == other.end }
 
     /// Whether the scope stays closed: its budget is exhausted, and the limit has not been increased since.
-    func holds(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
+    func staysClosed(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
 
     /// Closes the scope, keeps it closed, or predicts its closing, based on an up-to-date ledger.
     ///
     /// - Parameter isPriced: false if a pool of the scope has no price. That pool commits nothing in the outlook, so the
     ///   margin is too high: a negative one is still certain, but a positive one is no reason to open.
-    mutating func follow(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook, isPriced: Bool) {
+    mutating func updateFromCurrentLedger(_ limit: ScopeOutlook.Amount, _ outlook: ScopeOutlook, isPriced: Bool) {
         let margin = outlook.margin(limit)
         // Money that others leave unspent trickles back. Opening for it would start nodes only to drain them.
         let isFreed: Bool = isPriced && margin * 10 >= Balance(limit.limit)
-        if holds(under: limit.limit), !isFreed {
+        if staysClosed(under: limit.limit), !isFreed {
             amount = limit.limit
         } else if margin < .zero, isClosed || !isPriced || outlook.cost.worstRate(until: limit.window.end) > .zero {
             if !isClosed { at = outlook.now }
@@ -29,7 +29,7 @@ extension BudgetClosing {
     /// Updates the state while the ledger is stalled. Nothing new is closed, and the last decision remains where it
     /// still applies.
     mutating func keep(under limit: Money, at now: Timestamp) {
-        if holds(under: limit) { return }
+        if staysClosed(under: limit) { return }
         if isClosed || amount != limit || (at ?? now) <= now { at = nil }
         isClosed = false
     }

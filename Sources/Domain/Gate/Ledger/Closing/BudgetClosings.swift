@@ -46,7 +46,7 @@ public struct BudgetClosings: Sendable {
                     amount.window.kind.rawValue, scope.title, amount.window.end
                 )
                 switch count {
-                case .current: closing.follow(amount, outlook, isPriced: !unpriced.contains(scope))
+                case .current: closing.updateFromCurrentLedger(amount, outlook, isPriced: !unpriced.contains(scope))
                 case .stalled: closing.keep(under: amount.limit, at: now)
                 }
                 // Keeping the record of a warning prevents a duplicate warning when the nodes come back.

@@ -26,14 +26,14 @@ struct ChargedCost: Sendable {
 
     /// The cost between two instants if the pools begin to close at the given time. Until then, they count at their
     /// full size.
-    func amount(from start: Timestamp, until end: Timestamp, closingAt moment: Timestamp, at now: Timestamp? = nil)
+    func amount(from start: Timestamp, until end: Timestamp, closingAt closingTime: Timestamp, at now: Timestamp? = nil)
         -> Balance
     {
         let rate = worstRate(until: end)
-        let open = rate.cost(overSeconds: min(moment, end).second - start.second)
-        let rest = rate.cost(overSeconds: end.second - max(start, moment).second)
-        return kept.amount(from: start, until: end, at: now ?? moment) + open
-            + min(Balance(parts: closing.peak(before: end)), rest)
+        let open = rate.cost(overSeconds: min(closingTime, end).second - start.second)
+        let rest = rate.cost(overSeconds: end.second - max(start, closingTime).second)
+        return kept.amount(from: start, until: end, at: now ?? closingTime) + open
+            + min(Balance(ticks: closing.peak(before: end)), rest)
     }
 }
 

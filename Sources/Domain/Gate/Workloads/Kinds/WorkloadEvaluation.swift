@@ -47,8 +47,8 @@ struct WorkloadEvaluation {
         }
     }
 
-    mutating func isSuspended() throws(Failure) -> Bool { try holds(kind.suspended, "suspended") }
-    mutating func isFinished() throws(Failure) -> Bool { try holds(kind.finished, "finished") }
+    mutating func isSuspended() throws(Failure) -> Bool { try isTrue(kind.suspended, "suspended") }
+    mutating func isFinished() throws(Failure) -> Bool { try isTrue(kind.finished, "finished") }
     mutating func whyUnknown() throws(Failure) -> String? { try message(of: kind.unknown, "unknown") }
     mutating func whyNotReady() throws(Failure) -> String? { try message(of: kind.notReady, "notReady") }
     mutating func replicas() throws(Failure) -> Int? { try count(kind.replicas, "replicas") }
@@ -87,7 +87,7 @@ struct WorkloadEvaluation {
     private mutating func message(of conditions: [CompiledWorkloadKind.Condition], _ field: String) throws(Failure)
         -> String?
     {
-        for condition in conditions where try holds(condition.when, field) {
+        for condition in conditions where try isTrue(condition.when, field) {
             guard let program = condition.messageExpression else { return condition.message }
             guard case .string(let text) = try value(of: program, field) else { throw Self.mistyped(field, "string") }
             return PolicyReview.line(text) ?? condition.message
@@ -95,10 +95,10 @@ struct WorkloadEvaluation {
         return nil
     }
 
-    private mutating func holds(_ program: Program?, _ field: String) throws(Failure) -> Bool {
+    private mutating func isTrue(_ program: Program?, _ field: String) throws(Failure) -> Bool {
         guard let program else { return false }
-        guard case .bool(let holds) = try value(of: program, field) else { throw Self.mistyped(field, "boolean") }
-        return holds
+        guard case .bool(let isTrue) = try value(of: program, field) else { throw Self.mistyped(field, "boolean") }
+        return isTrue
     }
 
     private mutating func count(_ program: Program?, _ field: String) throws(Failure) -> Int? {

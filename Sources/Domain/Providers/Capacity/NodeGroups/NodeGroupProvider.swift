@@ -79,14 +79,14 @@ public struct NodeGroupProvider: MachineProvider {
             }
         }
         // The first write repeats the author's values. From then on, a manifest that drops them deletes nothing.
-        let adopts = !isTakenOver && (size.isContested || size.isHeld)
+        let adopts = !isTakenOver && (size.isContested || size.isPinned)
         let fields = adopts ? size.current : size.fields
         let isLowered = pool.writtenSize.map { pool.spec.desiredReplicas < $0 } ?? false
-        // Fields that come after a hold, or with a new autoscaler, were not removed by anybody.
-        let hasNewFields = isHeld(group) || size.isAutoscaled != pool.wasAutoscaled
+        // Fields that come after pinning, or with a new autoscaler, were not removed by anybody.
+        let hasNewFields = isPinned(group) || size.isAutoscaled != pool.wasAutoscaled
         var object = ProvidedObject(
             reference: group.target.reference, manifest: group.target.manifest(of: fields, owner: pool.uid),
-            ownership: isTakenOver && (size.isHeld || isLowered) ? .forced : .exclusive,
+            ownership: isTakenOver && (size.isPinned || isLowered) ? .forced : .exclusive,
             sizeFields: hasNewFields ? [] : fields.map(\.path))
         object.handedOver = fields.map(\.path)
         object.absent = adopts ? [] : size.absent
@@ -94,7 +94,7 @@ public struct NodeGroupProvider: MachineProvider {
     }
 
     /// Whether Interlock has turned the group's autoscaler off.
-    private func isHeld(_ group: ObservedGroup) -> Bool {
+    private func isPinned(_ group: ObservedGroup) -> Bool {
         !group.facts.isAutoscaled && NodeGroupSize.isAutoscaled(group, wasAutoscaled: false)
     }
 
@@ -112,9 +112,9 @@ public struct NodeGroupProvider: MachineProvider {
 
     /// The fields that stay. Server-side apply would delete those that Interlock no longer names.
     private func remains(of group: ObservedGroup) -> [(path: [String], value: JSONValue)] {
-        // A hold must not outlast the pool. At size 0 it does, because the autoscaler would add nodes.
-        if isHeld(group), let limit = group.facts.limit, limit > 0,
-            let size = NodeGroupSize(group, floor: 0, size: limit, wasAutoscaled: true, mayHold: false)
+        // Pinning must not outlast the pool. At size 0 it does, because the autoscaler would add nodes.
+        if isPinned(group), let limit = group.facts.limit, limit > 0,
+            let size = NodeGroupSize(group, floor: 0, size: limit, wasAutoscaled: true, mayPin: false)
         {
             return size.fields
         }

@@ -3,7 +3,7 @@ import JSON
 /// The fields that give a managed node group an admitted size.
 ///
 /// That is its size, or the bounds of its autoscaler. No autoscaler removes busy nodes above its maximum, so Interlock then
-/// holds the group: it sets the size itself, until the cloud has followed.
+/// pins the group: it sets the size itself, until the cloud has followed.
 struct NodeGroupSize: Sendable {
     typealias Path = NodeGroupLayout.Path
 
@@ -13,7 +13,7 @@ struct NodeGroupSize: Sendable {
     /// The most nodes that the fields allow: the admitted ones, as far as zones and the cloud's limits permit.
     let limit: Int
     let isAutoscaled: Bool
-    private(set) var isHeld: Bool = false
+    private(set) var isPinned: Bool = false
 
     private let group: ObservedGroup
     private let owners: FieldOwners
@@ -23,8 +23,8 @@ struct NodeGroupSize: Sendable {
 
     /// Nil if the group counts per zone, and its zones are unknown.
     ///
-    /// - Parameter mayHold: with false, an autoscaled group gets its bounds whatever runs.
-    init?(_ group: ObservedGroup, floor: Int, size: Int, wasAutoscaled: Bool, mayHold: Bool = true) {
+    /// - Parameter mayPin: with false, an autoscaled group gets its bounds whatever runs.
+    init?(_ group: ObservedGroup, floor: Int, size: Int, wasAutoscaled: Bool, mayPin: Bool = true) {
         let (layout, facts) = (group.layout, group.facts)
         self.group = group
         owners = FieldOwners(of: group.object)
@@ -35,8 +35,8 @@ struct NodeGroupSize: Sendable {
         step = isPerZone ? max(1, facts.zones.count) : 1
         limit = max(size / step * step, facts.smallestSize)
         let floor = min(max(floor, facts.smallestSize), limit)
-        isHeld = isAutoscaled && mayHold && needsHold
-        if isAutoscaled, !isHeld {
+        isPinned = isAutoscaled && mayPin && needsPinning
+        if isAutoscaled, !isPinned {
             setBounds(floor: floor)
         } else {
             setSize(floor: floor, wasAutoscaled: wasAutoscaled)
@@ -54,51 +54,51 @@ struct NodeGroupSize: Sendable {
         return FieldOwners(of: group.object).owners(of: path).contains(ProviderFieldManager.name)
     }
 
-    // MARK: Holding
+    // MARK: Pinning
 
     /// Whether Interlock has set the size of this autoscaled group.
-    private var wasHeld: Bool {
+    private var wasPinned: Bool {
         guard let autoscaler = group.layout.autoscaler else {
             return owners.owners(of: group.layout.size).contains(ProviderFieldManager.name)
         }
         return group.object.value(at: autoscaler.path) == autoscaler.off
     }
 
-    private var needsHold: Bool {
+    private var needsPinning: Bool {
         let (layout, facts) = (group.layout, group.facts)
         if limit < layout.smallestMaximum { return true }
         guard layout.autoscaler == nil else {
             let isAbove = facts.reported ?? group.staying > limit
             // AKS refuses a change that both scales a group and starts its autoscaler.
-            if wasHeld { return isAbove || !group.isObserved }
+            if wasPinned { return isAbove || !group.isObserved }
             // The cloud's number decides, because others can write labels. It may be hours old, and Nodes show that.
             return isAbove && (group.source != .nodes || group.staying > limit || group.failure != nil)
         }
         // Bounds of 0 turn this autoscaler off, and leave the nodes.
         if limit == 0 { return true }
         guard !facts.zones.isEmpty, facts.isAutoscaled else { return false }
-        if facts.size ?? 0 > limit || wasHeld && !group.isObserved { return true }
+        if facts.size ?? 0 > limit || wasPinned && !group.isObserved { return true }
         // Only a lower maximum begins it. The extra node of an upgrade, or a label on any Node, must not remove nodes.
-        return group.staying > limit && (wasHeld || facts.maximum ?? 0 > limit)
+        return group.staying > limit && (wasPinned || facts.maximum ?? 0 > limit)
     }
 
     // MARK: Fields
 
     private mutating func setSize(floor: Int, wasAutoscaled: Bool) {
         let layout = group.layout
-        // A higher maximum during a hold adds no nodes.
-        let size = isHeld && wasHeld ? min(limit, group.facts.size ?? limit) : limit
+        // A higher maximum while the group is pinned adds no nodes.
+        let size = isPinned && wasPinned ? min(limit, group.facts.size ?? limit) : limit
         set(layout.size, size / (layout.isSizePerZone ? max(1, group.facts.zones.count) : 1))
-        if isHeld, let autoscaler = layout.autoscaler { fields.append((autoscaler.path, autoscaler.off)) }
+        if isPinned, let autoscaler = layout.autoscaler { fields.append((autoscaler.path, autoscaler.off)) }
         switch layout.boundsRule {
         case .alwaysAroundSize:
             let maximum = max(limit, layout.smallestMaximum)
             set(bounds.minimum, min(minimum(floor: floor), size))
-            set(bounds.maximum, isHeld ? maximum : max(authors(bounds.maximum) ?? 0, maximum))
+            set(bounds.maximum, isPinned ? maximum : max(authors(bounds.maximum) ?? 0, maximum))
         case .insteadOfSize:
-            if isHeld || wasAutoscaled { absent = [bounds.minimum, bounds.maximum] }
+            if isPinned || wasAutoscaled { absent = [bounds.minimum, bounds.maximum] }
         case .besideSize:
-            guard isHeld else { return }
+            guard isPinned else { return }
             set(bounds.minimum, minimum(floor: floor))
             set(bounds.maximum, limit / step)
         }

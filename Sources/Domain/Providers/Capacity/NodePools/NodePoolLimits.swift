@@ -3,7 +3,7 @@ import InterlockAPI
 import JSON
 import Machines
 
-/// The limits that hold an existing NodePool to a size, and that let it reach this size.
+/// The limits that cap an existing NodePool at a size, and that let it reach this size.
 ///
 /// Karpenter limits what it counts, which is not always what the machines have: a node advertises more GPUs with
 /// time-slicing, and fewer with MIG. So each limit is what Karpenter counts now, plus the GPUs that are still free. With
@@ -57,7 +57,7 @@ struct NodePoolLimits {
     }
 
     /// Whether the NodePool allows no more than these limits.
-    func hold(in target: JSONValue) -> Bool {
+    func areSatisfied(by target: JSONValue) -> Bool {
         let own = NodePoolSpec(nodePool: ["spec": ["limits": .object(values)]]).limits
         let found = NodePoolSpec(nodePool: ["spec": ["limits": target[path: "spec", "limits"] ?? [:]]]).limits
         return own.allSatisfy { resource, amount in found[resource].map { $0 <= amount } ?? false }

@@ -38,7 +38,8 @@ extension NodePoolProvider {
         }
         // Below a higher limit, Karpenter would make a deleted machine again.
         let limits = NodePoolLimits(of: target, for: pool, size: pool.spec.desiredReplicas, accelerators)
-        return Fleet(machines: machines, removesSurplus: error(for: pool, observed) == nil && limits.hold(in: target))
+        return Fleet(
+            machines: machines, removesSurplus: error(for: pool, observed) == nil && limits.areSatisfied(by: target))
     }
 
     /// Whether the machines are the pool's. Those of a NodePool that it has not taken over cost it nothing.

@@ -36,15 +36,15 @@ public struct NodePoolProvider: MachineProvider {
         if let error = error(for: pool, observed) { return .blocked(error) }
         guard let target = observed.target else { return .nothing }
         let machines = AcceleratorMachines(of: pool, observed)
-        let held = heldSize(of: pool, target, machines)
-        let limits = NodePoolLimits(of: target, for: pool, size: held ?? pool.spec.desiredReplicas, machines)
+        let capped = cappedSize(of: pool, target, machines)
+        let limits = NodePoolLimits(of: target, for: pool, size: capped ?? pool.spec.desiredReplicas, machines)
         let annotations: JSONObject = [
             PoolKey.governedBy: .string("\(pool.key)"), PoolKey.limitsBefore: .string(limits.before.text),
         ]
         var object = object(target, limits: limits.values, annotations: annotations, ownership: .restored)
         object.sizeFields =
             limits.established.map { ["spec", "limits", $0] } + [["metadata", "annotations", PoolKey.governedBy]]
-        object.heldSize = held
+        object.heldSize = capped
         return .object(object)
     }
 
@@ -57,8 +57,8 @@ public struct NodePoolProvider: MachineProvider {
     }
 
     /// A template that allows more than was admitted has no known price. The limit then stays, or closes where a policy
-    /// has drift corrected. Nil if nothing holds it.
-    private func heldSize(of pool: AdmittedPool, _ target: JSONValue, _ machines: AcceleratorMachines) -> Int? {
+    /// has drift corrected. Nil if nothing caps it.
+    private func cappedSize(of pool: AdmittedPool, _ target: JSONValue, _ machines: AcceleratorMachines) -> Int? {
         guard widening(of: target, beyond: pool) != nil else { return nil }
         let size = min(pool.spec.desiredReplicas, pool.writtenSize ?? 0)
         return pool.correctsDrift ? min(size, machines.stayingSize) : size

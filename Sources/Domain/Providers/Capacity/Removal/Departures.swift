@@ -161,9 +161,9 @@ package struct Departures: Sendable {
             node.drainAt = earliest ?? min(earlier[machine.uid]?.drainAt ?? now, now)
             return node
         }
-        if let hold = hold(on: pods) {
+        if let blocker = drainBlocker(in: pods) {
             // The notice starts when this ends. A notice without a drain after it would warn of nothing.
-            node.heldBy = end == nil ? hold : nil
+            node.heldBy = end == nil ? blocker : nil
             return node
         }
         let noticeUntil = earlier[machine.uid]?.noticeUntil ?? now + notice(for: machine, reason, before: end)
@@ -179,7 +179,7 @@ package struct Departures: Sendable {
     }
 
     /// Why a busy node is not drained, whatever notice its pods had.
-    private func hold(on pods: NodePods) -> String? {
+    private func drainBlocker(in pods: NodePods) -> String? {
         if spec.waitsForPods {
             return Self.remainder(of: pods).map { "\($0), and the pool waits for its pods to finish" }
         }

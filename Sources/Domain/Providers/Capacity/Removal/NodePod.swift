@@ -30,7 +30,7 @@ public struct NodePod: Sendable, Hashable {
         uid = metadata?["uid"]?.stringValue ?? ""
         let devices = PodDevices(pod: pod["spec"] ?? [:])
             .accelerators(claims: [:], prices: prices ?? PriceTable(books: [], at: now), gpuClass: nil)
-        gpus = max(Accelerators.gpus(inParts: devices.total), devices.unknown == nil ? 0 : 1)
+        gpus = max(Accelerators.gpus(inUnits: devices.total), devices.unknown == nil ? 0 : 1)
         priority = Int(clamping: pod[path: "spec", "priority"]?.integerValue ?? 0)
         started = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         if metadata?["deletionTimestamp"] != nil {

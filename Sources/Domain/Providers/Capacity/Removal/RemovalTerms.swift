@@ -32,7 +32,7 @@ package struct RemovalTerms: Sendable {
         if status.admittedBy?.isApproved == true, history.first?.at == approvedAt { approvedSize = history.first?.to }
         if let scaleDown = status.scaleDowns.last {
             let remedy =
-                scaleDown.reason == .budgetExhausted && scaleDown.isClosure
+                scaleDown.reason == .budgetExhausted && scaleDown.isBudgetClosing
                 ? "increase the budget" : "request the pool's size again"
             cause = "\(scaleDown.summary); to keep the node, \(remedy)"
         } else if history.first?.leasedSince != nil {

@@ -18,27 +18,27 @@ extension AdmissionService {
     ///   - pool: from the cache.
     ///   - replicas: the most nodes that remain; below the floor only for `NoCapacity`.
     ///   - message: the reason, for display.
-    ///   - moment: leases that were admitted after it stay; `now` if nil.
+    ///   - cutoff: leases that were admitted after it stay; `now` if nil.
     /// - Returns: `unchanged` if the pool has no more nodes than that.
     @discardableResult
     func applyScaleDown(
         _ pool: GPUNodePool, _ reason: ScaleDownReason, to replicas: Int, message: String,
-        since moment: Timestamp? = nil, at now: Timestamp
+        since cutoff: Timestamp? = nil, at now: Timestamp
     ) async throws -> StatusWrite {
         var scaleDown = ScaleDown()
         scaleDown.reason = reason
         scaleDown.replicas = replicas
-        return try await applyScaleDown(pool, by: scaleDown, message: message, since: moment, at: now)
+        return try await applyScaleDown(pool, by: scaleDown, message: message, since: cutoff, at: now)
     }
 
     /// As above, for a scale-down with more details.
     func applyScaleDown(
-        _ pool: GPUNodePool, by scaleDown: ScaleDown, message: String, since moment: Timestamp? = nil,
+        _ pool: GPUNodePool, by scaleDown: ScaleDown, message: String, since cutoff: Timestamp? = nil,
         at now: Timestamp
     ) async throws -> StatusWrite {
         var scaleDown = scaleDown
         scaleDown.message = ReadyState.clipped(message)
-        guard let status = pool.status.scaledDown(by: scaleDown, since: moment, at: now) else { return .unchanged }
+        guard let status = pool.status.scaledDown(by: scaleDown, since: cutoff, at: now) else { return .unchanged }
         return try await write(scaledDown: status, of: pool, at: now)
     }
 

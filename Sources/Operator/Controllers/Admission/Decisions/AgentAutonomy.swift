@@ -76,7 +76,7 @@ struct AgentAutonomy: Sendable {
     }
 
     /// Resets the circuit breakers whose policy no longer defines one.
-    func closeBreakers(of agent: AgentConfig, _ status: inout AgentConfigStatus) {
+    func resetBreakers(of agent: AgentConfig, _ status: inout AgentConfigStatus) {
         let (terms, now) = (breakers, context.now())
         let removed = status.breakers.indices.filter {
             status.breakers[$0].isOpen && terms[status.breakers[$0].policy] == nil

@@ -14,23 +14,23 @@ struct AgentActuator: Actuator {
     func apply(
         _ admitted: AgentConfigSpec, of agent: AgentConfig, _ status: inout AgentConfigStatus
     ) async throws -> ReadyState {
-        autonomy.closeBreakers(of: agent, &status)
+        autonomy.resetBreakers(of: agent, &status)
         let now = context.now()
         var current = agent
         current.status = status
         let facts = ClusterReleaseFacts(rollouts: rollouts, agent: agent, now: now)
-        var holds = rollouts.holds(of: current, admitted, at: now)
+        var blockers = rollouts.blockers(of: current, admitted, at: now)
         let own = AgentDelivery(agent: agent.key, uid: agent.metadata.uid, admitted: admitted)
         if status.revision != own.revisionKey.name {
             if !admitted.enabled { try await stop(own.pointerMap) }
             // Create the revision's ConfigMap before its release starts, so that an evaluation Job can read it, and so
             // that no share refers to someone else's ConfigMap.
-            if holds.halt == nil, try await ensure(own.revisionMap) == .foreign {
-                holds.takenName = Self.takenName(own.revisionMap)
+            if blockers.halt == nil, try await ensure(own.revisionMap) == .foreign {
+                blockers.takenName = Self.takenName(own.revisionMap)
             }
         }
-        guard var release = AgentRelease(admitted, of: current, holds: holds, facts: facts, at: now) else {
-            return held(own.revision, by: holds, &status)
+        guard var release = AgentRelease(admitted, of: current, blockers: blockers, facts: facts, at: now) else {
+            return blocked(own.revision, by: blockers, &status)
         }
         let before = complete(release.delivery, from: status)
         try await release.decide()
@@ -41,14 +41,15 @@ struct AgentActuator: Actuator {
             status.rollout?.since = agent.status.rollout?.since
         }
         status.markFlags(
-            release.delivery.settings, holds.halt ?? holds.disabled, generation: agent.metadata.generation, at: now)
+            release.delivery.settings, blockers.halt ?? blockers.disabled, generation: agent.metadata.generation,
+            at: now)
         let nextMeasurement = await AgentEndpoints(rollouts: rollouts).divide(
-            release.newest.spec, of: agent, &status, isHalted: holds.halt != nil, at: now)
+            release.newest.spec, of: agent, &status, isHalted: blockers.halt != nil, at: now)
         let delivery = complete(release.delivery, from: status)
         // The revisions first, so that the pointer never names a missing one.
         for wanted in delivery.maps {
             switch try await ensure(wanted) {
-            case .foreign: return held(own.revision, by: ReleaseHolds(takenName: Self.takenName(wanted)), &status)
+            case .foreign: return blocked(own.revision, by: ReleaseBlockers(takenName: Self.takenName(wanted)), &status)
             case .created, .corrected:
                 if status.revision == delivery.revisionKey.name, before.maps.contains(wanted) {
                     recordDrift(agent, wanted)
@@ -67,10 +68,10 @@ struct AgentActuator: Actuator {
         status.revision = delivery.revisionKey.name
         let unused = rollouts.unusedParts(of: agent, admitted, release.rollout, at: now)
         status.unused = unused.parts
-        if holds.halt == nil { try await prune(agent, delivery) }
+        if blockers.halt == nil { try await prune(agent, delivery) }
         var ready = release.rollout.readyState(delivered: delivery.revision, by: release.strictestRollout, at: now)
         let times = [ready.retry, nextMeasurement, unused.next, release.rollout.timeUntilNextShare(at: now)]
-        if release.isHeld { ready = held(own.revision, by: holds, &status) }
+        if release.isBlocked { ready = blocked(own.revision, by: blockers, &status) }
         ready.retry = (times + [ready.retry]).compactMap(\.self).min()
         return ready
     }
@@ -86,11 +87,13 @@ struct AgentActuator: Actuator {
     }
 
     /// The state while the admitted revision cannot be delivered.
-    private func held(_ revision: String, by holds: ReleaseHolds, _ status: inout AgentConfigStatus) -> ReadyState {
-        guard let taken = holds.takenName else {
+    private func blocked(_ revision: String, by blockers: ReleaseBlockers, _ status: inout AgentConfigStatus)
+        -> ReadyState
+    {
+        guard let taken = blockers.takenName else {
             return ReadyState(
                 progress: .reconciling, reason: ConditionReason.halted,
-                message: "no session gets revision \(revision) yet: \(holds.halt ?? "")")
+                message: "no session gets revision \(revision) yet: \(blockers.halt ?? "")")
         }
         status.rollout?.serving = ""
         status.rollout?.since = nil

@@ -83,14 +83,14 @@ struct TaskReconciler: Reconciler {
                 _ = try await save(status, of: stored)
                 return .requeue
             }
-            if step.at.isMomentAgo(at: context.now()), targets(of: stored).awaitsAnswer(from: step.target) {
-                return .after(.moment)
+            if step.at.isFresh(at: context.now()), targets(of: stored).awaitsAnswer(from: step.target) {
+                return .after(.answerTTL)
             }
             task.status = status
         }
         let update = try await act(on: task, storedAs: stored)
         guard case .firstChange(let version, let fresh) = update.next, context.role.contains(.carryingOut),
-            fresh.at.isMomentAgo(at: context.now())
+            fresh.at.isFresh(at: context.now())
         else { return update.outcome }
         task.status = update.status
         task.metadata.resourceVersion = version
@@ -125,7 +125,7 @@ struct TaskReconciler: Reconciler {
             let step = UnrecordedStep(writing: target, of: stored, next: update.status, at: context.now())
         {
             memory[unrecordedStep: task.key] = step
-            update.outcome = update.outcome.atLatest(after: .moment)
+            update.outcome = update.outcome.atLatest(after: .answerTTL)
         } else if try await save(update.status, of: stored) == .outdated {
             update.outcome = .requeue
         }

@@ -60,12 +60,12 @@ extension WriteJudge {
         var verdict = WriteVerdict(.approved)
         verdict.task = task.metadata.name
         verdict.routine = task.status.plan?.changes.first { $0.name == step }?.routine ?? []
-        func held(_ stop: AdmissionStop) -> WriteVerdict {
+        func stoppedVerdict(_ stop: AdmissionStop) -> WriteVerdict {
             WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
         }
         let now = context.now()
         guard !write.review.isDryRun else {
-            if case .failure(let stop) = pipeline.preview(request, at: now) { return held(stop) }
+            if case .failure(let stop) = pipeline.preview(request, at: now) { return stoppedVerdict(stop) }
             return verdict
         }
         var status = task.status
@@ -78,7 +78,7 @@ extension WriteJudge {
         {
         case .admitted(_, .written): return verdict
         case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
-        case .stopped(let stop): return held(stop)
+        case .stopped(let stop): return stoppedVerdict(stop)
         }
     }
 

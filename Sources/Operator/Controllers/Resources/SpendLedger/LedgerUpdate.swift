@@ -47,10 +47,10 @@ struct LedgerUpdate: Sendable {
             }
         }
         checkBudget()
-        let isClosed = (ledger.spec.end ?? now) <= (status.through ?? ledger.spec.start ?? now)
-        let message = isClosed ? "all usage of the period is counted" : "usage is counted every minute"
+        let isFinalized = (ledger.spec.end ?? now) <= (status.through ?? ledger.spec.start ?? now)
+        let message = isFinalized ? "all usage of the period is counted" : "usage is counted every minute"
         ReadyState(
-            progress: .ready, reason: isClosed ? ConditionReason.closed : ConditionReason.counting,
+            progress: .ready, reason: isFinalized ? ConditionReason.closed : ConditionReason.counting,
             message: message + assumedNote
         ).set(in: &status.conditions, generation: generation, at: now)
     }

@@ -37,14 +37,14 @@ struct SpendLedgerReconciler: Reconciler {
         guard key == LedgerOwner.clusterKey else { return outcome }
         guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         do {
-            try await closures.openUnbound()
+            try await poolClosings.openUnbound()
         } catch let error as ControllerError where error.isOutdatedRead {
             return .requeue
         }
         return outcome.atLatest(after: Self.interval)
     }
 
-    private var closures: PoolClosures { PoolClosures(context: context, admission: admission) }
+    private var poolClosings: PoolClosings { PoolClosings(context: context, admission: admission) }
 
     private func countLedgers(of key: ObjectKey) async throws -> Outcome {
         guard let owner = owner(key) else {
@@ -89,7 +89,7 @@ struct SpendLedgerReconciler: Reconciler {
     private func unfinished(of owner: LedgerOwner, before start: Timestamp) -> [SpendLedger] {
         let ledgers = context.cluster.ledgers.store.objects.compactMap { object -> SpendLedger? in
             guard case .ledger(let ledger) = context.cluster.ledgerCache[object.key.name] else { return nil }
-            return owner.owns(ledger) && !ledger.isClosed && (ledger.spec.end ?? start) <= start ? ledger : nil
+            return owner.owns(ledger) && !ledger.isFinalized && (ledger.spec.end ?? start) <= start ? ledger : nil
         }
         return ledgers.filter { $0.spec.end != nil }.sorted {
             ($0.spec.end?.microseconds ?? 0) < ($1.spec.end?.microseconds ?? 0)
@@ -132,7 +132,7 @@ struct SpendLedgerReconciler: Reconciler {
         }
         record(written, of: owner)
         if let policy, let closings = written.closings {
-            try await closures.follow(closings, of: policy, mayOpen: written.usage != nil, at: now)
+            try await poolClosings.follow(closings, of: policy, mayOpen: written.usage != nil, at: now)
         }
         try await applyScaleDown(written, for: owner, at: now)
     }

@@ -36,7 +36,7 @@ struct OpenLedgers {
         if changed.isEmpty { return }
         for (key, object) in changed {
             let ledger = cache.content(of: object)
-            ledgers[key] = ledger?.isClosed == true ? nil : ledger
+            ledgers[key] = ledger?.isFinalized == true ? nil : ledger
         }
         changed = [:]
         book = SpendBook(Array(ledgers.values))

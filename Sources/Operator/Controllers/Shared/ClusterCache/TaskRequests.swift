@@ -105,7 +105,7 @@ final class TaskRequests: Sendable {
             }
             new = Entry(uid: standing.uid, generation: standing.generation, places: standing.places)
             if standing.isAsking {
-                new?.line = RequestAccount(namespace: key.namespace, holder: .requester(task.namedRequester))
+                new?.line = RequestAccount(namespace: key.namespace, owner: .requester(task.namedRequester))
             }
             if let counted = standing.counted { Self.add(counted, of: task, to: &state.tally) }
             Self.noteReport(of: task, in: &state)
@@ -133,7 +133,7 @@ final class TaskRequests: Sendable {
             Self.add(counted, of: task, to: &state.tally)
             entry.places = places
         case .refused(var refusal, let verdict):
-            let account = RequestAccount(namespace: key.namespace, holder: .requester(refusal.requester))
+            let account = RequestAccount(namespace: key.namespace, owner: .requester(refusal.requester))
             if let now = refusal.reportedAt, let last = state.reports[account], now < last + Self.reportPeriod {
                 refusal.reportedAt = nil
             }
@@ -171,7 +171,7 @@ final class TaskRequests: Sendable {
         guard let refusal = task.document["status"]?["refusal"],
             let at = refusal.string(at: "reportedAt").flatMap(Timestamp.init(parsing:))
         else { return }
-        let account = RequestAccount(namespace: task.key.namespace, holder: .requester(refusal.string(at: "requester")))
+        let account = RequestAccount(namespace: task.key.namespace, owner: .requester(refusal.string(at: "requester")))
         state.reports[account] = max(state.reports[account] ?? at, at)
     }
 }

@@ -14,7 +14,7 @@ final class ConfirmedTasks: Sendable {
     /// - Parameter time: not later than the request that confirmed this version.
     func record(_ task: AgentTask, confirmedAt time: Timestamp) {
         tasks.withLock { tasks in
-            for (key, entry) in tasks where entry.at + .moment <= time { tasks[key] = nil }
+            for (key, entry) in tasks where entry.at + .answerTTL <= time { tasks[key] = nil }
             tasks[task.key] = (task, time)
         }
     }
@@ -24,7 +24,7 @@ final class ConfirmedTasks: Sendable {
 
     /// Nil if the confirmation has expired, or if the cache shows that the task has changed since.
     func task(_ key: ObjectKey, in cluster: ClusterCache, at now: Timestamp) -> AgentTask? {
-        guard let (task, time) = tasks.withLock({ $0[key] }), time.isMomentAgo(at: now),
+        guard let (task, time) = tasks.withLock({ $0[key] }), time.isFresh(at: now),
             let cached = cluster.tasks.store[key], cached.uid == task.metadata.uid,
             let shown = UInt64(cached.resourceVersion), let confirmed = UInt64(task.metadata.resourceVersion),
             shown <= confirmed

@@ -23,7 +23,7 @@ struct GuardedSnapshot: Sendable, Hashable {
     /// Whether a pool is not Ready only because nodes that it is removing still exist.
     var isDraining = false
     /// Whether the removal of such a node is blocked.
-    var hasHeldNodes = false
+    var hasBlockedNodes = false
     /// Messages about parts of the spec that this version does not support.
     var unavailable: [String]
     /// For other kinds than Interlock's own.
@@ -46,7 +46,7 @@ struct GuardedSnapshot: Sendable, Hashable {
         nodes = resource.status.nodes
         machines = resource.status.machines
         isDraining = ready?.reason == ConditionReason.draining && resource.status.isRemovingNodes
-        hasHeldNodes = resource.status.conditions[ConditionType.nodesHeld] != nil
+        hasBlockedNodes = resource.status.conditions[ConditionType.nodesHeld] != nil
         unavailable = resource.unavailableParts
     }
 
@@ -77,8 +77,8 @@ struct GuardedSnapshot: Sendable, Hashable {
     /// Whether the whole spec is admitted and in effect. A blocked node removal counts as settled: if the task failed
     /// because of it, the rollback could admit the node again. The same applies to a pool that a budget has closed.
     var isSettled: Bool {
-        let isClosed = ready?.reason == ConditionReason.closedByBudget
-        return isInEffect && (ready?.status == .yes || isClosed || isDraining && hasHeldNodes)
+        let isClosedByBudget = ready?.reason == ConditionReason.closedByBudget
+        return isInEffect && (ready?.status == .yes || isClosedByBudget || isDraining && hasBlockedNodes)
     }
 
     /// Whether nodes are being drained or replaced. The duration depends on the pool's notice, grace period and size.

@@ -6,7 +6,7 @@ extension SpendLedger {
     func isOver(at now: Timestamp) -> Bool { spec.end.map { $0 <= now } ?? false }
 
     /// Whether the ledger is finalized: all usage of its period is counted.
-    var isClosed: Bool {
+    var isFinalized: Bool {
         guard let end = spec.end, let through = status.through else { return false }
         return through >= end
     }

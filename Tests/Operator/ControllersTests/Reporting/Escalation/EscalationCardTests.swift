@@ -96,7 +96,7 @@ struct EscalationCardTests {
             spec.escalateTo?.webhook.messageFormat = format
             spec.escalateTo?.statedDelay = after
             let route = spec.escalationRoute(of: "chat")
-            return [route?.after, route?.afterHold]
+            return [route?.after, route?.afterBlockedDrain]
         }
         #expect(route(.slack) == [.zero, .seconds(120)] && route(.teams) == route(.slack))
         #expect(route(.interlock) == [.seconds(900), .seconds(120)])

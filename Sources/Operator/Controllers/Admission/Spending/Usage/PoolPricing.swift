@@ -116,7 +116,7 @@ struct PoolPricing: Sendable {
         var usage: [NodeCostInterval] = []
         for node in nodes {
             for priced in try priced(node.spec, in: pool, from: time.lowerBound, until: time.upperBound) {
-                usage += split.parts(of: priced.hourly).map { owner, hourly in
+                usage += split.amountsByOwner(of: priced.hourly).map { owner, hourly in
                     NodeCostInterval(
                         name: node.machine.name, hourly: hourly, from: priced.from, until: priced.until,
                         agent: owner.agent, task: owner.task, isAssumed: node.isAssumed || priced.isUpperBound)

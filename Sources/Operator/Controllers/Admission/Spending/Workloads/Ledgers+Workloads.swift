@@ -82,13 +82,15 @@ extension Ledgers {
             let open = context.cluster.countedWorkloads.filter {
                 $0.endedAt == nil && (namespace == nil || $0.namespace == namespace)
             }
-            return open.map { (entry: $0, isHeld: isHeld($0)) }
+            return open.map { (entry: $0, mayStillBeWritten: mayStillBeWritten($0)) }
         }
         var readings: [(entry: CountedWorkload, reading: WorkloadList.Reading)] = []
-        for (entry, isHeld) in entries {
+        for (entry, mayStillBeWritten) in entries {
             do {
                 let live = try await WorkloadReader(context, in: entry.namespace).live(entry)
-                readings.append((entry, .init(live: live?.change, startedAt: live?.startedAt, isHeld: isHeld)))
+                readings.append(
+                    (entry, .init(live: live?.change, startedAt: live?.startedAt, mayStillBeWritten: mayStillBeWritten))
+                )
             } catch let status as Status {
                 context.logger.warning(
                     "cannot read a workload; using its last known size",
@@ -117,7 +119,7 @@ extension Ledgers {
     }
 
     /// Whether the entry's task may still write the workload.
-    private func isHeld(_ entry: CountedWorkload) -> Bool {
+    private func mayStillBeWritten(_ entry: CountedWorkload) -> Bool {
         guard let cached = context.cluster.task(of: entry) else { return false }
         if lock.assumed.contains(cached.uid) || cached.phase == .planning { return true }
         guard cached.phase?.isInProgress == true else { return false }

@@ -20,7 +20,7 @@ struct EscalationRoute: Sendable, Hashable {
     /// How long a change waits for approval before a message is sent.
     var after: Duration
     /// The same delay for a node whose drain a pod blocks. In most drains, a PodDisruptionBudget does so briefly.
-    var afterHold: Duration = EscalationRoute.longestHold
+    var afterBlockedDrain: Duration = EscalationRoute.longestBlockedDrain
 
-    static let longestHold: Duration = .seconds(120)
+    static let longestBlockedDrain: Duration = .seconds(120)
 }

@@ -45,8 +45,8 @@ extension GPUNodePool {
             "\(count) will be drained at \(time): \(causes.joined(separator: "; "))",
             "Nodes: \(names.joined(separator: ", "))\(more)", "Pods: \(pods)",
         ]
-        if let held = drains.first(where: { $0.obstacle != nil }), let obstacle = held.obstacle {
-            sentences.append("The drain of \(held.node.name) is blocked: \(obstacle)")
+        if let blocked = drains.first(where: { $0.obstacle != nil }), let obstacle = blocked.obstacle {
+            sentences.append("The drain of \(blocked.node.name) is blocked: \(obstacle)")
         }
         return sentences.joined(separator: ". ")
     }

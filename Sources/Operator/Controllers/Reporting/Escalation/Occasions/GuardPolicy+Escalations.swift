@@ -28,7 +28,9 @@ extension GuardPolicySpec {
         return EscalationRoute(
             policy: policy, destination: EscalationDestination(source: source, format: target.webhook.messageFormat),
             after: target.after.duration,
-            afterHold: min(target.statedDelay?.duration ?? EscalationRoute.longestHold, EscalationRoute.longestHold))
+            afterBlockedDrain: min(
+                target.statedDelay?.duration ?? EscalationRoute.longestBlockedDrain, EscalationRoute.longestBlockedDrain
+            ))
     }
 }
 

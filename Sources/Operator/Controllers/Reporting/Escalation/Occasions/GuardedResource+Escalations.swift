@@ -10,10 +10,10 @@ extension GuardedResource {
         guard !routes.isEmpty else { return [] }
         return breakGlassEscalations(status.breakGlass, to: routes, agent: nil, requester: requester)
             + editEscalations(to: routes, requester: requester, now: now) + driftEscalations(to: routes)
-            + heldEscalations(to: routes)
+            + blockedDrainEscalations(to: routes)
     }
 
-    private func heldEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
+    private func blockedDrainEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
         guard let condition = status.conditions[ConditionType.nodesHeld],
             let since = Timestamp(parsing: condition.lastTransitionTime)
         else { return [] }
@@ -21,7 +21,7 @@ extension GuardedResource {
             .nodesHeld, of: ObjectReference(Self.kind, metadata), at: since, message: condition.message,
             plan: nil, needs: nil, requester: nil, until: nil,
             command: EscalationCommand.line("why", kind: Self.definition.singular, key: key))
-        return [EscalationOccasion(escalation, topic: "held \(since)", routes: routes) { since + $0.afterHold }]
+        return [EscalationOccasion(escalation, topic: "held \(since)", routes: routes) { since + $0.afterBlockedDrain }]
     }
 
     /// One escalation each time that drift begins.

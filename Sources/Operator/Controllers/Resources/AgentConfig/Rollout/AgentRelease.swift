@@ -10,18 +10,19 @@ import Providers
 struct AgentRelease {
     let agent: AgentConfig
     let admitted: AgentRevision
-    /// The admitted revision, or the one before it while the admitted one is held.
+    /// The admitted revision, or the one before it while the admitted one is blocked.
     let newest: AgentRevision
-    let holds: ReleaseHolds
+    let blockers: ReleaseBlockers
     let facts: any ReleaseFacts
     let now: Timestamp
     var rollout: AgentRolloutStatus
     /// What the sessions have until the newest revision is complete. After that, the revision that it replaced.
     var stable: AgentRevision?
 
-    /// Nil if the admitted revision is held, and no other one is known.
+    /// Nil if the admitted revision is blocked, and no other one is known.
     init?(
-        _ spec: AgentConfigSpec, of agent: AgentConfig, holds: ReleaseHolds, facts: any ReleaseFacts, at now: Timestamp
+        _ spec: AgentConfigSpec, of agent: AgentConfig, blockers: ReleaseBlockers, facts: any ReleaseFacts,
+        at now: Timestamp
     ) {
         let admitted = AgentRevision(spec, of: agent.key)
         let stable = agent.status.earlier.map { AgentRevision($0, of: agent.key) }
@@ -32,7 +33,7 @@ struct AgentRelease {
             rollout.content = AgentDelivery.content(of: spec)
             rollout.serve(admitted.name, from: now)
         }
-        if rollout.revision == admitted.name || (holds.halt == nil && holds.takenName == nil) {
+        if rollout.revision == admitted.name || (blockers.halt == nil && blockers.takenName == nil) {
             newest = admitted
         } else if let last = Self.revision(rollout.revision, of: agent.key, among: [stable], facts) {
             newest = last
@@ -41,7 +42,7 @@ struct AgentRelease {
         }
         self.agent = agent
         self.admitted = admitted
-        self.holds = holds
+        self.blockers = blockers
         self.facts = facts
         self.now = now
         self.rollout = rollout
@@ -49,13 +50,13 @@ struct AgentRelease {
     }
 
     /// Whether the admitted revision has to wait before its release begins.
-    var isHeld: Bool { newest.name != admitted.name }
+    var isBlocked: Bool { newest.name != admitted.name }
 
     /// The ConfigMaps for the rollout as it is now.
     var delivery: AgentDelivery {
         var delivery = AgentDelivery(agent: agent.key, uid: agent.metadata.uid, admitted: newest.spec)
         delivery.rollout = rollout
-        if isHeld { delivery.limit = admitted.spec }
+        if isBlocked { delivery.limit = admitted.spec }
         if rollout.shares.last?.stable != newest.name { delivery.stable = stable?.spec }
         return delivery
     }
@@ -82,7 +83,7 @@ struct AgentRelease {
     /// Whether the sessions have this content already, and it needs no evaluation that it did not need before.
     private var isFree: Bool {
         guard let stable, stable.content == newest.content, addedEvaluations.isEmpty else { return false }
-        return holds.reason == nil || newest.spec.riskClass <= stable.spec.riskClass
+        return blockers.reason == nil || newest.spec.riskClass <= stable.spec.riskClass
     }
 
     private mutating func begin() {
@@ -133,7 +134,7 @@ struct AgentRelease {
         if isFree { return completeFreely() }
         var results: [EvaluationStatus] = []
         for name in neededEvaluations {
-            if let result = try await facts.result(of: name, for: rollout, hold: holds.reason) {
+            if let result = try await facts.result(of: name, for: rollout, blocker: blockers.reason) {
                 results.append(result)
             }
         }
@@ -142,7 +143,7 @@ struct AgentRelease {
             return fail(because: "evaluation \(failed.name): \(failed.message ?? "")")
         }
         let open = results.filter { $0.phase != .passed }.map { "\($0.name): \($0.message ?? "")" }
-        let wait = open.isEmpty ? holds.unknownPolicies : open.joined(separator: "; ")
+        let wait = open.isEmpty ? blockers.unknownPolicies : open.joined(separator: "; ")
         if rollout.phase == .evaluating {
             rollout.message = wait
             guard wait == nil else { return }
@@ -150,10 +151,10 @@ struct AgentRelease {
             rollout.startedAt = now
             rollout.stepAt = now
         }
-        await takeSteps(hold: holds.reason ?? wait ?? guardOverflow)
+        await takeSteps(blocker: blockers.reason ?? wait ?? guardOverflow)
     }
 
-    private mutating func takeSteps(hold: String?) async {
+    private mutating func takeSteps(blocker: String?) async {
         let plan = strictestRollout
         if let plan, !plan.steps.isEmpty {
             if let breaker = agent.status.breakers.first(where: { $0.isOpen(since: rollout.startedAt) }) {
@@ -163,12 +164,12 @@ struct AgentRelease {
                 await measure(analysis)
                 if let reason = metricFailure(under: analysis) { return fail(because: reason) }
             }
-            rollout = RolloutMachine.advanced(rollout, by: plan, hold: hold ?? holds.disabled, at: now)
+            rollout = RolloutMachine.advanced(rollout, by: plan, blocker: blocker ?? blockers.disabled, at: now)
             if plan != newest.spec.rollout, let message = rollout.message {
                 rollout.message = message + "; the steps and metrics from before the latest edits also apply"
             }
-        } else if let hold {
-            rollout.message = hold
+        } else if let blocker {
+            rollout.message = blocker
         } else {
             rollout.complete(from: now)
         }
@@ -187,18 +188,18 @@ struct AgentRelease {
         rollout.evaluations.removeAll { $0.phase != .passed }
         // The last step of the stable revision may not have begun yet.
         rollout.complete(from: max(now, rollout.shares.last?.from ?? now))
-        if newest.spec.rollout == nil, holds.reason == nil { rollout.serveAll(at: now) }
+        if newest.spec.rollout == nil, blockers.reason == nil { rollout.serveAll(at: now) }
     }
 
     /// No release runs, so the guard of the newest revision is the one that the next release has to pass.
     private mutating func rest() {
         rememberPrevious()
-        if isHeld { stable = newest }
+        if isBlocked { stable = newest }
         rollout.guards = []
         // Labels take effect without admission. Labels that arrive with a new configuration are seen before it is
         // admitted, and must not remove the evaluations that it requires.
         let isEdited = AgentRevision(agent.spec, of: agent.key).content != newest.content
-        let kept = isEdited || holds.unknownPolicies != nil ? rollout.required : []
+        let kept = isEdited || blockers.unknownPolicies != nil ? rollout.required : []
         rollout.required = Set(kept + facts.evaluations(of: newest.spec)).sorted()
     }
 

@@ -8,9 +8,9 @@ import Providers
 extension AgentRollouts {
     /// The result for the newest revision of the rollout.
     ///
-    /// - Parameter hold: why no Job may be created now.
+    /// - Parameter blocker: why no Job may be created now.
     func result(
-        of evaluation: PolicyEvaluation, for rollout: AgentRolloutStatus, of agent: AgentConfig, hold: String?
+        of evaluation: PolicyEvaluation, for rollout: AgentRolloutStatus, of agent: AgentConfig, blocker: String?
     ) async throws -> EvaluationStatus {
         let passed = rollout.evaluations.first { $0.name == evaluation.name && $0.phase == .passed }
         guard let job = evaluation.evaluation.job else {
@@ -20,7 +20,7 @@ extension AgentRollouts {
         }
         if let passed { return passed }
         do {
-            return try await result(of: job, evaluation: evaluation, rollout: rollout, agent: agent, hold: hold)
+            return try await result(of: job, evaluation: evaluation, rollout: rollout, agent: agent, blocker: blocker)
         } catch let refusal as Status {
             // Do not throw: the pointer must still be written, because it may have to roll a revision back.
             var status = EvaluationStatus(name: evaluation.name)
@@ -50,7 +50,7 @@ extension AgentRollouts {
     /// Creates the Job once, and reads its score when it has ended.
     private func result(
         of spec: JSONObject, evaluation: PolicyEvaluation, rollout: AgentRolloutStatus, agent: AgentConfig,
-        hold: String?
+        blocker: String?
     ) async throws -> EvaluationStatus {
         var status = EvaluationStatus(name: evaluation.name)
         // The same for each attempt, so that a restarted controller finds the Job. A retry has another time.
@@ -69,8 +69,8 @@ extension AgentRollouts {
         }
         let reference = ResourceReference(kind: .job, key: ObjectKey(namespace: agent.metadata.namespace, name: name))
         guard let job = try await context.client.get(reference) else {
-            if let hold {
-                status.message = "Job \(name) has not been created yet: \(hold)"
+            if let blocker {
+                status.message = "Job \(name) has not been created yet: \(blocker)"
                 return status
             }
             let owner = OwnerReference(

@@ -12,7 +12,7 @@ struct AgentRollouts: Sendable {
     /// Nil in a preview, which measures nothing.
     let checks: CheckMeasurement?
 
-    func holds(of agent: AgentConfig, _ admitted: AgentConfigSpec, at now: Timestamp) -> ReleaseHolds {
+    func blockers(of agent: AgentConfig, _ admitted: AgentConfigSpec, at now: Timestamp) -> ReleaseBlockers {
         let metadata = agent.metadata
         let change = TargetChange(
             name: "spec", kind: .agentConfig, target: metadata.name, labels: metadata.labels, before: admitted.json,
@@ -20,19 +20,19 @@ struct AgentRollouts: Sendable {
         let request = ChangeRequest(
             uid: metadata.uid, namespace: metadata.namespace,
             namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: nil, changes: [change])
-        var holds = ReleaseHolds()
-        holds.halt = admission.haltMessage(
+        var blockers = ReleaseBlockers()
+        blockers.halt = admission.haltMessage(
             for: request, agent: .known(RequestingAgent(agent, admitted: admitted)), at: now)
         let unreadable = context.cluster.policySetNow.policies.first { $0.spec == nil }
-        holds.unknownPolicies =
+        blockers.unknownPolicies =
             context.cluster.notReadyReason() ?? unreadable.map { "waiting until policy \($0.name) can be read" }
         if !RequestingAgent(agent, admitted: admitted).isEnabled,
             case .denied(let message) = AgentEligibility(
                 name: metadata.name, namespace: metadata.namespace, config: .success(agent))
         {
-            holds.disabled = message
+            blockers.disabled = message
         }
-        return holds
+        return blockers
     }
 
     func admittedObject(_ spec: AgentConfigSpec, _ agent: AgentConfig) -> AdmittedObject {

@@ -26,9 +26,9 @@ struct ClusterReleaseFacts: ReleaseFacts {
         return verdicts.isEmpty ? nil : verdicts.map(\.message).joined(separator: "; ")
     }
 
-    func result(of name: String, for rollout: AgentRolloutStatus, hold: String?) async throws -> EvaluationStatus? {
+    func result(of name: String, for rollout: AgentRolloutStatus, blocker: String?) async throws -> EvaluationStatus? {
         guard let evaluation = Gate.evaluation(named: name, in: gateContext) else { return nil }
-        return try await rollouts.result(of: evaluation, for: rollout, of: agent, hold: hold)
+        return try await rollouts.result(of: evaluation, for: rollout, of: agent, blocker: blocker)
     }
 
     func value(of metric: RolloutMetric, for revision: String) async -> MeasuredValue {

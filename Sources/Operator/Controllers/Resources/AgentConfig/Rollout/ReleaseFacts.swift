@@ -10,13 +10,14 @@ protocol ReleaseFacts {
     func denial(of spec: AgentConfigSpec) -> String?
     /// The result for the newest revision of the rollout; nil if no policy has this evaluation any more.
     ///
-    /// - Parameter hold: why no Job may be created now.
-    func result(of evaluation: String, for rollout: AgentRolloutStatus, hold: String?) async throws -> EvaluationStatus?
+    /// - Parameter blocker: why no Job may be created now.
+    func result(of evaluation: String, for rollout: AgentRolloutStatus, blocker: String?) async throws
+        -> EvaluationStatus?
     func value(of metric: RolloutMetric, for revision: String) async -> MeasuredValue
 }
 
 /// Why sessions may not get anything new. Rollbacks and other removals still proceed.
-struct ReleaseHolds: Sendable {
+struct ReleaseBlockers: Sendable {
     /// A policy has a halt.
     var halt: String?
     /// Another ConfigMap has the name of the admitted revision.

@@ -9,9 +9,9 @@ enum RolloutMachine {
 
     /// Takes the steps that are due.
     ///
-    /// - Parameter hold: why no further session may get the revision now; nil if more may.
+    /// - Parameter blocker: why no further session may get the revision now; nil if more may.
     static func advanced(
-        _ status: AgentRolloutStatus, by rollout: AgentRollout, hold: String?, at now: Timestamp
+        _ status: AgentRolloutStatus, by rollout: AgentRollout, blocker: String?, at now: Timestamp
     ) -> AgentRolloutStatus {
         var next = status
         while next.phase.isOpen {
@@ -31,7 +31,7 @@ enum RolloutMachine {
                 next.stepAt = end
                 continue
             }
-            if let reason = hold ?? next.missingMeasurement(rollout.analysis) {
+            if let reason = blocker ?? next.missingMeasurement(rollout.analysis) {
                 next.message = reason
                 return next
             }

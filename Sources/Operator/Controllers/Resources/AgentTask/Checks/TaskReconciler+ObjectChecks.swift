@@ -23,7 +23,7 @@ extension TaskReconciler {
             guard let object = try await context.client.get(ResourceReference(kind: kind, key: key)) else {
                 return .unknown("\(title) does not exist")
             }
-            return .known(try expression.holds(for: object) ? 1 : 0)
+            return .known(try expression.isTrue(for: object) ? 1 : 0)
         } catch let status as Status where status.hasCode(.forbidden) {
             return .unknown(
                 "the controller is not allowed to read \(title); grant its service account permission to get it")

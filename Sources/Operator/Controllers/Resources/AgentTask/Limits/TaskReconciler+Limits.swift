@@ -36,7 +36,9 @@ extension TaskReconciler {
     /// The verdict that a new task would get from the limits now; nil if it is within them.
     func refusal(ofNew task: AgentTask, requestedBy provenance: Provenance) -> VerdictStatus? {
         let limits = RequestLimits(for: asker(of: task, provenance), under: context.cluster.policySetNow)
-        let excesses = context.cluster.requests.withTally { limits.excesses(in: $0, holding: [], at: context.now()) }
+        let excesses = context.cluster.requests.withTally {
+            limits.excesses(in: $0, alreadyOpenFor: [], at: context.now())
+        }
         return excesses.first { $0.enforcement == .enforce }.map { VerdictStatus(denying: $0.verdict) }
     }
 
@@ -49,7 +51,7 @@ extension TaskReconciler {
             task.renewsLease(at: now)
             ? []
             : RequestLimits(for: asker, under: context.cluster.policySetNow)
-                .excesses(in: tally, holding: standing.places, at: time)
+                .excesses(in: tally, alreadyOpenFor: standing.places, at: time)
         if let excess = excesses.first(where: { $0.enforcement == .enforce }) {
             var refusal = Refusal()
             (refusal.limit, refusal.retryAt) = (excess.limit, excess.retryAt)

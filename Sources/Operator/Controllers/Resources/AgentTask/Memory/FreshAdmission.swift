@@ -11,6 +11,6 @@ struct FreshAdmission: Sendable {
 
     func covers(_ write: GatedWrite, at now: Timestamp) -> Bool {
         guard case .change(let change, _, let live) = write else { return false }
-        return at.isMomentAgo(at: now) && dryRuns.answer(to: change, on: live) != nil
+        return at.isFresh(at: now) && dryRuns.answer(to: change, on: live) != nil
     }
 }

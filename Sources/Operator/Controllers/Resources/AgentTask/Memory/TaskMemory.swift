@@ -55,7 +55,7 @@ final class TaskMemory: Sendable {
     func confirm(_ versions: PolicyVersions?, for task: AgentTask, with approvals: ApprovalVerifier) async throws {
         guard let versions else { return }
         let now = approvals.context.now()
-        if let last = confirmation.withLock({ $0 }), last.at.isMomentAgo(at: now), last.versions == versions,
+        if let last = confirmation.withLock({ $0 }), last.at.isFresh(at: now), last.versions == versions,
             let written = UInt64(task.metadata.resourceVersion), written <= last.newestTask
         {
             return

@@ -12,7 +12,7 @@ extension TargetAccess {
     /// - Returns: the change, and then those of the objects that it acts on.
     func planObject(_ change: TaskChange, for request: ChangeRequest) async throws -> [PlannedTarget] {
         let policies = context.cluster.policySetNow
-        if let closed = refusal(of: change.target, for: request, by: policies) { return [closed] }
+        if let refused = refusal(of: change.target, for: request, by: policies) { return [refused] }
         do {
             let planned =
                 change.operation == .run ? try await planJob(change, of: request.uid) : try await planChange(change)
@@ -20,8 +20,8 @@ extension TargetAccess {
             for acted in ActedTarget.all(of: direct) {
                 if let denial = acted.protection(from: direct) { return [.denied(denial)] }
                 let context = "\(change.target.title) acts on \(acted.target.title), and "
-                if let closed = refusal(of: acted.target, for: request, by: policies, after: context) {
-                    return [closed]
+                if let refused = refusal(of: acted.target, for: request, by: policies, after: context) {
+                    return [refused]
                 }
             }
             return [.planned(try await described(direct), admitted, denials: denials)]

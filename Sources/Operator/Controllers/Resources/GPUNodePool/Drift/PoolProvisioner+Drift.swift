@@ -39,9 +39,9 @@ extension PoolProvisioner {
     /// Sets the condition if nodes exist, or can be made, that Interlock did not admit. Drift of its own fields has priority.
     func markNodeDrift(_ state: ProviderStatus, of status: inout GPUNodePoolStatus, _ ready: inout ReadyState) {
         // Exclude surplus and blocked nodes: they were admitted earlier, and the NodesHeld condition reports them.
-        let held = Set(status.leaving.filter { $0.reason == .surplus || $0.heldBy != nil }.map(\.uid))
+        let blocked = Set(status.leaving.filter { $0.reason == .surplus || $0.heldBy != nil }.map(\.uid))
         let drift = NodeDrift(
-            nodes: state.nodes.filter { !held.contains($0.uid) }, admitted: admitted.spec,
+            nodes: state.nodes.filter { !blocked.contains($0.uid) }, admitted: admitted.spec,
             since: pool.status.admittedBy?.at,
             scaling: pool.status.scaling, patience: providers.provisioningTimeout)
         let (message, next) = drift.message(at: now)

@@ -160,7 +160,7 @@ extension ReadyState {
     /// blocked.
     mutating func follow(leavingOf status: GPUNodePoolStatus, again next: Duration?, at now: Timestamp) {
         if let next { retry = min(retry ?? next, next) }
-        if let note = status.heldMessage ?? status.noticeMessage(at: now) { message += "; \(note)" }
+        if let note = status.blockedMessage ?? status.noticeMessage(at: now) { message += "; \(note)" }
         if progress == .ready, status.isRemovingNodes {
             progress = .reconciling
             reason = ConditionReason.draining
@@ -170,7 +170,7 @@ extension ReadyState {
     /// Says why pods that need another node stay pending. A pool that a budget has closed is not Ready.
     mutating func follow(limitOf status: GPUNodePoolStatus) {
         guard progress == .ready, let spec = status.admitted else { return }
-        if status.scaleDowns.contains(where: \.isClosure) {
+        if status.scaleDowns.contains(where: \.isBudgetClosing) {
             progress = .paused
             reason = ConditionReason.closedByBudget
         } else if status.leaving.isEmpty, spec.isKarpenterLimit, spec.desiredReplicas > 0,

@@ -13,8 +13,8 @@ enum LeavingEvents {
             let note = "scheduled to be drained at \(last.withoutFraction): \(names(of: chosen))\(others); \(cause)"
             events.append(ResourceEvent(EventReason.nodeLeaving, note))
         }
-        if let held = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {
-            events.append(ResourceEvent(EventReason.nodesHeld, held.message, isWarning: true))
+        if let blocked = after.conditions[ConditionType.nodesHeld], before.conditions[ConditionType.nodesHeld] == nil {
+            events.append(ResourceEvent(EventReason.nodesHeld, blocked.message, isWarning: true))
         }
         if before.leaving.contains(where: { $0.reason != .draining }), after.leaving.isEmpty, let nodes = after.nodes,
             nodes < before.nodes ?? 0
@@ -40,15 +40,15 @@ extension GPUNodePoolStatus {
     }
 
     /// What blocks the removal of nodes; nil if nothing does.
-    var heldMessage: String? {
-        let held = leaving.filter { $0.heldBy != nil }
-        guard !held.isEmpty else { return nil }
-        let named = held.prefix(3).map { node in
+    var blockedMessage: String? {
+        let blocked = leaving.filter { $0.heldBy != nil }
+        guard !blocked.isEmpty else { return nil }
+        let named = blocked.prefix(3).map { node in
             let cost = node.hourlyCost.map { " and costs \($0.text) \(currency.map { "\($0) " } ?? "")per hour" } ?? ""
             return "node \(node.name) cannot be removed\(cost): \(node.heldBy ?? "")"
         }
         return named.joined(separator: "; ")
-            + (held.count > 3 ? "; \(held.count - 3) more nodes cannot be removed" : "")
+            + (blocked.count > 3 ? "; \(blocked.count - 3) more nodes cannot be removed" : "")
     }
 
     /// When the next node's notice period ends; nil if no node is in its notice period.

@@ -48,7 +48,7 @@ extension PoolProvisioner {
         }
         status.conditions.mark(
             ConditionType.nodesHeld, reason: ConditionType.nodesHeld,
-            message: status.heldMessage, generation: pool.metadata.generation, at: now)
+            message: status.blockedMessage, generation: pool.metadata.generation, at: now)
         return next
     }
 

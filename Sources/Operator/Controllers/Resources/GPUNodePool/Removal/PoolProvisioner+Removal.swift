@@ -78,7 +78,7 @@ extension PoolProvisioner {
             fleet, observed, admitted: emptied.spec, terms: RemovalTerms(), isTemplateWritten: false, after: earlier,
             delayed: delay.leaving, &status)
         if delay.size > 0 {
-            let note = status.heldMessage ?? status.noticeMessage(at: now) ?? ""
+            let note = status.blockedMessage ?? status.noticeMessage(at: now) ?? ""
             return draining("the nodes still run pods; \(note)", next ?? ProviderCache.interval)
         }
         switch removal {
@@ -94,8 +94,8 @@ extension PoolProvisioner {
             return draining("\(target.kind.kind) \(target.key.name) is being deleted", .seconds(5))
         case .apply(let object): return try await apply(object, current: current, status: &status)
         case .waiting(let message):
-            let held = status.heldMessage.map { "; \($0)" } ?? ""
-            return draining(message + held, next ?? ProviderCache.interval)
+            let blocked = status.blockedMessage.map { "; \($0)" } ?? ""
+            return draining(message + blocked, next ?? ProviderCache.interval)
         case .blocked(let error): return stalled(error)
         }
     }

@@ -122,8 +122,8 @@ extension SpendModelBook {
         let day = SpendModel.day(min(through ?? start, end - 1))
         for account in ledger.status.accounts {
             let owner = SpendModel.Owner(pool: account.pool, agent: account.agent, task: account.task)
-            stored[owner, default: 0] += account.month.parts
-            if account.day?.since?.seconds == day * 86_400 { today += account.day?.parts ?? 0 }
+            stored[owner, default: 0] += account.month.ticks
+            if account.day?.since?.seconds == day * 86_400 { today += account.day?.ticks ?? 0 }
         }
         var violations: [String] = []
         for pool in blurred {
@@ -147,5 +147,5 @@ extension SpendModelBook {
 }
 
 extension SpentAmount {
-    fileprivate var parts: Int128 { Int128(amount.millionths) * 3_600 + Int128(remainder) }
+    fileprivate var ticks: Int128 { Int128(amount.millionths) * 3_600 + Int128(remainder) }
 }

@@ -108,10 +108,12 @@ final class ReleaseBench: ReleaseFacts {
     func restart() throws { agent.status = try AgentConfigStatus(json: agent.status.json) }
 
     func reconcile() async throws {
-        var holds = ReleaseHolds()
-        holds.halt = isHalted ? "halted" : nil
-        holds.disabled = agent.spec.enabled ? nil : "disabled"
-        guard var release = AgentRelease(agent.spec, of: agent, holds: holds, facts: self, at: now) else { return }
+        var blockers = ReleaseBlockers()
+        blockers.halt = isHalted ? "halted" : nil
+        blockers.disabled = agent.spec.enabled ? nil : "disabled"
+        guard var release = AgentRelease(agent.spec, of: agent, blockers: blockers, facts: self, at: now) else {
+            return
+        }
         try await release.decide()
         release.record(in: &agent.status)
         let delivery = release.delivery
@@ -125,7 +127,7 @@ final class ReleaseBench: ReleaseFacts {
     func evaluations(of spec: AgentConfigSpec) -> [String] { isMatched ? Self.evaluations(of: spec.riskClass) : [] }
     func denial(of spec: AgentConfigSpec) -> String? { nil }
 
-    func result(of evaluation: String, for rollout: AgentRolloutStatus, hold: String?) -> EvaluationStatus? {
+    func result(of evaluation: String, for rollout: AgentRolloutStatus, blocker: String?) -> EvaluationStatus? {
         var status = EvaluationStatus(name: evaluation)
         let prompt = (maps[rollout.revision] ?? agent.spec).text
         guard let hasPassed = results[prompt]?[evaluation] else { return status }

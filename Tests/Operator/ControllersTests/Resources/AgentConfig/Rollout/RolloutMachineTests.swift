@@ -29,9 +29,9 @@ struct RolloutMachineTests {
     }
 
     private func advanced(
-        _ status: AgentRolloutStatus, _ rollout: AgentRollout = rollout(), hold: String? = nil, after: Duration
+        _ status: AgentRolloutStatus, _ rollout: AgentRollout = rollout(), blocker: String? = nil, after: Duration
     ) -> AgentRolloutStatus {
-        RolloutMachine.advanced(status, by: rollout, hold: hold, at: start + after)
+        RolloutMachine.advanced(status, by: rollout, blocker: blocker, at: start + after)
     }
 
     @Test("each share begins when mounted files show it, and a pause without a length waits for a person")
@@ -51,7 +51,7 @@ struct RolloutMachineTests {
 
     @Test("while an agent is halted, no more sessions get the new revision")
     func halt() {
-        let status = advanced(begun(), hold: "halted", after: .zero)
+        let status = advanced(begun(), blocker: "halted", after: .zero)
         #expect(status.shares.last?.canary == nil && status.message == "halted")
     }
 
@@ -99,7 +99,7 @@ struct RolloutMachineTests {
         }
         for minute in 0..<100 {
             let now = start + .seconds(minute * 60)
-            status = RolloutMachine.advanced(status, by: rollout, hold: nil, at: now)
+            status = RolloutMachine.advanced(status, by: rollout, blocker: nil, at: now)
             let pointer = pointer()
             let weight = status.shares.last { $0.from.map { $0 <= now } ?? false }?.weight ?? 0
             for number in 0..<100 {

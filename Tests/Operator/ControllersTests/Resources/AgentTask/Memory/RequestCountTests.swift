@@ -111,7 +111,7 @@ struct RequestCountTests {
             try await cluster.withController { try await scenario.setUp() }
             let access = requests.access(to: cluster.controller.access) { moment, call in
                 if moment == .after, case .merge(let object, _) = call, object.kind == AgentTask.kind {
-                    clock.advanceWithoutWaiting(by: .moment)
+                    clock.advanceWithoutWaiting(by: .answerTTL)
                 }
             }
             try await cluster.withController(access: access, now: { clock.time }) {

@@ -98,7 +98,7 @@ struct TaskMemoryTests {
         for (version, isBelieved) in [("7", true), ("8", true), ("9", false)] {
             try await withCache(task: Self.object(Self.task, version: version)) { cluster in
                 #expect((confirmed.task(key, in: cluster, at: Self.now) != nil) == isBelieved)
-                #expect(confirmed.task(key, in: cluster, at: Self.now + .moment) == nil)
+                #expect(confirmed.task(key, in: cluster, at: Self.now + .answerTTL) == nil)
                 #expect(confirmed.task(key, in: cluster, at: Self.now + .seconds(-1)) == nil)
             }
         }
@@ -126,7 +126,7 @@ struct TaskMemoryTests {
             // The cache has version 7.
             let asked = [
                 try await asks(forVersion: "6"), try await asks(forVersion: "7"), try await asks(forVersion: "8"),
-                try await asks(forVersion: "7", at: Self.now + .moment),
+                try await asks(forVersion: "7", at: Self.now + .answerTTL),
             ]
             #expect(asked == [true, false, true, true])
         }

@@ -2,8 +2,8 @@ import InterlockAPI
 import KubeCore
 
 /// What one pool has to do to follow the closings of one policy.
-public enum ClosureStep: Sendable, Hashable {
-    /// The pool closes, or its closure changes. This is the new status, whose last scale-down is the closure.
+public enum ClosingStep: Sendable, Hashable {
+    /// The pool closes, or its closing changes. This is the new status, whose last scale-down is the closing.
     case close(GPUNodePoolStatus)
     /// The closed agent or task has only leases on this pool. They end permanently.
     case endLeases(ScaleDown)
@@ -20,11 +20,11 @@ extension BudgetClosings {
     /// - Parameters:
     ///   - policy: the enforced policy that made these closings, and matches the pool.
     ///   - mayOpen: whether the spending is known.
-    public func step(for pool: GPUNodePool, by policy: CompiledPolicy, mayOpen: Bool, at now: Timestamp) -> ClosureStep?
+    public func step(for pool: GPUNodePool, by policy: CompiledPolicy, mayOpen: Bool, at now: Timestamp) -> ClosingStep?
     {
         let (status, namespace) = (pool.status, pool.metadata.namespace)
         guard let budget = policy.spec?.budget, let open = status.whenOpen else { return nil }
-        let current = status.closure(by: policy.name)
+        let current = status.closingScaleDown(by: policy.name)
         // Removing the autoscaler from a closed pool must not reopen the pool.
         guard budget.chargesRunning, status.isClosable else { return current == nil ? nil : .keepLow }
         func scope(agent: String?, task: String?) -> SpendScope {
@@ -33,17 +33,19 @@ extension BudgetClosings {
         }
         let owner = scope(agent: status.admittedBy?.agent, task: status.admittedBy?.task)
         if let closing = closed[owner] {
-            var closure = ScaleDown(closing: owner, in: namespace)
-            (closure.policy, closure.until, closure.message) = (policy.name, closing.until, closing.message)
-            (closure.at, closure.digest) = (current?.at ?? now, current?.digest ?? "")
-            let next = status.closed(by: closure, at: now)
-            let isSame = next.closure(by: policy.name) == current && next.activeLeases == status.activeLeases
+            var budgetClosing = ScaleDown(closing: owner, in: namespace)
+            (budgetClosing.policy, budgetClosing.until, budgetClosing.message) = (
+                policy.name, closing.until, closing.message
+            )
+            (budgetClosing.at, budgetClosing.digest) = (current?.at ?? now, current?.digest ?? "")
+            let next = status.closed(by: budgetClosing, at: now)
+            let isSame = next.closingScaleDown(by: policy.name) == current && next.activeLeases == status.activeLeases
             if !isSame, current != nil || open.desiredReplicas > open.floor { return .close(next) }
         }
         for lease in status.activeLeases {
-            let holder = scope(agent: lease.agent, task: lease.task)
-            guard holder != owner, let closing = closed[holder] else { continue }
-            var scaleDown = ScaleDown(closing: holder, in: namespace)
+            let leaseOwner = scope(agent: lease.agent, task: lease.task)
+            guard leaseOwner != owner, let closing = closed[leaseOwner] else { continue }
+            var scaleDown = ScaleDown(closing: leaseOwner, in: namespace)
             (scaleDown.policy, scaleDown.message) = (policy.name, closing.message)
             scaleDown.replicas = status.admittedBase?.desiredReplicas ?? 0
             return .endLeases(scaleDown)

@@ -2,12 +2,12 @@ import InterlockAPI
 import KubeCore
 
 extension ScaleDown {
-    /// Whether this scale-down is a closure, which a budget with `charge: Running` uses to close the pool.
+    /// Whether this scale-down is a budget closing, which a budget with `charge: Running` uses to close the pool.
     ///
-    /// Unlike other scale-downs, a closure does not reduce what is admitted: plans and totals ignore it, it survives
+    /// Unlike other scale-downs, a closing does not reduce what is admitted: plans and totals ignore it, it survives
     /// admissions, and it also limits later leases. The pool can therefore reopen without a new decision. See
     /// `docs/decisions/0042`.
-    public var isClosure: Bool { until != nil }
+    public var isBudgetClosing: Bool { until != nil }
 }
 
 extension GPUNodePoolSpec {
@@ -28,60 +28,63 @@ extension GPUNodePoolStatus {
 
     var autoscaledProvider: PoolProvider? { provider?.isAutoscaled == true ? admitted?.provider : nil }
 
-    /// The scale-downs without closures.
-    public var lastingScaleDowns: [ScaleDown] { scaleDowns.filter { !$0.isClosure } }
+    /// The scale-downs without closings.
+    public var lastingScaleDowns: [ScaleDown] { scaleDowns.filter { !$0.isBudgetClosing } }
 
     /// The effective spec if no budget had closed the pool.
     public var whenOpen: GPUNodePoolSpec? {
-        guard scaleDowns.contains(where: \.isClosure) else { return admitted }
+        guard scaleDowns.contains(where: \.isBudgetClosing) else { return admitted }
         return admittedBase?.effectiveSpec(leases: activeLeases, scaleDowns: lastingScaleDowns, at: Self.always)
     }
 
-    public func closure(by policy: String) -> ScaleDown? { scaleDowns.first { $0.isClosure && $0.policy == policy } }
+    public func closingScaleDown(by policy: String) -> ScaleDown? {
+        scaleDowns.first { $0.isBudgetClosing && $0.policy == policy }
+    }
 
-    /// This status with a closure at the minimum size as its last scale-down, replacing any earlier closure by the same
+    /// This status with a closing at the minimum size as its last scale-down, replacing any earlier closing by the same
     /// policy.
     ///
-    /// If the closure is for the agent or task that owns the base, that owner's leases end, and other leases keep the
+    /// If the closing is for the agent or task that owns the base, that owner's leases end, and other leases keep the
     /// nodes that they added.
-    public func closed(by closure: ScaleDown, at now: Timestamp) -> GPUNodePoolStatus {
+    public func closed(by closing: ScaleDown, at now: Timestamp) -> GPUNodePoolStatus {
         guard let base = admittedBase else { return self }
-        var (next, closure) = (self, closure)
-        closure.replicas = base.floor
-        next.scaleDowns.removeAll { $0.isClosure && $0.policy == closure.policy }
+        var (next, closing) = (self, closing)
+        closing.replicas = base.floor
+        next.scaleDowns.removeAll { $0.isBudgetClosing && $0.policy == closing.policy }
         next.mergeOldestScaleDowns()
-        next.endLeases(by: closure, at: now)
-        next.scaleDowns.append(closure)
+        next.endLeases(by: closing, at: now)
+        next.scaleDowns.append(closing)
         next.setBase(base, at: now)
         return next
     }
 
-    /// This status without the closure of a policy.
+    /// This status without the closing of a policy.
     public func opened(from policy: String, at now: Timestamp) -> GPUNodePoolStatus {
         guard let base = admittedBase else { return self }
         var next = self
-        next.scaleDowns.removeAll { $0.isClosure && $0.policy == policy }
+        next.scaleDowns.removeAll { $0.isBudgetClosing && $0.policy == policy }
         next.setBase(base, at: now)
         return next
     }
 
-    /// The closures that remain when `admittedBy` sets a new base. Closures for a different owner are dropped. All are
+    /// The closings that remain when `admittedBy` sets a new base. Closures for a different owner are dropped. All are
     /// dropped if the new spec is not closable, because the gate has then reserved its full size.
-    func closures(over spec: GPUNodePoolSpec) -> [ScaleDown] {
+    func closingScaleDowns(over spec: GPUNodePoolSpec) -> [ScaleDown] {
         guard spec.isClosable(autoscaled: autoscaledProvider) else { return [] }
-        return scaleDowns.filter { $0.isClosure && $0.concerns(agent: admittedBy?.agent, task: admittedBy?.task) }.map {
-            var closure = $0
-            closure.replicas = spec.floor
-            return closure
-        }
+        return scaleDowns.filter { $0.isBudgetClosing && $0.concerns(agent: admittedBy?.agent, task: admittedBy?.task) }
+            .map {
+                var closing = $0
+                closing.replicas = spec.floor
+                return closing
+            }
     }
 
-    /// Merges the oldest scale-downs to make room for a closure. Unlike other scale-downs, a closure is temporary, so
+    /// Merges the oldest scale-downs to make room for a closing. Unlike other scale-downs, a closing is temporary, so
     /// it cannot absorb an older limit.
     private mutating func mergeOldestScaleDowns() {
         while scaleDowns.count >= Self.maximumScaleDowns {
-            let oldest = scaleDowns.remove(at: scaleDowns.firstIndex { !$0.isClosure } ?? 0)
-            guard let next = scaleDowns.firstIndex(where: { !$0.isClosure }) else { continue }
+            let oldest = scaleDowns.remove(at: scaleDowns.firstIndex { !$0.isBudgetClosing } ?? 0)
+            guard let next = scaleDowns.firstIndex(where: { !$0.isBudgetClosing }) else { continue }
             scaleDowns[next].replicas = min(scaleDowns[next].replicas, oldest.replicas)
             if !oldest.isForOneOwner { (scaleDowns[next].agent, scaleDowns[next].task) = (nil, nil) }
         }

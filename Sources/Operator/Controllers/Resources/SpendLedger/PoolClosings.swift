@@ -7,7 +7,7 @@ import KubeRuntime
 ///
 /// The ledger stores the decision, and the pools follow it after every count, so a restart in between loses nothing.
 /// See `docs/decisions/0042`.
-struct PoolClosures: Sendable {
+struct PoolClosings: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
 
@@ -34,14 +34,14 @@ struct PoolClosures: Sendable {
 
     /// Opens the pools whose policy is gone, is not enforced, has no budget, or does not match them any more.
     func openUnbound() async throws {
-        let unbound = pools(of: nil).filter { unboundClosure(of: $0) != nil }
+        let unbound = pools(of: nil).filter { unboundClosing(of: $0) != nil }
         if unbound.isEmpty { return }
         try await confirmPolicies()
         // The policy that replaces a deleted one may close the pool again.
         guard context.cluster.settlingPolicies(at: context.now()) == nil else { return }
         var failure: (any Error)?
         for pool in unbound {
-            guard let name = unboundClosure(of: pool) else { continue }
+            guard let name = unboundClosing(of: pool) else { continue }
             do {
                 try await open(pool, from: name, because: "policy \(name) no longer enforces a budget for it")
             } catch {
@@ -57,7 +57,7 @@ struct PoolClosures: Sendable {
 
     /// - Returns: the pool's status after the step's scale-down.
     private func take(
-        _ step: ClosureStep, on pool: GPUNodePool, by policy: String, at now: Timestamp
+        _ step: ClosingStep, on pool: GPUNodePool, by policy: String, at now: Timestamp
     ) async throws -> GPUNodePoolStatus {
         var lowered: GPUNodePoolStatus?
         switch step {
@@ -72,8 +72,8 @@ struct PoolClosures: Sendable {
         return lowered ?? pool.status
     }
 
-    private func unboundClosure(of pool: GPUNodePool) -> String? {
-        pool.status.scaleDowns.filter(\.isClosure).compactMap(\.policy).first { name in
+    private func unboundClosing(of pool: GPUNodePool) -> String? {
+        pool.status.scaleDowns.filter(\.isBudgetClosing).compactMap(\.policy).first { name in
             context.cluster.compiledPolicy(name).map { binds($0, pool) } != true
         }
     }
@@ -94,7 +94,7 @@ struct PoolClosures: Sendable {
             $0.enforcement == .enforce && $0.spec?.halt != false && context.cluster.covers(pool, $0)
         }
         if let halting {
-            return try await editClosure(of: pool, by: policy) {
+            return try await editClosing(of: pool, by: policy) {
                 $0.message = "\(reason), and the pool reopens when the halt of policy \(halting.name) is lifted"
             }
         }
@@ -106,16 +106,18 @@ struct PoolClosures: Sendable {
     }
 
     private func keepLow(_ pool: GPUNodePool, by policy: String, at now: Timestamp) async throws {
-        try await editClosure(of: pool, by: policy) { closure in
-            (closure.until, closure.at) = (nil, now)
-            closure.message =
+        try await editClosing(of: pool, by: policy) { closing in
+            (closing.until, closing.at) = (nil, now)
+            closing.message =
                 "policy \(policy) closed the pool, and now reserves budget for its full size; edit the pool to request its nodes again"
         }
     }
 
-    private func editClosure(of pool: GPUNodePool, by policy: String, _ edit: (inout ScaleDown) -> Void) async throws {
+    private func editClosing(of pool: GPUNodePool, by policy: String, _ edit: (inout ScaleDown) -> Void) async throws {
         var status = pool.status
-        guard let index = status.scaleDowns.firstIndex(where: { $0.isClosure && $0.policy == policy }) else { return }
+        guard let index = status.scaleDowns.firstIndex(where: { $0.isBudgetClosing && $0.policy == policy }) else {
+            return
+        }
         edit(&status.scaleDowns[index])
         try check(await context.write(status, of: pool), pool)
     }
