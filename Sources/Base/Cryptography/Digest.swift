@@ -19,7 +19,7 @@ struct Algorithm: @unchecked Sendable {
     private init(_ name: String) {
         guard let pointer = EVP_MD_fetch(nil, name, nil) else {
             // Every OpenSSL has these unless its configuration disables them, and nothing here works without them.
-            fatalError("this OpenSSL does not provide \(name); check its openssl.cnf")  // allowed: no input decides this
+            fatalError("OpenSSL has no \(name); check its openssl.cnf")  // allowed: no input decides this
         }
         self.pointer = pointer
     }

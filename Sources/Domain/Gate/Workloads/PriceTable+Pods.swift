@@ -49,20 +49,20 @@ extension PriceTable {
                 return .failure(error)
             }
             let costs = found.map { (offer: $0, cost: $0.cost(gpuUnits: gpuUnits, requests, pods: pods)) }
-            guard let (dearest, cost) = costs.max(by: { ($0.cost, $1.offer.name) < ($1.cost, $0.offer.name) }) else {
+            guard let (costliest, cost) = costs.max(by: { ($0.cost, $1.offer.name) < ($1.cost, $0.offer.name) }) else {
                 continue
             }
             sum = sum + cost
-            if dearest.gpus == nil {
-                assumption = "each pod is priced as a whole \(dearest.name), whose GPUs no PriceBook lists"
+            if costliest.gpus == nil {
+                assumption = "each pod is priced as a whole \(costliest.name), whose GPUs no PriceBook lists"
             } else if gpuUnits == 0 {
                 assumption =
-                    dearest.hasSize
-                    ? "pods without a GPU are priced by their share of the CPUs or memory of \(dearest.name)"
-                    : "each pod without a GPU is priced as a whole \(dearest.name), whose CPUs and memory no PriceBook lists"
+                    costliest.hasSize
+                    ? "pods without a GPU are priced by their share of the CPUs or memory of \(costliest.name)"
+                    : "each pod without a GPU is priced as a whole \(costliest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
                 assumption =
-                    "priced as \(dearest.name), the most expensive option in the PriceBooks, because the pods do not select a GPU"
+                    "priced as \(costliest.name), the most expensive option in the PriceBooks, because the pods do not select a GPU"
             }
         }
         return .success((sum, assumption))

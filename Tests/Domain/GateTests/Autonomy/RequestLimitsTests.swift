@@ -101,7 +101,7 @@ struct RequestLimitsTests {
     }
 
     @Test("an open task keeps its place when the number is lowered, but gets none with another agent")
-    func alreadyOpenFor() {
+    func alreadyOpen() {
         let (policies, tally) = ([Self.policy("low", open: 1)], Self.tally(open: 5))
         #expect(Self.excesses(policies, tally, alreadyOpenFor: Self.accounts()).isEmpty)
         #expect(!Self.excesses(policies, tally, alreadyOpenFor: Self.accounts("bot", "other")).isEmpty)
