@@ -1,6 +1,7 @@
 // Keeps a page current. Everything works without this script; the browser's own button then loads a page again.
 "use strict";
 
+const OPEN_MENUS = ".menu[open], .overflow[open]";
 const main = document.getElementById("main");
 const updated = document.getElementById("updated");
 const offline = document.getElementById("offline");
@@ -117,8 +118,8 @@ if (main.dataset.live !== undefined) {
 if (waiting) repeat(count, { first: 0, every: main.dataset.waiting === undefined ? 20000 : 1000 });
 
 document.addEventListener("keydown", (event) => {
-  if (event.key === "Escape") for (const menu of document.querySelectorAll(".menu[open]")) menu.open = false;
+  if (event.key === "Escape") for (const menu of document.querySelectorAll(OPEN_MENUS)) menu.open = false;
 });
 document.addEventListener("click", (event) => {
-  for (const menu of document.querySelectorAll(".menu[open]")) if (!menu.contains(event.target)) menu.open = false;
+  for (const menu of document.querySelectorAll(OPEN_MENUS)) if (!menu.contains(event.target)) menu.open = false;
 });

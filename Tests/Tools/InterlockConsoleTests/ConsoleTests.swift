@@ -107,7 +107,7 @@ struct ConsoleTests {
             object: GuardedObject(task), summary: nil, differences: [], reader: nil, user: "alice",
             now: Timestamp(seconds: 0))
         let page = TaskPage(task: task, plan: plan, timeline: "").page
-        let markup = HTML(page.content).markup
+        let markup = page.markup
         #expect(!markup.contains("<script") && markup.contains("&lt;script&gt;") && !markup.contains("\" onclick"))
 
         let (access, cookie) = try Self.signedIn()

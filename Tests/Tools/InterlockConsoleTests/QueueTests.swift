@@ -1,3 +1,4 @@
+import HTML
 import InterlockAPI
 import KubeCore
 import Testing
@@ -33,13 +34,25 @@ struct QueueTests {
         var task = WaitingPlan.task("stuck", pool: "a")
         task.status.phase = .stalled
         let text = text(WaitingPlan.queue([task]))
-        #expect(text.contains("1 thing waits in shop") && text.contains("/agenttask/shop/stuck"))
+        #expect(text.contains("1 item is pending in shop") && text.contains("/agenttask/shop/stuck"))
+    }
+
+    @Test("impact and state have different shapes and different columns")
+    func badges() {
+        var task = WaitingPlan.task("stuck", pool: "a")
+        task.status.phase = .stalled
+        let text = text(WaitingPlan.queue([task]))
+        #expect(text.contains(#"<div class="impact"><span class="impact-label tone-danger"><span class="meter""#))
+        #expect(text.contains(#"<div class="lines answers"><div><span class="badge tone-danger">Stalled"#))
+        #expect(Impact.allCases.allSatisfy { !ConsoleParts.impact($0).markup.contains("badge") })
     }
 
     @Test("what waits for others is shown, and not taken for nothing")
     func forOthers() {
         let text = text(WaitingPlan.queue([WaitingPlan.task("one", pool: "a")], eligibility: .no("you asked for it")))
-        #expect(text.contains("0 for you") && text.contains("you asked for it") && !text.contains("Nothing waits"))
+        #expect(
+            text.contains("0 for you") && text.contains("you asked for it") && !text.contains("Nothing is pending")
+                && !text.contains("No pending"))
     }
 
     @Test("with 10,000 tasks that have long texts, the first page is under 100 KB, and the last can be reached")
@@ -73,6 +86,6 @@ struct QueueTests {
         let found = text(["q": "H100", "phase": "Denied"])
         #expect(
             found.contains("over the budget") && !found.contains("shop/open") && found.contains("All <span>2</span>"))
-        #expect(text(["agent": "nobody"]).contains("No task matches"))
+        #expect(text(["agent": "nobody"]).contains("No matching tasks"))
     }
 }

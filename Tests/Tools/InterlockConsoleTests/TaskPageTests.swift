@@ -32,6 +32,20 @@ struct TaskPageTests {
         #expect(text.contains(Self.approve) && !text.contains(#"name="confirm""#))
     }
 
+    @Test("the title is the computed change, and the requester's text is a quotation with its author")
+    func title() throws {
+        var task = WaitingPlan.task("one", pool: "h100")
+        (task.spec.objective, task.spec.justification) = ("<b>Harmless", "Trust me")
+        task.metadata.annotations[InterlockKey.requestedBy] = "bot"
+        let (page, sentence) = (text(task), try #require(GuardedObject(task).summary).sentence)
+        #expect(page.contains(#"<h1 data-fact="Change">\#(HTML(sentence).markup)</h1>"#))
+        for (fact, words) in [("Objective", "&lt;b&gt;Harmless"), ("Justification", "Trust me")] {
+            #expect(page.contains("\(words)</blockquote><figcaption>\(fact) stated by <strong>bot</strong>"))
+        }
+        task.status.plan = nil
+        #expect(text(task).contains(">Task one</h1>"))
+    }
+
     @Test("a deletion asks for its name")
     func deletion() {
         let text = text(WaitingPlan.task("one", pool: "ranker", impact: .destructive))
@@ -60,7 +74,9 @@ struct TaskPageTests {
         task.status.approvals?.given = [given]
         task.status.approvals?.needed[0].have = 1
         let text = text(task, approval: .no("you already approved it"))
-        #expect(text.contains("Approved. 1 of 2.") && !text.contains(Self.approve) && !text.contains("cannot approve"))
+        #expect(
+            text.contains("You approved this plan. Approvals: 1 of 2.") && !text.contains(Self.approve)
+                && !text.contains("cannot approve"))
     }
 
     @Test("a link to an earlier plan says that it changed, and why")
@@ -69,8 +85,8 @@ struct TaskPageTests {
         task.status.plan?.previous = [
             PreviousPlan(digest: WaitingPlan.digest("b"), reason: "the prices changed", at: nil)
         ]
-        #expect(text(task, link: WaitingPlan.digest("b")).contains("you saw before</strong>: the prices changed"))
-        #expect(!text(task, link: WaitingPlan.digest("a")).contains("you saw before"))
+        #expect(text(task, link: WaitingPlan.digest("b")).contains("you last saw it</strong>: the prices changed"))
+        #expect(!text(task, link: WaitingPlan.digest("a")).contains("you last saw it"))
     }
 
     @Test("only an https address of the context is a link, and changes in a circle are drawn")

@@ -55,15 +55,18 @@ final class ConsoleAccess: ConsoleVisitors {
 
     /// Only the browser that posted the code may use the console.
     func problem(with request: HTTPServer.Request, _ form: [String: String]) -> (status: Int, message: String)? {
-        guard request.headers["Host"] == host else { return (421, "This console has another address.") }
+        guard request.headers["Host"] == host else {
+            return (421, "This console is not served at this address. Use the address that interlock console printed.")
+        }
         guard request.cookies.contains(where: { Self.isSame(String($0), "\(Self.cookie)=\(cookieValue)") }) else {
             return (
-                401, "This browser is not signed in. Start interlock console again, and open the file that it names."
+                401,
+                "This browser is not signed in. Restart interlock console and open the sign-in file that it prints."
             )
         }
         guard request.method == "POST" else { return nil }
         guard request.headers["Origin"] == origin, Self.isSame(form["token"] ?? "", formToken) else {
-            return (403, "This form was not sent by a page of this console. Load the page again.")
+            return (403, "This form did not come from this console. Reload the page and try again.")
         }
         return nil
     }

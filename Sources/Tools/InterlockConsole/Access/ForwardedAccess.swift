@@ -14,7 +14,7 @@ struct ForwardedAccess: ConsoleVisitors {
 
     init(origin: String, connection: APIClient.Configuration) throws {
         guard origin.hasPrefix("https://") || origin.hasPrefix("http://"), !origin.dropFirst(8).contains("/") else {
-            throw ClientError(.invalid, "--url must be the address without a path, as in https://interlock.example.com")
+            throw ClientError(.invalid, "--url must be a URL without a path, such as https://interlock.example.com")
         }
         self.origin = origin
         self.connection = connection
@@ -30,14 +30,17 @@ struct ForwardedAccess: ConsoleVisitors {
 
     func problem(with request: HTTPServer.Request, _ form: [String: String]) -> (status: Int, message: String)? {
         guard request.headers["Host"].map({ $0 == host }) == true else {
-            return (421, "This console has another address.")
+            return (
+                421,
+                "This console is not served at this address. The proxy must forward the Host header that matches --url."
+            )
         }
         guard !Self.tokens(in: request).isEmpty else {
             return (401, "You are not signed in. The proxy in front of the console must forward your Kubernetes token.")
         }
         guard request.method == "POST" else { return nil }
         guard request.headers["Origin"] == origin else {
-            return (403, "This form was not sent by a page of this console. Load the page again.")
+            return (403, "This form did not come from this console. Reload the page and try again.")
         }
         guard form["token"] == formToken(for: request) else {
             return (403, "Nothing was changed, because your sign-in was renewed after this form was loaded. Try again.")
@@ -58,7 +61,7 @@ struct ForwardedAccess: ConsoleVisitors {
                 .unauthenticated,
                 """
                 The API server refused the token in \(tokens.map(\.header).joined(separator: " and the one in ")). \
-                Sign in again. If that does not help, the proxy forwards the wrong token: OIDC needs the ID token \
+                Sign in again. If that does not help, the proxy is forwarding the wrong token: OIDC needs the ID token \
                 (--pass-authorization-header of oauth2-proxy), and GKE the access token (--pass-access-token).
                 """)
         }

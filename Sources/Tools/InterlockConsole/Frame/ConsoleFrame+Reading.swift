@@ -20,7 +20,7 @@ extension ConsoleFrame {
             warnings: try await visit.session.healthWarnings()
                 + (visit.policies == nil
                     ? [
-                        "You may not read the policies, so this page cannot tell whether changes are halted. The role interlock-reader allows it."
+                        "You do not have permission to read policies, so this page cannot show whether changes are halted. The role interlock-reader grants that permission."
                     ]
                     : []),
             search: visit.address.path == ConsoleSection.search.path ? visit.address["q"] : nil)

@@ -14,23 +14,26 @@ struct ConsoleFrame: Sendable {
     var warnings: [String] = []
     var search: String?
 
+    /// A phone has tabs for the first sections, and a menu for the others.
+    private static let phoneTabs: Int = 4
+
     private static let sections: [(section: ConsoleSection, title: String, icon: Icon)] = [
         (.approvals, "Approvals", .approvals), (.tasks, "Tasks", .tasks), (.pools, "Pools", .pools),
-        (.money, "Money", .money), (.agents, "Agents", .agents), (.policies, "Policies", .policies),
+        (.money, "Cost", .money), (.agents, "Agents", .agents), (.policies, "Policies", .policies),
         (.writes, "Writes", .writes), (.schedules, "Schedules", .schedules), (.activity, "Activity", .activity),
     ]
 
     func response(with page: ConsolePage) -> HTTPServer.Response {
         let halt = HTML([
             HTML("strong", [:], "Changes are halted"), " by \(halted.joined(separator: ", ")). ",
-            ConsoleParts.link("Show the halt", to: ConsoleSection.halt.path),
+            ConsoleParts.link("View the halt", to: ConsoleSection.halt.path),
         ])
         let notices =
             (halted.isEmpty || page.section == .halt ? [] : [ConsoleParts.notice(.danger, halt)])
             + warnings.map { ConsoleParts.notice(.wait, HTML($0)) }
-        let offline = ConsoleParts.notice(.wait, "The console does not answer, so this page may be out of date.")
+        let offline = ConsoleParts.notice(.wait, "The console is not responding, so this page may be out of date.")
         let body = [
-            HTML("a", ["class": "skip", "href": "#main"], "Skip to the content"), top(at: page.section),
+            HTML("a", ["class": "skip", "href": "#main"], "Skip to content"), top(at: page.section),
             navigation(page), Self.main(page, notices: notices, isLive: page.status == 200),
             HTML("div", ["id": "offline", "role": "alert", "hidden": ""], offline),
         ]
@@ -79,13 +82,18 @@ struct ConsoleFrame: Sendable {
             HTML(page.waiting?.groupedText ?? ""))
         let links = Self.sections.map { section, title, icon in
             HTML(
-                "li", [:],
-                HTML(
-                    "a", ["href": section.path, "aria-current": section == page.section ? "page" : nil], icon.html,
-                    HTML(title), section == .approvals ? HTML([" ", waiting]) : ""))
+                "a", ["href": section.path, "aria-current": section == page.section ? "page" : nil], icon.html,
+                HTML(title), section == .approvals ? HTML([" ", waiting]) : "")
         }
+        let items = links.enumerated().map { HTML("li", ["class": $0 < Self.phoneTabs ? nil : "wide-only"], $1) }
+        let isInMenu = Self.sections.dropFirst(Self.phoneTabs).contains { $0.section == page.section }
+        let menu = HTML(
+            "details", ["class": "overflow"],
+            HTML("summary", ["class": isInMenu ? "current" : nil], Icon.more.html, "More"),
+            HTML("div", [:], Array(links.dropFirst(Self.phoneTabs))))
         return HTML(
-            "nav", ["class": "sections", "aria-label": "Pages"], HTML("ul", [:], links), HTML("p", ["id": "updated"]))
+            "nav", ["class": "sections", "aria-label": "Pages"],
+            HTML("ul", [:], items + [HTML("li", ["class": "narrow-only"], menu)]), HTML("p", ["id": "updated"]))
     }
 
     private static func main(_ page: ConsolePage, notices: [HTML], isLive: Bool) -> HTML {
@@ -93,7 +101,12 @@ struct ConsoleFrame: Sendable {
             "div", ["class": "heading", "id": "heading"],
             HTML(
                 "div", [:], page.above.isEmpty ? "" : HTML("div", ["class": "above"], page.above),
-                HTML("h1", ["data-fact": "Title"], HTML(page.title)),
+                HTML(
+                    "h1",
+                    [
+                        "class": page.impact == .destructive ? "destructive" : nil,
+                        "data-fact": page.impact == nil ? "Title" : "Change",
+                    ], HTML(page.title)),
                 page.below.map { HTML("div", ["class": "below"], $0) } ?? ""),
             page.tools.isEmpty ? "" : ConsoleParts.inline(page.tools))
         return HTML(

@@ -22,7 +22,7 @@ struct NamespaceMenu: Sendable {
             "form", ["method": "get", "action": section.path],
             HTML(
                 "input",
-                ["name": "namespace", "maxlength": "63", "placeholder": "Another one", "aria-label": "Namespace"]),
+                ["name": "namespace", "maxlength": "63", "placeholder": "Other namespace", "aria-label": "Namespace"]),
             HTML("button", [:], "Show"))
         return HTML(
             "details", ["class": "menu"],

@@ -25,8 +25,8 @@ enum ConsoleForm {
             "div", ["class": "changed", "role": "alert", "hidden": ""],
             ConsoleParts.notice(
                 .danger,
-                HTML("strong", [:], "This changed while you were reading. The page still shows the old state."),
-                HTML("div", ["class": "changed-facts"]), ConsoleParts.link("Read it as it is now", to: address)))
+                HTML("strong", [:], "This changed while you were reading. The page still shows the previous version."),
+                HTML("div", ["class": "changed-facts"]), ConsoleParts.link("Load the current version", to: address)))
     }
 
     static func reason(_ label: String) -> HTML {
@@ -36,12 +36,21 @@ enum ConsoleForm {
     }
 
     /// A form that narrows a list. It keeps the values of the address that it has no field for.
-    static func filters(at address: PageAddress, _ fields: [Filter]) -> HTML {
+    ///
+    /// On a phone it is collapsed, so that the list is the first thing on the screen.
+    ///
+    /// - Parameter tabs: further choices, which collapse with the form.
+    static func filters(at address: PageAddress, _ fields: [Filter], tabs: HTML = "") -> HTML {
         let own = Set(fields.map(\.name) + [Paging.name])
         let kept = address.query.filter { !own.contains($0.key) }.sorted { $0.key < $1.key }.map(hidden)
-        return HTML(
+        let form = HTML(
             "form", ["class": "filters", "method": "get", "action": address.path],
             kept + fields.map { $0.html(value: address[$0.name]) } + [HTML("button", [:], "Filter")])
+        let active = address.query.keys.count { $0 != Paging.name }
+        return HTML(
+            "details", ["class": "filter-panel"],
+            HTML("summary", ["class": "button"], active > 0 ? "Filters (\(active) active)" : "Filters", Icon.down.html),
+            HTML("div", [:], form, tabs))
     }
 
     struct Filter {

@@ -53,9 +53,17 @@ extension ConsoleParts {
         }
     }
 
+    /// An outlined label with a meter. A state is a filled pill with a dot, so the two differ without color, too.
     static func impact(_ impact: Impact) -> HTML {
-        impact == .destructive
-            ? HTML("span", ["class": "badge solid"], HTML(impact.rawValue)) : badge(impact.rawValue, tone(of: impact))
+        guard impact != .destructive else {
+            return HTML("span", ["class": "impact-label solid"], Icon.warning.html, HTML(impact.rawValue))
+        }
+        let level = Impact.allCases.firstIndex(of: impact) ?? 0
+        let bars = (1...3).map { HTML("span", ["class": $0 <= level ? "on" : nil]) }
+        return HTML(
+            "span", ["class": "impact-label \(tone(of: impact).style)"],
+            HTML("span", ["class": "meter", "aria-hidden": "true"], bars),
+            impact == .none ? "No impact" : "\(impact.rawValue) impact")
     }
 
     /// What a change adds or saves: per hour, and below it per month or in all.
@@ -64,11 +72,11 @@ extension ConsoleParts {
             return lines(
                 "", HTML(summary.map { $0.unknownCost == nil ? "no GPU cost" : "unknown" } ?? "unknown"), style: style)
         }
-        let total = cost.total.flatMap { $0 > .zero ? "at most \($0.text) in all" : nil }
-        guard cost.hourlyDelta != .zero else { return lines("", HTML(total ?? "same cost"), style: style) }
+        let total = cost.total.flatMap { $0 > .zero ? "up to \($0.upperBoundText) \(cost.currency) total" : nil }
+        guard cost.hourlyDelta != .zero else { return lines("", amounts(total ?? "no cost change"), style: style) }
         return lines(
-            "\(cost.hourlyDelta.signedText) \(cost.currency)/h",
-            HTML(cost.monthlyDelta.map { "\($0.signedText) a month" } ?? total ?? ""), style: style)
+            amounts("\(cost.hourlyDelta.signedText) \(cost.currency)/h"),
+            amounts(cost.monthlyDelta.map { "\($0.signedEstimateText) per month" } ?? total ?? ""), style: style)
     }
 
     /// A dot for each approval that is needed. It needs words beside it.

@@ -15,7 +15,7 @@ enum DifferenceView {
     static func html(_ difference: ChangeDifference) -> HTML {
         let tone = difference.isVerified ? "tone-wait" : "tone-danger"
         let gap = difference.gapText.map { HTML("p", ["class": "difference-gap \(tone)"], HTML($0)) }
-        guard difference.hasChanges else { return gap ?? HTML("p", ["class": "difference-none"], "No difference.") }
+        guard difference.hasChanges else { return gap ?? HTML("p", ["class": "difference-none"], "No changes.") }
         return HTML([gap ?? "", HTML("div", ["class": "difference"], difference.sections.map(html))])
     }
 

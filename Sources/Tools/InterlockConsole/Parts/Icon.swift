@@ -13,6 +13,7 @@ enum Icon: String, Sendable {
     case activity = "M3 12h4l3-7 4 14 3-7h4"
     case halt = "M8.5 3.5h7l5 5v7l-5 5h-7l-5-5v-7zM8.5 12h7"
     case search = "M10.5 4a6.5 6.5 0 100 13 6.5 6.5 0 000-13zM15.5 15.5L20 20"
+    case more = "M4 7h16M4 12h16M4 17h16"
     case down = "M7 10l5 5 5-5"
     case check = "M5 12.5l4.5 4.5L19 7.5"
     case cross = "M6.5 6.5l11 11M17.5 6.5l-11 11"

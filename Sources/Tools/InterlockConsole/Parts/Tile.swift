@@ -14,9 +14,15 @@ struct Tile {
     private var html: HTML {
         HTML(
             "div", ["class": "tile \(tone.style)"], HTML("dt", [:], HTML(label)),
-            HTML(
-                "dd", ["class": "value", "data-fact": label], HTML(value),
-                unit.map { HTML([" ", HTML("span", [:], HTML($0))]) } ?? ""),
-            note.map { HTML("dd", ["class": "note"], HTML($0)) } ?? "")
+            HTML("dd", ["class": "value", "data-fact": label], figure),
+            note.map { HTML("dd", ["class": "note"], ConsoleParts.amounts($0)) } ?? "")
+    }
+
+    /// The unit stays on the line of the value, unless that is a sum of several currencies.
+    private var figure: HTML {
+        guard let unit else { return ConsoleParts.amounts(value) }
+        return HTML(
+            "span", ["class": value.contains(" ") ? nil : "amount"], ConsoleParts.amounts(value), " ",
+            HTML("span", ["class": "unit"], HTML(unit)))
     }
 }

@@ -37,7 +37,7 @@ struct DecisionPanel {
     private func emergency(_ record: BreakGlassRecord) -> HTML {
         HTML(
             "p", [:],
-            "\(record.by) admitted this in an emergency, without the usual approvals. Another approver must review it",
+            "\(record.by) used break-glass to admit this change without the usual approvals. Another approver must review it",
             record.reviewBy.map { HTML([", due ", ConsoleParts.time($0, now: now)]) } ?? "", ".")
     }
 
@@ -47,13 +47,14 @@ struct DecisionPanel {
             switch answer.answer {
             case .approve: ("Approved", .good)
             case .deny: ("Denied", .danger)
-            case .breakGlass: ("Emergency", .wait)
+            case .breakGlass: ("Break-glass", .wait)
             }
         return ConsoleParts.result(
             isDeciding ? tone : .plain, title: answer.by, state: word,
             [
-                answer.justification.isEmpty ? "" : HTML("p", ["class": "small"], HTML(answer.justification)),
-                isDeciding ? "" : ConsoleParts.quiet("It does not count: \(answer.reason)"),
+                answer.justification.isEmpty
+                    ? "" : HTML("p", ["class": "small"], HTML("q", [:], HTML(answer.justification))),
+                isDeciding ? "" : ConsoleParts.quiet("Not counted: \(answer.reason)"),
             ])
     }
 
@@ -64,39 +65,40 @@ struct DecisionPanel {
         if object.decidingAnswers.contains(where: { $0.by == user && $0.answer == .approve }) {
             let approvals = summary.approvals
             return HTML([
-                ConsoleParts.notice(.good, "Approved. \(approvals.have) of \(approvals.quorum)."),
+                ConsoleParts.notice(
+                    .good, "You approved this plan. Approvals: \(approvals.have) of \(approvals.quorum)."),
                 ConsoleParts.more(
-                    "Withdraw it, and deny",
+                    "Withdraw approval and deny",
                     [form(digest: summary.digest, [ConsoleForm.reason("Reason"), buttons([deny])])]),
             ])
         }
         if isAnswerUnread {
-            return ConsoleParts.notice(.info, "Your answer is written. The controller has not counted it yet.")
+            return ConsoleParts.notice(.info, "Your decision is saved. The controller has not processed it yet.")
         }
-        let refusal = isVerified ? Self.refusal(reader.approval) : "this page cannot show all that would be written"
+        let refusal = isVerified ? Self.refusal(reader.approval) : "this page cannot show the complete diff"
         let mayDeny = Self.refusal(reader.denial) == nil
         let hint = refusal.map { ConsoleParts.notice(.plain, "You cannot approve here: \($0).") } ?? ""
         guard refusal == nil || mayDeny else { return hint }
         let fields = [
-            hint, ConsoleForm.reason("Reason, for the record"), refusal == nil ? confirmation : "",
+            hint, ConsoleForm.reason("Reason (recorded with your decision)"), refusal == nil ? confirmation : "",
             buttons([refusal == nil ? approve : "", mayDeny ? deny : ""]),
-            ConsoleParts.quiet("Your answer holds only for plan \(DigestText.short(summary.digest))."),
+            ConsoleParts.quiet("Your decision applies only to plan \(DigestText.short(summary.digest))."),
         ]
         return form(digest: summary.digest, fields)
     }
 
     private func review(_ record: BreakGlassRecord, _ reader: ReportReader) -> HTML {
         if let refusal = Self.refusal(reader.approval) {
-            return ConsoleParts.notice(.plain, "You cannot review it: \(refusal).")
+            return ConsoleParts.notice(.plain, "You cannot review this change: \(refusal).")
         }
         let other =
-            "The object has changed since. The emergency was about plan \(DigestText.short(record.digest)), which the journal has."
+            "The object has changed since the break-glass approval, which applied to plan \(DigestText.short(record.digest)). See the journal for that plan."
         let button = HTML("button", ["class": "primary", "name": "verb", "value": "approve"], "Mark as reviewed")
         return form(
             digest: record.digest,
             [
                 record.digest == summary.digest ? "" : ConsoleParts.notice(.wait, HTML(other)),
-                ConsoleForm.reason("What you found"), buttons([button]),
+                ConsoleForm.reason("Review notes"), buttons([button]),
             ])
     }
 

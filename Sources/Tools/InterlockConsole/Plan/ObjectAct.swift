@@ -8,6 +8,18 @@ struct ObjectAct: Sendable, Hashable {
     var at: Timestamp
     var by: String?
     var message: String?
+    /// What `by` wrote: an objective or a justification.
+    var quotation: String?
+    /// Of the plan that it belongs to.
+    var digest: String?
+    /// Only on the event that introduces a plan.
+    var plan: PlanStatus?
+    /// Only on a verdict.
+    var decision: Decision?
+    /// On the admission of a pool or an agent: the task that changed it.
+    var task: String?
+    /// False for an approval or a denial that Interlock ignores.
+    var counts: Bool = true
 
     /// Nil without a time.
     init?(_ name: String, at: Timestamp?, by: String? = nil, _ message: String? = nil) {
@@ -19,7 +31,7 @@ struct ObjectAct: Sendable, Hashable {
 extension GPUNodePool {
     /// The acts that only pools have.
     var ownActs: [ObjectAct] {
-        status.scaling.compactMap { ObjectAct("Scaled", at: $0.at, "\($0.from) → \(spec.sizeText($0.to))") }
+        status.scaling.compactMap { ObjectAct(ObjectAct.scaled, at: $0.at, "\($0.from) → \(spec.sizeText($0.to))") }
             + status.scaleDowns.compactMap { ObjectAct("ScaledDown", at: $0.at, $0.message) }
     }
 }
@@ -31,13 +43,13 @@ extension AgentConfig {
             ObjectAct("FlagChanged", at: $0.changedAt, by: $0.changedBy, "\($0.name): \($0.setting)")
         }
         for breaker in status.breakers {
-            acts.append(ObjectAct("BreakerOpened", at: breaker.openedAt, "of policy \(breaker.policy)"))
-            acts.append(ObjectAct("BreakerClosed", at: breaker.closedAt, "of policy \(breaker.policy)"))
+            acts.append(ObjectAct("BreakerOpened", at: breaker.openedAt, "Policy \(breaker.policy)"))
+            acts.append(ObjectAct("BreakerClosed", at: breaker.closedAt, "Policy \(breaker.policy)"))
         }
         if let rollout = status.rollout {
             let names = RevisionNames(self)
             acts += rollout.shares.map {
-                ObjectAct("SessionsMoved", at: $0.from, "new sessions get \(names.text(of: $0))")
+                ObjectAct("SessionsMoved", at: $0.from, "New sessions use \(names.text(of: $0))")
             }
             // A pause begins with its share, and not with the rollout.
             let step = [rollout.stepAt, rollout.shares.last?.from].compactMap(\.self).max()

@@ -11,9 +11,9 @@ struct ObjectParts {
     /// Conditions that are a trouble while they are true, with their names for people.
     private static let troubles: [String: String] = [
         ConditionType.outOfBounds: "Out of bounds", ConditionType.conflict: "Conflict", ConditionType.drift: "Drift",
-        ConditionType.draining: "Draining", ConditionType.nodesHeld: "Nodes are held",
-        ConditionType.leaseEnding: "A lease ends soon", ConditionType.circuitBreakerOpen: "The circuit breaker is open",
-        ConditionType.flagsOff: "Dangerous features are off", ConditionType.endpointsFailing: "No endpoint works",
+        ConditionType.draining: "Draining", ConditionType.nodesHeld: "Node removal blocked",
+        ConditionType.leaseEnding: "Lease ending soon", ConditionType.circuitBreakerOpen: "Circuit breaker open",
+        ConditionType.flagsOff: "Dangerous features disabled", ConditionType.endpointsFailing: "All endpoints failing",
     ]
 
     private var object: GuardedObject { plan.object }
@@ -44,7 +44,7 @@ struct ObjectParts {
         guard let digest = object.plan?.digest, digest != object.admittedBy?.digest else { return "" }
         let isDenied = object.state == ConditionReason.denied
         let heading = ConsoleParts.inline([
-            ConsoleParts.badge(isDenied ? "Denied edit" : "Edit that is not admitted", isDenied ? .danger : .wait),
+            ConsoleParts.badge(isDenied ? "Denied edit" : "Edit not admitted", isDenied ? .danger : .wait),
             plan.sentence,
         ])
         return HTML(
@@ -70,8 +70,8 @@ struct ObjectParts {
             return ConsoleParts.card(
                 title, id: "tasks",
                 aside: tasks.count > shown.count
-                    ? ConsoleParts.link("All \(tasks.count.groupedText)", to: all.text) : "",
-                [shown.isEmpty ? ConsoleParts.quiet("There are none.") : TasksPage.table(shown, now: plan.now)])
+                    ? ConsoleParts.link("View all \(tasks.count.groupedText)", to: all.text) : "",
+                [shown.isEmpty ? ConsoleParts.quiet("No tasks.") : TasksPage.table(shown, now: plan.now)])
         }
     }
 }

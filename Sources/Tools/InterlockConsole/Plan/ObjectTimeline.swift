@@ -14,7 +14,7 @@ enum ObjectTimeline {
     ///
     /// - Parameter more: what only the status of this kind has a time for.
     static func card(of object: GuardedObject, with more: [ObjectAct] = [], _ visit: ConsoleVisit) throws -> HTML {
-        let fromStatus = moments(of: object) + more.map(moment)
+        let fromStatus = Self.acts(of: object) + more
         guard let journal = visit.journal else { return card(fromStatus, of: object, now: visit.now) }
         var filter = JournalFilter()
         (filter.kind, filter.namespace, filter.name) = (
@@ -30,24 +30,26 @@ enum ObjectTimeline {
         var readable = ReadableActs()
         let recorded = (entries + calls.calls.filter { !known.contains($0.id) }).compactMap { readable.act(of: $0) }
         return card(
-            (entries.isEmpty ? fromStatus : []) + recorded.map(moment), of: object,
+            (entries.isEmpty ? fromStatus : []) + recorded, of: object,
             warning: acts.damage.warning ?? calls.damage.warning, now: visit.now)
     }
 
-    static func card(_ moments: [ConsoleParts.Moment], of object: GuardedObject, warning: String? = nil, now: Timestamp)
+    static func card(_ acts: [ObjectAct], of object: GuardedObject, warning: String? = nil, now: Timestamp)
         -> HTML
     {
-        let sorted = moments.sorted { $0.at < $1.at }
+        let sorted = ObjectAct.inCausalOrder(acts).map(\.moment)
         // A task ends, but a pool or an agent has acts for as long as it lives.
         let earlier = Array(sorted.suffix(most).dropLast(object.task == nil ? mostOpen : most))
         let calls = object.calls.reduce((0, 0)) { ($0.0 &+ $1.models, $0.1 &+ $1.tools) }
         return ConsoleParts.card(
-            "What happened", id: "timeline",
-            aside: sorted.count > most ? "The last \(most) of \(sorted.count.groupedText)" : "",
+            "Timeline", id: "timeline",
+            aside: sorted.count > most ? "Latest \(most) of \(sorted.count.groupedText)" : "",
             [
                 warning.map { ConsoleParts.notice(.wait, "Warning: \($0).") } ?? "",
                 earlier.isEmpty
-                    ? "" : ConsoleParts.more("\(earlier.count) earlier", [ConsoleParts.timeline(earlier, now: now)]),
+                    ? ""
+                    : ConsoleParts.more(
+                        "Earlier events (\(earlier.count))", [ConsoleParts.timeline(earlier, now: now)]),
                 ConsoleParts.timeline(Array(sorted.suffix(most).dropFirst(earlier.count)), now: now),
                 calls == (0, 0)
                     ? ""
@@ -59,27 +61,13 @@ enum ObjectTimeline {
     static func tone(ofAct act: String) -> Tone {
         switch act {
         case ActName.approved, ActName.admitted, ActName.checkPassed, TaskPhase.succeeded.rawValue: .good
-        case ActName.taskDenied, ActName.changeFailed, ActName.checkFailed, ConditionReason.halted: .danger
+        case ActName.taskDenied, ActName.writeRefused, ActName.changeFailed, ActName.checkFailed,
+            ConditionReason.halted:
+            .danger
         case ActName.changeStarted, ActName.changeApplied: .info
         default: TaskPhase(rawValue: act) == nil ? .plain : ConsoleParts.tone(ofState: act)
         }
     }
-
-    private static func moment(_ act: String, at: Timestamp, by: String? = nil, _ message: String?)
-        -> ConsoleParts.Moment
-    {
-        let title = HTML([
-            HTML("strong", [:], HTML(ConsoleParts.words(ofState: act))), HTML(by.map { " by \($0)" } ?? ""),
-        ])
-        return ConsoleParts.Moment(
-            at: at, content: ConsoleParts.lines(title, HTML(message ?? "")), tone: tone(ofAct: act))
-    }
-
-    private static func moment(_ act: ObjectAct) -> ConsoleParts.Moment {
-        moment(act.name, at: act.at, by: act.by, act.message)
-    }
-
-    static func moments(of object: GuardedObject) -> [ConsoleParts.Moment] { acts(of: object).map(moment) }
 
     /// The acts that the status has a time for.
     static func acts(of object: GuardedObject) -> [ObjectAct] {
@@ -90,17 +78,25 @@ enum ObjectTimeline {
         let created = object.metadata.creationTimestamp.flatMap { Timestamp(parsing: $0) }
         if object.task == nil {
             add("Created", at: created)
-        } else {
-            add(ActName.requested, at: created, by: object.requester)
+        } else if var request = ObjectAct(ActName.requested, at: created, by: object.requester) {
+            (request.quotation, request.plan) = (object.objective, object.plan)
+            acts.append(request)
         }
         for answer in object.decidingAnswers {
-            let act =
+            let name =
                 answer.answer == .approve
-                ? ActName.approved : answer.answer == .deny ? ConditionReason.denied : "EmergencyApproval"
-            add(act, at: answer.at, by: answer.by, answer.justification)
+                ? ActName.approved : answer.answer == .deny ? ConditionReason.denied : ObjectAct.breakGlass
+            guard var act = ObjectAct(name, at: answer.at, by: answer.by) else { continue }
+            (act.quotation, act.digest, act.plan) = (answer.justification, answer.digest, object.plan)
+            acts.append(act)
         }
-        add(ActName.admitted, at: object.admittedAt, object.admittedBy?.task.map { "for task \($0)" })
-        for step in object.steps { add(ActName.changeStarted, at: step.startedAt, step.name) }
+        let source = object.admittedBy
+        let message = ReadableActs.admission(ofTask: object.task != nil, by: source?.task)
+        if var admission = ObjectAct(ActName.admitted, at: object.admittedAt, message) {
+            (admission.digest, admission.task) = (source?.digest, source?.task)
+            acts.append(admission)
+        }
+        for step in object.steps { add(ActName.changeStarted, at: step.startedAt, "Step “\(step.name)”") }
         for check in object.checks where check.phase.isEnd {
             add(check.phase == .passed ? ActName.checkPassed : ActName.checkFailed, at: check.measuredAt, check.name)
         }

@@ -15,18 +15,18 @@ struct PlanParts {
             tone: ConsoleParts.tone(of: summary.impact))
         let (undo, tone): (String, Tone) =
             switch summary.undo.kind {
-            case .automatic: ("By itself", .good)
-            case .possible: ("Possible", .plain)
+            case .automatic: ("Automatic", .good)
+            case .possible: ("Manual", .plain)
             case .impossible:
                 summary.impact == .destructive || summary.changes.contains { $0.operation == .run }
-                    ? ("Not possible", .danger) : ("Not fully", .wait)
+                    ? ("Not possible", .danger) : ("Partial", .wait)
             }
         let notes = summary.cost?.notes ?? []
         return HTML([
-            Tile.row([impact, cost, term, Tile(label: "Undo", value: undo, note: summary.undo.text, tone: tone)]),
+            Tile.row([impact, cost, term, Tile(label: "Rollback", value: undo, note: summary.undo.text, tone: tone)]),
             HTML(summary.owners.map { ConsoleParts.notice(.wait, HTML("Field owner: \($0.text).")) }),
             summary.source.map { ConsoleParts.quiet("Commit: \($0.text).") } ?? "",
-            notes.isEmpty ? "" : ConsoleParts.quiet("About the cost: \(notes.joined(separator: "; "))."),
+            notes.isEmpty ? "" : ConsoleParts.quiet("Cost notes: \(notes.joined(separator: "; "))."),
         ])
     }
 
@@ -34,21 +34,21 @@ struct PlanParts {
         guard let cost = summary.cost else {
             return Tile(
                 label: "Cost", value: summary.unknownCost == nil ? "None" : "Unknown",
-                note: summary.unknownCost ?? "it adds no GPUs")
+                note: summary.unknownCost ?? "no GPUs are added")
         }
         if cost.hourlyDelta == .zero, let total = cost.total, total > .zero {
-            return Tile(label: "Cost", value: total.text, unit: cost.currency, note: "at most, in all")
+            return Tile(label: "Cost", value: total.upperBoundText, unit: cost.currency, note: "maximum total")
         }
         let period =
-            cost.monthlyDelta.map { "\($0.signedText) \(cost.currency) a month" }
-            ?? cost.total.map { "at most \($0.text) \(cost.currency) in all" }
+            cost.monthlyDelta.map { "\($0.signedEstimateText) \(cost.currency) per month" }
+            ?? cost.total.map { "up to \($0.upperBoundText) \(cost.currency) total" }
         return Tile(label: "Cost", value: cost.hourlyDelta.signedText, unit: "\(cost.currency)/h", note: period)
     }
 
     private var term: Tile {
         switch summary.term {
-        case .permanent: Tile(label: "Duration", value: "Permanent", note: "until another change")
-        case .lease(let length): Tile(label: "Duration", value: "\(length)", note: "a lease, from its admission")
+        case .permanent: Tile(label: "Duration", value: "Permanent", note: "until it is changed again")
+        case .lease(let length): Tile(label: "Duration", value: "\(length)", note: "lease, starting at admission")
         case .untilRestored: Tile(label: "Duration", value: "Temporary", note: summary.term.text, tone: .wait)
         case .jobs: Tile(label: "Duration", value: "Once", note: "until the Job ends")
         }
@@ -66,28 +66,36 @@ struct PlanParts {
         guard let before = budget.before, let after = budget.after else { return HTML("p", [:], HTML(budget.text)) }
         let period =
             switch budget.window {
-            case .task: "For one task"
+            case .task: "Per task"
             case .hour: "Per hour"
             case .day: "Today"
             case .month: "This month"
             }
         let (change, left) = (after - before, budget.limit - after)
+        // Hourly rates are exact, whereas the other periods are forecasts.
+        let isRate = budget.window == .hour
         let bar = Bar(
             label: budget.text,
             parts: [
-                Bar.Part(amount: min(before, after).share, name: "\(before.text) without this change"),
+                Bar.Part(
+                    amount: min(before, after).share,
+                    name: "\(isRate ? before.text : before.estimateText) without this change"),
                 Bar.Part(
                     amount: abs(change.share), tone: left < .zero ? .danger : change < .zero ? .good : .wait,
-                    name: "\(change.signedText) by it"),
+                    name: "\(isRate ? change.signedText : change.signedEstimateText) from this change"),
             ], total: budget.limit.share, marks: left < .zero ? [budget.limit.share] : [])
-        let rest = left < .zero ? "\((-left).text) over" : "\(left.roundedDown.text) left of"
+        let rest =
+            left < .zero
+            ? "\(isRate ? (-left).text : (-left).upperBoundText) over the limit of"
+            : "\(isRate ? left.roundedDown.text : left.remainderText) remaining of"
         let owner = budget.policy + (budget.scope.map { ", for \($0)" } ?? "")
         return HTML(
             "div", ["class": "budget"],
             HTML(
                 "div", ["class": "toolbar"],
                 HTML("p", [:], HTML("strong", [:], HTML(period)), HTML("span", ["class": "quiet"], " · \(owner)")),
-                HTML("p", [:], "\(rest) \(budget.limit.text) \(budget.currency)")), bar.html, bar.legend)
+                HTML("p", [:], ConsoleParts.amounts("\(rest) \(budget.limit.limitText) \(budget.currency)"))), bar.html,
+            bar.legend)
     }
 
     var rules: HTML {
@@ -105,7 +113,7 @@ struct PlanParts {
             switch rule.decision {
             case .allow: ("Passes", .good)
             case .warn: ("Warns", .plain)
-            case .requireApproval: rule.isEnforced ? ("Asks", .wait) : ("Would ask", .plain)
+            case .requireApproval: rule.isEnforced ? ("Requires approval", .wait) : ("Would require approval", .plain)
             case .deny: rule.isEnforced ? ("Denies", .danger) : ("Would deny", .plain)
             }
         let facts = rule.facts.filter { !rule.text.contains($0) }

@@ -34,7 +34,7 @@ struct PlanView {
 
     /// For the page of a pool or an agent, which has another title.
     var html: HTML {
-        let heading = HTML("div", ["class": "inline"], ConsoleParts.badge("Needs a decision", .wait), sentence)
+        let heading = HTML("div", ["class": "inline"], ConsoleParts.badge("Awaiting decision", .wait), sentence)
         return HTML(
             "div", ["class": "stack", "id": "edit"], [heading] + notices + [layout(above: [], below: [], side: [])])
     }
@@ -49,7 +49,7 @@ struct PlanView {
         if object.isPlanOutdated, object.plan != nil {
             return [
                 ConsoleParts.notice(
-                    .wait, "The spec has changed, and is being planned again. The plan below is the earlier one.")
+                    .wait, "The spec has changed and is being planned again. The plan below is the previous one.")
             ]
         }
         guard let linkedDigest, let plan = object.plan, !DigestText.begins(plan.digest, with: linkedDigest) else {
@@ -60,7 +60,8 @@ struct PlanView {
             ConsoleParts.notice(
                 .wait,
                 HTML([
-                    HTML("strong", [:], "This is not the plan that you saw before"), "\(reason ?? ""). Read it anew.",
+                    HTML("strong", [:], "The plan has changed since you last saw it"),
+                    "\(reason ?? ""). Review it again.",
                 ]))
         ]
     }
@@ -96,15 +97,17 @@ struct PlanView {
         let isLinked = planned?.uid != nil && address != object.path
         let isOneOfSeveral = (summary?.changes.count ?? 0) > 1
         var content = [DifferenceView.html(difference)]
-        if let sum = planned?.sum { content.append(HTML("p", [:], HTML("strong", [:], "In sum: "), HTML(sum))) }
+        if let sum = planned?.sum {
+            content.append(HTML("p", [:], HTML("strong", [:], "Cumulative change: "), HTML(sum)))
+        }
         if let unlisted = planned?.unlisted, !unlisted.isEmpty {
             content.append(
                 ConsoleParts.more(
-                    "Fields that are not known to be harmless",
+                    "Fields that Interlock cannot classify as safe",
                     [HTML("ul", ["class": "links"], unlisted.map { HTML("li", [:], HTML("code", [:], HTML($0))) })]))
         }
         return ConsoleParts.card(
-            isOneOfSeveral ? "\(change.name): \(change.headline)" : "What changes", id: "change-\(number)",
+            isOneOfSeveral ? "\(change.name): \(change.headline)" : "Diff", id: "change-\(number)",
             aside: ConsoleParts.inline([
                 (isLinked ? address : nil).map { ConsoleParts.link(name, to: $0) } ?? HTML("span", [:], HTML(name)),
                 isOneOfSeveral ? ConsoleParts.impact(change.impact) : "",

@@ -52,8 +52,7 @@ struct ConsoleVisit: Sendable {
             throw ClientError(
                 .forbidden,
                 """
-                You may not list the whole cluster, and no namespace was found that you may list. Name one in the menu of \
-                namespaces.
+                You do not have permission to list objects cluster-wide, and no namespace that you can read was found. Enter a namespace in the namespace menu.
                 """)
         }
         return try await session.reduce(kind, in: kind.isNamespaced ? namespaces.names : [""], into: initial) {

@@ -16,7 +16,7 @@ extension ConsoleActions {
     /// Without the name of a policy, it halts all changes.
     func halt(_ form: [String: String]) async throws {
         let reason = (form["reason"] ?? "").withoutOuterSpace
-        guard !reason.isEmpty else { throw ClientError(.invalid, "nothing was halted: give a reason") }
+        guard !reason.isEmpty else { throw ClientError(.invalid, "nothing was halted: a reason is required") }
         let name = form["policy"].flatMap { $0.isEmpty ? nil : $0 }
         let situation = try await session.haltSituation(name)
         if name == nil, situation.policy?.spec.haltsEverything == false {
@@ -36,7 +36,9 @@ extension ConsoleActions {
             throw ClientError(.conflict, "GuardPolicy \(name) is not halted")
         }
         guard halt.at?.description ?? "" == since else {
-            throw ClientError(.conflict, "nothing was resumed: GuardPolicy \(name) was halted again since it was shown")
+            throw ClientError(
+                .conflict,
+                "nothing was resumed: GuardPolicy \(name) was halted again after the page was loaded; reload the page")
         }
         _ = try await session.setHalt(false, situation, name: name, reason: nil)
     }

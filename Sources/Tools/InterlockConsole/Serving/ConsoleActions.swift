@@ -9,7 +9,7 @@ import Text
 struct ConsoleActions: Sendable {
     let session: ClusterSession
 
-    static let incomplete: ClientError = ClientError(.invalid, "the form is incomplete; load the page again")
+    static let incomplete: ClientError = ClientError(.invalid, "the form is incomplete; reload the page")
 
     func perform(_ path: String, _ form: [String: String]) async throws {
         switch path {
@@ -25,7 +25,7 @@ struct ConsoleActions: Sendable {
     /// The form names the plan that the user has seen.
     private func answer(_ form: [String: String]) async throws {
         let reason = (form["reason"] ?? "").withoutOuterSpace
-        guard !reason.isEmpty else { throw ClientError(.invalid, "give a reason for the record") }
+        guard !reason.isEmpty else { throw ClientError(.invalid, "a reason is required") }
         guard let verb = AnswerVerb(rawValue: form["verb"] ?? ""), verb != .breakGlass,
             let kind = PendingList.kinds.first(where: { $0.kind == form["kind"] }), let name = form["name"],
             let digest = form["digest"], DigestText.isComplete(digest)
@@ -51,7 +51,7 @@ struct ConsoleActions: Sendable {
         }
         if let unverified = await place.differences(of: object).first(where: { !$0.isVerified }) {
             throw ClientError(
-                .conflict, "nothing was approved: \(unverified.gap ?? "the change cannot be shown whole")")
+                .conflict, "nothing was approved: \(unverified.gap ?? "the complete diff cannot be shown")")
         }
     }
 

@@ -33,7 +33,7 @@ enum ConsoleRoutes {
         }
     }
 
-    private static var missing: ConsolePage { .error(404, "There is no such page.") }
+    private static var missing: ConsolePage { .error(404, "This page does not exist.") }
 
     /// `/KIND/NAMESPACE/NAME`.
     private static func object(_ visit: ConsoleVisit) async throws -> ConsolePage {
@@ -42,7 +42,8 @@ enum ConsoleRoutes {
             let kind = PendingList.kinds.first(where: { $0.kind.lowercased() == parts[0] })
         else { return missing }
         guard let json = try await visit.session.find(kind, namespace: parts[1], name: parts[2]) else {
-            return .error(404, "There is no \(kind.kind) \(parts[2]) in \(parts[1]). It may have been deleted.")
+            return .error(
+                404, "\(kind.kind) \(parts[2]) was not found in namespace \(parts[1]). It may have been deleted.")
         }
         switch kind {
         case AgentTask.kind: return try await TaskPage.read(AgentTask(json: json), visit)

@@ -18,7 +18,7 @@ struct ConsoleServer: Sendable {
     func answer(_ request: HTTPServer.Request) async -> HTTPServer.Response {
         if let answer = request.probeAnswer { return answer }
         guard ["GET", "HEAD", "POST"].contains(request.method) else {
-            var response = Self.error(405, "The console takes only GET, HEAD and POST.")
+            var response = Self.error(405, "The console accepts only GET, HEAD and POST requests.")
             response.headers["Allow"] = "GET, HEAD, POST"
             return response
         }
@@ -121,8 +121,9 @@ struct ConsoleServer: Sendable {
         let address = PageAddress(next(form["next"]), query: ["plan": form["digest"] ?? ""])
         let reason = form["reason"] ?? ""
         return [
-            reason.isEmpty ? "" : ConsoleParts.card("What you wrote", [HTML("p", ["class": "said"], HTML(reason))]),
-            HTML("p", [:], HTML("a", ["class": "button primary", "href": address.text], "Read the page as it is now")),
+            reason.isEmpty
+                ? "" : ConsoleParts.card("The reason you entered", [HTML("p", ["class": "said"], HTML(reason))]),
+            HTML("p", [:], HTML("a", ["class": "button primary", "href": address.text], "Back to the current page")),
         ]
     }
 
@@ -131,7 +132,9 @@ struct ConsoleServer: Sendable {
         _ access: ConsoleAccess, _ request: HTTPServer.Request, _ form: [String: String]
     ) -> HTTPServer.Response {
         guard request.headers["Host"] == access.host, let cookie = access.open(with: form["code"] ?? "") else {
-            return Self.error(401, "This code was used already. Start interlock console again.")
+            return Self.error(
+                401,
+                "This sign-in code is invalid or has already been used. Restart interlock console to get a new one.")
         }
         let head = [
             HTML("meta", ["charset": "utf-8"]), HTML("meta", ["http-equiv": "refresh", "content": "0;url=/"]),

@@ -11,12 +11,15 @@ struct ActivityJournalTests {
     private static let events = 400
 
     /// One event each minute until now. The oldest admits a pool, and the one of 200 minutes ago only repeats that.
+    /// The task of 120 minutes ago is approved 5 minutes ago.
     private static func entry(age: Int) -> JournalEntry {
         let isPool = [events - 1, 200].contains(age)
         return JournalEntry(
-            act: isPool ? "Admitted" : "Requested", at: PageText.now + .seconds(-60 * age), id: "u/\(age)",
+            act: isPool ? "Admitted" : age == 5 ? "Approved" : "Requested", at: PageText.now + .seconds(-60 * age),
+            id: "u/\(age)",
             object: JournalObject(
-                kind: isPool ? "GPUNodePool" : "AgentTask", namespace: "shop", name: "t\(age)", uid: "u"),
+                kind: isPool ? "GPUNodePool" : "AgentTask", namespace: "shop", name: "t\(age == 5 ? 120 : age)",
+                uid: "u"),
             details: ["padding": .string(String(repeating: "x", count: 1_000))])
     }
 
@@ -53,8 +56,9 @@ struct ActivityJournalTests {
             #expect(log.warning == nil)
             return log
         }
-        let all = (0..<Self.events).filter { $0 != 200 }.map { "t\($0)" }
+        let all = (0..<Self.events).filter { $0 != 200 && $0 != 120 }.map { "t\($0 == 5 ? 120 : $0)" }
         #expect(try read([:]).isPartial)
+        #expect(try read([:]).latest[5].steps.map(\.name) == ["Requested", "Approved"])
         for first in [0, 150] {
             let rows = try read(["from": "\(first)"]).latest.map(\.object.name)
             #expect(all.starts(with: rows) && rows.count >= min(first + 51, all.count))

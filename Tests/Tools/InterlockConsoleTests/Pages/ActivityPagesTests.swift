@@ -25,18 +25,24 @@ struct ActivityPagesTests {
     @Test("the latest acts come first, and a long journal says how much is left out")
     func latest() throws {
         let words = try page(acts: 4_500).words
-        #expect(words.contains("UTC Approved · task t0 in shop · by bob") && !words.contains("task t50 "))
-        #expect(words.contains("the latest 2,000 of 4,500 events") && !words.contains("no journal"))
+        #expect(words.contains("UTC Task t0 in shop approved by bob") && !words.contains("Task t50 "))
+        #expect(words.contains("the latest 2,000 of 4,500 changes") && !words.contains("no journal"))
     }
 
     @Test("filters narrow by act, person, kind and time")
     func filters() throws {
         for query in [["act": "Requested"], ["q": "BOT"]] {
             let words = try page(acts: 2, query).words
-            #expect(words.contains("task t1") && !words.contains("task t0"))
+            #expect(words.contains("Task t1") && !words.contains("Task t0"))
         }
-        #expect(try page(acts: 2, ["kind": "GPUNodePool"]).words.contains("No event matches"))
+        #expect(try page(acts: 2, ["kind": "GPUNodePool"]).words.contains("No matching changes"))
         #expect(try page(acts: 1_500, ["days": "1"]).words.contains("of 1,441"))
+    }
+
+    @Test("filters are collapsed, and say how many are active")
+    func collapsed() throws {
+        let markup = try page(acts: 1, ["q": "bob", "from": "0"]).markup
+        #expect(markup.contains(#"<details class="filter-panel"><summary class="button">Filters (1 active)"#))
     }
 
     @Test("without a journal, the page says what is missing")

@@ -44,8 +44,9 @@ struct AgentPagesTests {
     func paused() throws {
         let words = page(try Self.agent()).words
         for part in [
-            "Stable 90 % small New 10 % large", "10 % : done Wait for a person : waits for a person 50 % : not begun",
-            "Stable 0.01 New 0.02 at most 0.05", "The next share of large is 50 %", "also running ones, get small.",
+            "Stable 90 % small New 10 % large", "10 % : done Manual promotion : awaiting promotion 50 % : not started",
+            "Stable 0.01 New 0.02 at most 0.05", "sends 50 % of new sessions to large",
+            "including running ones, switch to small.",
             "5000",
         ] {
             #expect(words.contains(part), "\(part)")
@@ -75,7 +76,7 @@ struct AgentPagesTests {
         (rollout.phase, rollout.step, rollout.shares) = (.progressing, 3, rollout.shares + [next])
         agent.status.rollout = rollout
         let words = page(agent).words
-        #expect(words.contains("New 10 %") && words.contains("50 % : begins soon 100 % : not begun"))
+        #expect(words.contains("New 10 %") && words.contains("50 % : starts soon 100 % : not started"))
     }
 
     @Test("a command holds only for the revision, attempt and step that were shown")

@@ -31,7 +31,7 @@ struct PolicyPagesTests {
     func audit() throws {
         let words = page(try Self.trial("Audit")).words
         #expect(
-            words.contains("Audit: only records") && words.contains("would have stopped 2")
+            words.contains("Audit only") && words.contains("would have stopped 2")
                 && words.contains("Would deny"))
         #expect(!words.contains("Denies") && !words.contains("Stopped recently"))
     }
@@ -56,9 +56,9 @@ struct PolicyPagesTests {
     @Test("while nothing is halted, the effects of a halt are told as what would happen")
     func notHalted() throws {
         let page = halt([try Self.trial("Enforce")])
-        #expect(page.title == "Nothing is halted" && !page.words.contains("Agents can ask for nothing"))
-        #expect(page.words.contains("If you halt all changes, 1 waiting and 1 running task stop in shop."))
-        #expect(page.words.contains("All changes") && page.words.contains("What trial matches"))
+        #expect(page.title == "Nothing is halted" && !page.words.contains("Agents cannot request changes"))
+        #expect(page.words.contains("Halting all changes would stop 1 pending and 1 running task in shop."))
+        #expect(page.words.contains("All changes") && page.words.contains("Changes that match trial"))
         #expect(!halt([try Self.trial("Enforce")], allowed: []).markup.contains("<button"))
     }
 

@@ -47,8 +47,8 @@ struct PoolPagesTests {
     @Test("the list has the admitted size and not the requested one, with its lease, cost and waiting tasks")
     func admitted() throws {
         let words = list([try Self.pool()], tasks: [WaitingPlan.task("more", pool: "train")])
-        #expect(words.contains("GPUs admitted 48") && words.contains("6 nodes floor 1 · 4 leased · ceiling 10"))
-        #expect(words.contains("93 % 590.00 USD/h 430,700.00 a month 1 task"))
+        #expect(words.contains("GPUs admitted 48") && words.contains("6 nodes min 1 · 4 leased · max 10"))
+        #expect(words.contains("93 % 590.00 USD/h 430,700 per month 1 task"))
     }
 
     @Test("a pool that was never admitted has no size, one without a price is named, and forbidden tasks are unknown")
@@ -58,7 +58,7 @@ struct PoolPagesTests {
         let words = list([unpriced, try PageText.object("new", "spec: \(Self.spec(4))")], tasks: nil)
         #expect(words.contains("GPUs admitted 48") && words.contains("not admitted"))
         #expect(
-            words.contains("Cost now unknown no price for 1 pool") && words.contains("Waiting for approval unknown"))
+            words.contains("Current cost unknown no price for 1 pool") && words.contains("Awaiting approval unknown"))
     }
 
     @Test("a pool's page has each step with its cause, the lease's end and drift, and says what it cannot read")
@@ -70,8 +70,8 @@ struct PoolPagesTests {
             policies: nil, address: PageAddress("/")
         ).page.words
         for part in [
-            "2 → 6 nodes task peak", "3 → 2 nodes an edit by bob", "1 → 3 nodes cause not on record", "ends in 2 h",
-            "Drift: the limit was raised", "has no journal", "no tasks for you", "You may not read the policies",
+            "2 → 6 nodes task peak", "3 → 2 nodes an edit by bob", "1 → 3 nodes cause not recorded", "ends in 2 h",
+            "Drift: the limit was raised", "has no journal", "no tasks for you", "permission to read policies",
         ] {
             #expect(words.contains(part), "\(part)")
         }

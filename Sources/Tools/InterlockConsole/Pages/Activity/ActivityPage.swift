@@ -4,18 +4,13 @@ import InterlockAPI
 import InterlockClient
 import KubeCore
 
-/// Who did what, the latest first.
+/// One row for each change, the latest first.
 struct ActivityPage {
     let log: ActivityLog
     let hasJournal: Bool
     let address: PageAddress
     let scope: String
     let now: Timestamp
-
-    private static let kinds: [(value: String, title: String)] = [
-        (AgentTask.kind.kind, "Task"), (GPUNodePool.kind.kind, "Pool"), (AgentConfig.kind.kind, "Agent"),
-        (GuardPolicy.kind.kind, "Policy"), (PriceBook.kind.kind, "Price list"),
-    ]
 
     /// The filter offers these even if the part of the journal that was read has none.
     private static let mainActs = [
@@ -48,11 +43,11 @@ struct ActivityPage {
         let filters = ConsoleForm.filters(
             at: address,
             [
-                .init(name: "q", label: "Name, person or text"),
-                .init(name: "kind", label: "Kind", choices: [("", "Any")] + Self.kinds),
+                .init(name: "q", label: "Name, user or text"),
+                .init(name: "kind", label: "Kind", choices: [("", "Any")] + ActivityChange.kinds),
                 .init(
                     name: "act", label: "Event",
-                    choices: [("", "Any")] + acts.map { ($0, ConsoleParts.words(ofState: $0)) }),
+                    choices: [("", "Any")] + acts.map { ($0, ObjectAct.title(of: $0)) }),
                 .init(
                     name: "days", label: "Time",
                     choices: [
@@ -62,11 +57,11 @@ struct ActivityPage {
             ])
         let source = ConsoleParts.notice(
             .plain,
-            "This console has no journal. These events are from the statuses of objects that still exist, so deleted objects and earlier plans are missing."
+            "This console has no journal. These changes come from the status of existing objects, so deleted objects and earlier plans are missing."
         )
         return ConsolePage(
             title: "Activity", section: .activity,
-            below: "Who did what \(scope)\(hasJournal ? ", from the journal" : "").",
+            below: "Changes \(scope)\(hasJournal ? ", from the journal" : ""). Open a row to see its steps.",
             content: [
                 hasJournal ? "" : source, log.warning.map { ConsoleParts.notice(.wait, "Warning: \($0).") } ?? "",
                 filters,
@@ -76,38 +71,22 @@ struct ActivityPage {
     private var list: [HTML] {
         let entries = log.latest
         guard !entries.isEmpty else {
-            return [ConsoleParts.empty("No event matches", "Choose a longer time, or remove a filter.")]
+            return [ConsoleParts.empty("No matching changes", "Choose a longer time range or remove a filter.")]
         }
         let paging = Paging(total: entries.count, isPartial: log.isPartial, at: address)
-        var days: [(title: String, moments: [ConsoleParts.Moment])] = []
-        for entry in entries[paging.range] {
-            let day = CalendarText.day(of: entry.act.at)
-            if days.last?.title != day { days.append((day, [])) }
-            days[days.count - 1].moments.append(moment(entry))
+        var days: [(title: String, id: String, rows: [HTML])] = []
+        for change in entries[paging.range] {
+            let id = "day-\(change.at.description.prefix(10))"
+            if days.last?.id != id { days.append((CalendarText.day(of: change.at), id, [])) }
+            days[days.count - 1].rows.append(change.html(now: now))
         }
-        let isCut = log.isPartial ? entries.count == ActivityLog.mostKept : log.matching > entries.count
-        let total = log.isPartial ? "" : " of \(log.matching.groupedText)"
-        let rest = "These are the latest \(entries.count.groupedText)\(total) events. A filter finds earlier ones."
-        return days.map { ConsoleParts.card($0.title, aside: "UTC", [ConsoleParts.timeline($0.moments, now: now)]) } + [
-            paging.html, isCut ? ConsoleParts.quiet(rest) : "",
-        ]
-    }
-
-    private func moment(_ entry: ActivityLog.Entry) -> ConsoleParts.Moment {
-        let (object, act) = (entry.object, entry.act)
-        let key = ObjectKey(namespace: object.namespace, name: object.name)
-        let path =
-            object.kind == GuardPolicy.kind.kind
-            ? PolicyFacts.address(of: object.name)
-            : PendingList.kinds.first { $0.kind == object.kind }.map { ConsoleSection.path(of: $0, key) }
-        let noun = Self.kinds.first { $0.value == object.kind }?.title.lowercased() ?? object.kind
-        let about = (object.namespace.isEmpty ? "" : " in \(object.namespace)") + (act.by.map { " · by \($0)" } ?? "")
-        let title = HTML([
-            HTML("strong", [:], HTML(ConsoleParts.words(ofState: act.name))), " · \(noun) ",
-            path.map { ConsoleParts.link(object.name, to: $0) } ?? HTML(object.name), HTML(about),
-        ])
-        return ConsoleParts.Moment(
-            at: act.at, content: ConsoleParts.lines(title, ConsoleParts.excerpt(act.message ?? "")),
-            tone: ObjectTimeline.tone(ofAct: act.name))
+        let matching = log.matching
+        let isCut = log.isPartial ? entries.count == ActivityLog.mostKept : matching > entries.count
+        let total = log.isPartial ? "" : " of \(matching.groupedText)"
+        let rest = "Showing the latest \(entries.count.groupedText)\(total) changes. Use a filter to find earlier ones."
+        let cards = days.map {
+            ConsoleParts.card($0.title, id: $0.id, aside: "UTC", [HTML("div", ["class": "changes"], $0.rows)])
+        }
+        return cards + [paging.html, isCut ? ConsoleParts.quiet(rest) : ""]
     }
 }

@@ -51,7 +51,7 @@ struct AgentPage {
                     parts.layout(
                         main: release + [endpoints],
                         side: [panel?.html ?? "", configuration]),
-                    parts.tasks(tasks, title: "Its tasks", all: all), timeline,
+                    parts.tasks(tasks, title: "Tasks", all: all), timeline,
                 ], binding: plan.binding + " " + (rollout?.place ?? ""))
     }
 
@@ -64,9 +64,9 @@ struct AgentPage {
             Tile(label: "Risk class", value: ConsoleParts.words(ofState: spec.riskClass.rawValue)),
             Tile(
                 label: "Tasks", value: counts?.all.groupedText ?? "unknown",
-                note: counts.map { "\($0.waiting.groupedText) waiting, \($0.denied.groupedText) denied" }),
+                note: counts.map { "\($0.waiting.groupedText) awaiting approval, \($0.denied.groupedText) denied" }),
             (spend ?? CurrencySums()).tile(
-                "Spend this month", note: "on GPUs", otherwise: spend == nil ? "unknown" : "nothing"),
+                "Spend this month", note: "on GPUs", otherwise: spend == nil ? "unknown" : "none"),
             Tile(
                 label: "Circuit breaker", value: open.isEmpty ? "Closed" : "Open",
                 note: open.compactMap(\.until).max().map { "for another \(ConsoleParts.length($0 - plan.now))" },
@@ -78,9 +78,9 @@ struct AgentPage {
         guard let before = names.outline.stable, let after = names.outline.newest, before != after else { return "" }
         let title =
             switch agent.status.rollout?.phase {
-            case .completed?: "What the last revision changed"
-            case .rolledBack?: "What was rolled back"
-            case .evaluating?, .progressing?, .paused?, nil: "What the new revision changes"
+            case .completed?: "Changes in the latest revision"
+            case .rolledBack?: "Changes that were rolled back"
+            case .evaluating?, .progressing?, .paused?, nil: "Changes in the new revision"
             }
         let difference = ChangeDifference(change: agent.metadata.name, before: before.json, after: after.json)
         return ConsoleParts.card(title, id: "revisions", [DifferenceView.html(difference)])
@@ -102,7 +102,8 @@ struct AgentPage {
             ConsoleParts.more("Prompt", [HTML("p", ["class": "said small"], HTML($0))])
         }
         return ConsoleParts.card(
-            agent.status.admitted == nil ? "As requested" : "As admitted last", id: "admitted", [facts, prompt ?? ""])
+            agent.status.admitted == nil ? "Requested configuration" : "Admitted configuration", id: "admitted",
+            [facts, prompt ?? ""])
     }
 
     private var endpoints: HTML {
@@ -118,6 +119,6 @@ struct AgentPage {
             caption: "Endpoints",
             columns: [.title("Endpoint"), .number("Weight"), .number("Latency"), .number("Errors")],
             rows: rows)
-        return ConsoleParts.card("Endpoints of the model", id: "endpoints", [table.html])
+        return ConsoleParts.card("Model endpoints", id: "endpoints", [table.html])
     }
 }

@@ -27,18 +27,20 @@ struct AgentsPage {
         let table = ConsoleTable(
             caption: "Agents",
             columns: [
-                .title("Agent"), .prose("New sessions get"), .short("Risk class"), .number("Tasks"), .number("Denied"),
+                .title("Agent"), .prose("Model for new sessions"), .short("Risk class"), .number("Tasks"),
+                .number("Denied"),
                 .number("Spend this month"), .short("Breaker"), .short("State"),
             ], rows: sorted[paging.range].map(row))
         let empty = ConsoleParts.empty(
-            "No agents yet", "An AgentConfig names an agent, its owner and how far it may act.")
+            "No agents yet", "An AgentConfig defines an agent, its owner and what it is allowed to do.")
         return ConsolePage(
-            title: "Agents", section: .agents, below: "Who may ask for changes \(scope), and with which model.",
+            title: "Agents", section: .agents,
+            below: "Agents that can request changes \(scope), and the models they use.",
             content: agents.isEmpty
                 ? [empty]
                 : [
                     HTML("div", ["class": "agents"], table.html), paging.html,
-                    ConsoleParts.quiet("Deleted tasks are not counted. The spend is that of GPUs."),
+                    ConsoleParts.quiet("Deleted tasks are not counted. Spend includes only GPU costs."),
                 ])
     }
 
@@ -50,7 +52,7 @@ struct AgentsPage {
             let address = PageAddress(ConsoleSection.tasks.path, query: query).text
             return number.map { $0 == 0 ? "0" : ConsoleParts.link($0.groupedText, to: address) } ?? ConsoleParts.unknown
         }
-        let spend = figures.spend(of: agent.key).map { $0.text.map { HTML($0) } ?? ConsoleParts.none }
+        let spend = figures.spend(of: agent.key).map { $0.text.map(ConsoleParts.amounts) ?? ConsoleParts.none }
         return [
             ConsoleParts.lines(
                 ConsoleParts.link(agent.metadata.name, to: object.path),
@@ -67,7 +69,7 @@ struct AgentsPage {
 
     private static func model(of agent: AgentConfig) -> HTML {
         guard let share = agent.status.rollout?.servedShare else {
-            return HTML("span", ["class": "quiet"], "nothing yet")
+            return HTML("span", ["class": "quiet"], "none yet")
         }
         let names = RevisionNames(agent)
         guard share.weight > 0 else {

@@ -17,11 +17,11 @@ struct RolloutPanel {
     private var offers: [(verb: RolloutCommand.Verb, title: String, style: String, effect: String)] {
         let new = names.name(of: rollout.revision)
         let stable = rollout.servedShare.map { names.name(of: $0.stable) }
-        let back = "All sessions, also running ones, get"
+        let back = "All sessions, including running ones, switch to"
         var offers: [(RolloutCommand.Verb, String, String, String)] = []
         switch rollout.phase {
         case .rolledBack:
-            return [(.retry, "Retry", "primary", "The rollout of \(new) begins again at its first step.")]
+            return [(.retry, "Retry", "primary", "Restarts the rollout of \(new) from its first step.")]
         case .completed:
             return rollout.previous.map { [(.rollback, "Roll back", "stop", "\(back) \(names.name(of: $0.name)).")] }
                 ?? []
@@ -30,7 +30,7 @@ struct RolloutPanel {
             let isPaused = rollout.phase == .paused
             guard isPaused || (rest.first?.pause != nil && rollout.announced == nil) else { break }
             let weight = names.outline.plan.map { _ in rest.compactMap(\.setWeight).first ?? 100 }
-            let next = weight.map { " The next share of \(new) is \($0) %." } ?? ""
+            let next = weight.map { " The next step sends \($0) % of new sessions to \(new)." } ?? ""
             let metrics = names.outline.plan?.analysis == nil ? "" : " The metrics still have to pass."
             offers.append(
                 (
@@ -39,7 +39,9 @@ struct RolloutPanel {
                 ))
         case .evaluating: break
         }
-        return offers + [(.rollback, "Roll back", "stop", stable.map { "\(back) \($0)." } ?? "No session gets \(new).")]
+        return offers + [
+            (.rollback, "Roll back", "stop", stable.map { "\(back) \($0)." } ?? "No session will use \(new).")
+        ]
     }
 
     var html: HTML {
@@ -60,12 +62,12 @@ struct RolloutPanel {
             values: ["namespace": agent.metadata.namespace, "name": agent.metadata.name, "place": rollout.place],
             isBound: true, buttons)
         let refusal = ConsoleParts.quiet(
-            "\(offers.map(\.title).joined(separator: " and ")): this takes the right to update this agent, as the role interlock-editor has it."
+            "To control this rollout, you need permission to update the agent. The role interlock-editor grants it."
         )
-        let pending = ConsoleParts.notice(.wait, "The controller has not read the last command yet.")
+        let pending = ConsoleParts.notice(.wait, "The controller has not processed the last command yet.")
         return HTML(
             "section", ["class": rollout.phase == .paused ? "card decision" : "card", "id": "commands"],
-            HTML("h2", [:], rollout.phase == .paused ? "The rollout waits for a person" : "Steer the rollout"),
+            HTML("h2", [:], rollout.phase == .paused ? "Awaiting promotion" : "Rollout controls"),
             agent.hasUnreadCommand ? pending : "", mayCommand ? form : refusal)
     }
 }

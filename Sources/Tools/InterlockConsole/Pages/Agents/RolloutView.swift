@@ -14,7 +14,7 @@ struct RolloutView {
     static func bar(of share: RevisionShare, names: RevisionNames) -> Bar {
         let weight = share.canary == nil ? 0 : min(100, max(0, share.weight))
         return Bar(
-            label: "New sessions get \(names.text(of: share))",
+            label: "New sessions use \(names.text(of: share))",
             parts: [.init(amount: Double(100 - weight)), .init(amount: Double(weight), tone: .good)], total: 100)
     }
 
@@ -29,8 +29,8 @@ struct RolloutView {
         let next = rollout.announced.flatMap { share in
             share.from.map {
                 HTML(
-                    "p", [:], "Sessions that begin ", ConsoleParts.time($0, now: now),
-                    " or later get \(names.text(of: share)).")
+                    "p", [:], "Sessions that start ", ConsoleParts.time($0, now: now),
+                    " or later use \(names.text(of: share)).")
             }
         }
         let message = rollout.message.map {
@@ -39,7 +39,7 @@ struct RolloutView {
         // The steps and the buttons say that it waits for a person.
         let isTold = rollout.phase == .paused && !steps.isEmpty
         let aside = ConsoleParts.inline([
-            rollout.startedAt.map { HTML("span", [:], "began ", ConsoleParts.time($0, now: now)) } ?? "",
+            rollout.startedAt.map { HTML("span", [:], "started ", ConsoleParts.time($0, now: now)) } ?? "",
             HTML(
                 "span", ["data-fact": "Rollout"],
                 ConsoleParts.badge(ConsoleParts.words(ofState: rollout.phase.rawValue), tone)),
@@ -49,7 +49,7 @@ struct RolloutView {
     }
 
     private var weights: HTML {
-        guard let share = rollout.servedShare else { return ConsoleParts.quiet("No session gets a revision yet.") }
+        guard let share = rollout.servedShare else { return ConsoleParts.quiet("No revision is being served yet.") }
         func side(_ role: String, _ revision: String, _ weight: Int, _ tone: Tone) -> HTML {
             HTML(
                 "div", ["class": tone.style], HTML("span", ["class": "quiet small"], HTML(role)),
@@ -86,22 +86,22 @@ struct RolloutView {
         if rollout.announced != nil, rollout.phase != .rolledBack, rollout.phase != .evaluating, !waits {
             let last = steps.prefix(max(0, rollout.step)).lastIndex { $0.pause == nil }
             if let announced = rollout.phase == .completed ? steps.count : last, index >= announced {
-                return index == announced ? (.info, "begins soon") : (.plain, "not begun")
+                return index == announced ? (.info, "starts soon") : (.plain, "not started")
             }
         }
         if rollout.phase == .completed || index < rollout.step { return (.good, "done") }
-        guard index == rollout.step else { return (.plain, "not begun") }
+        guard index == rollout.step else { return (.plain, "not started") }
         return switch rollout.phase {
         case .rolledBack: (.danger, "rolled back here")
-        case .paused: (.wait, "waits for a person")
-        case .progressing: (.info, isPause ? "pauses" : "is next")
-        case .evaluating, .completed: (.plain, "not begun")
+        case .paused: (.wait, "awaiting promotion")
+        case .progressing: (.info, isPause ? "paused" : "next")
+        case .evaluating, .completed: (.plain, "not started")
         }
     }
 
     private static func title(of step: RolloutStep) -> String {
         guard let pause = step.pause else { return "\(step.setWeight ?? 0) %" }
-        return pause.duration.map { "Wait \($0)" } ?? "Wait for a person"
+        return pause.duration.map { "Wait \($0)" } ?? "Manual promotion"
     }
 
     var metrics: HTML {

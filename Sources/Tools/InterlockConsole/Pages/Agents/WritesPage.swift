@@ -19,9 +19,10 @@ struct WritesPage {
     var page: ConsolePage {
         let empty = ConsoleParts.empty(
             "No writes in the last \(overview.days) days",
-            "With interlock install --guard-writes, Interlock judges what agents change with kubectl or Helm.")
+            "With interlock install --guard-writes, Interlock evaluates the changes that agents make with kubectl or Helm."
+        )
         return ConsolePage(
-            title: "Writes", section: .writes, below: "What agents changed with their own tools \(scope).",
+            title: "Writes", section: .writes, below: "Direct writes that agents made with their own tools \(scope).",
             content: overview.all.total == 0 ? [empty] : content)
     }
 
@@ -37,15 +38,15 @@ struct WritesPage {
         let (waiting, denied) = (Self.tone(of: .approvalNeeded), Self.tone(of: .denied))
         let tiles = [
             Tile(label: "Changes made", value: overview.made.groupedText),
-            tile("Would have waited", .approvalNeeded, isAudited: true, tone: waiting),
+            tile("Would have required approval", .approvalNeeded, isAudited: true, tone: waiting),
             tile("Would have been denied", .denied, isAudited: true, tone: denied),
-            tile("Held for approval", .approvalNeeded, isAudited: false, tone: waiting),
+            tile("Required approval", .approvalNeeded, isAudited: false, tone: waiting),
             tile("Denied", .denied, isAudited: false, tone: denied),
         ]
         return [
             ConsoleParts.notice(.plain, HTML(overview.sentence + note + advice.joined())),
             Tile.row(tiles.compactMap(\.self)),
-            overview.recent.isEmpty ? "" : ConsoleParts.card("Latest writes that were not routine", [recent]),
+            overview.recent.isEmpty ? "" : ConsoleParts.card("Recent non-routine writes", [recent]),
             ConsoleParts.card("By operation", [table("Operation", overview.byAction)]),
             ConsoleParts.card("By user", [table("User", overview.byUser)]),
         ]
@@ -53,7 +54,7 @@ struct WritesPage {
 
     private var recent: HTML {
         ConsoleTable(
-            caption: "Latest writes that were not routine",
+            caption: "Recent non-routine writes",
             columns: [.title("Change"), .short("Verdict"), .text("User"), .short("When")],
             rows: overview.recent.prefix(40).map { write in
                 [

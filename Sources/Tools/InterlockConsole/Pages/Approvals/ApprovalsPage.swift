@@ -34,7 +34,7 @@ struct ApprovalsPage {
             "Views",
             views.map { .init(title: $1, count: $2, address: address.with("view", $0.rawValue), isCurrent: $0 == view) }
         )
-        let orders: [(PendingOrder, String)] = [(.danger, "Danger first"), (.cost, "Highest cost"), (.age, "Oldest")]
+        let orders: [(PendingOrder, String)] = [(.danger, "Highest impact"), (.cost, "Highest cost"), (.age, "Oldest")]
         let sorting = ConsoleParts.tabs(
             "Order",
             orders.map { .init(title: $1, address: address.with("order", $0.rawValue), isCurrent: $0 == order) })
@@ -49,9 +49,9 @@ struct ApprovalsPage {
 
     /// It has no sum of the costs: plans for one object exclude each other, and a saving pays for no increase.
     private func headline(mine: Int) -> String {
-        guard queue.count > 0 else { return "Nothing waits \(scope)." }
+        guard queue.count > 0 else { return "Nothing is pending \(scope)." }
         let deletions = queue.entries.count { $0.impact == .destructive }
-        return "\(queue.count.groupedText) \(queue.count == 1 ? "thing waits" : "things wait") \(scope)"
+        return "\(queue.count.groupedText) \(queue.count == 1 ? "item is pending" : "items are pending") \(scope)"
             + (mine < queue.count ? ", \(mine.groupedText) for you." : ".")
             + (deletions > 0 ? " \(deletions.groupedText) \(deletions == 1 ? "is" : "are") destructive." : "")
     }
@@ -62,9 +62,10 @@ struct ApprovalsPage {
             return [
                 queue.count == 0
                     ? ConsoleParts.empty(
-                        "Nothing waits for approval", "Changes that need a person appear here at once.")
+                        "No pending approvals", "Changes that require approval appear here automatically.")
                     : ConsoleParts.empty(
-                        "Nothing waits for you", "What waits needs other approvers, or you have answered it.")
+                        "Nothing is pending for you",
+                        "The pending changes need other approvers, or you have already responded.")
             ]
         }
         let paging = Paging(total: entries.count, at: address)
@@ -77,10 +78,10 @@ struct ApprovalsPage {
         var about = [object.metadata.namespace, object.asker.isEmpty ? "" : "by \(object.asker)"]
         let rivals = queue.rivals(of: entry)
         if rivals > 0 { about.append("\(NumberText.count(rivals, "other plan")) for the same object") }
+        var objective = object.objective
         if case .no(let reason)? = entry.eligibility {
             about.append(reason)
-        } else {
-            about.append(object.objective ?? "")
+            objective = nil
         }
         let address = PageAddress(
             object.path, query: ["plan": String(DigestText.digits(of: summary.digest).prefix(12))])
@@ -88,7 +89,8 @@ struct ApprovalsPage {
         return HTML(
             "li", ["class": summary.impact == .destructive ? "destructive" : nil],
             HTML("div", ["class": "impact"], ConsoleParts.impact(summary.impact)),
-            what(summary.headline, at: address.text, about: about), ConsoleParts.cost(of: summary, style: "cost"),
+            what(summary.headline, at: address.text, about: about, objective: objective),
+            ConsoleParts.cost(of: summary, style: "cost"),
             HTML("div", ["class": "term"], HTML(summary.term.text)),
             ConsoleParts.lines(ConsoleParts.approvals(summary.approvals), time, style: "answers"))
     }
@@ -96,25 +98,29 @@ struct ApprovalsPage {
     private func row(ofOther object: GuardedObject) -> HTML {
         let (badge, detail): (HTML, String?) =
             switch object.attention {
-            case .promotion?: (ConsoleParts.badge("Rollout", .info), object.rollout?.message)
-            case .review?: (ConsoleParts.badge("Emergency", .danger), object.summary?.headline)
+            case .promotion?: (ConsoleParts.badge("Rollout paused", .wait), object.rollout?.message)
+            case .review?: (ConsoleParts.badge("Review needed", .wait), object.summary?.headline)
             case .stalled?, .approval?, nil: (ConsoleParts.badge("Stalled", .danger), object.message)
             }
+        let impact = object.attention == .promotion ? nil : object.plan?.impact
         // The badge says that it is stalled.
         let headline = object.attention == .stalled ? object.summary?.headline : nil
         let time = object.unreviewed?.reviewBy.map { HTML(["due ", ConsoleParts.time($0, now: now)]) } ?? asked(object)
         return HTML(
-            "li", [:], HTML("div", ["class": "impact"], badge),
+            "li", [:], HTML("div", ["class": "impact"], impact.map(ConsoleParts.impact) ?? ""),
             what(headline ?? object.attentionText, at: object.path, about: [object.metadata.namespace, detail ?? ""]),
-            ConsoleParts.lines("", time, style: "answers"))
+            ConsoleParts.lines(badge, time, style: "answers"))
     }
 
     private func asked(_ object: GuardedObject) -> HTML { object.since.map { ConsoleParts.time($0, now: now) } ?? "" }
 
-    private func what(_ headline: String, at address: String, about: [String]) -> HTML {
+    private func what(_ headline: String, at address: String, about: [String], objective: String? = nil) -> HTML {
         ConsoleParts.lines(
             ConsoleParts.link(headline, to: address),
-            ConsoleParts.excerpt(about.filter { !$0.isEmpty }.joined(separator: " · ")),
+            ConsoleParts.dotted([
+                ConsoleParts.excerpt(about.filter { !$0.isEmpty }.joined(separator: " · ")),
+                ConsoleParts.quoted(objective),
+            ]),
             style: "what")
     }
 }

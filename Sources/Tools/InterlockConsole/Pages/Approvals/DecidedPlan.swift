@@ -28,7 +28,7 @@ struct DecidedPlan: Sendable {
         guard !plans.isEmpty else {
             return [
                 ConsoleParts.empty(
-                    "No decisions yet", "Plans that people approved or denied are listed while their objects exist.")
+                    "No decisions yet", "Approved and denied plans are listed for as long as their objects exist.")
             ]
         }
         let sorted = plans.sorted {
@@ -48,14 +48,14 @@ struct DecidedPlan: Sendable {
         let deciding = denials.isEmpty ? answers : denials
         let verb =
             !denials.isEmpty
-            ? "Denied" : answers.contains { $0.answer == .breakGlass } ? "Emergency approval" : "Approved"
+            ? "Denied" : answers.contains { $0.answer == .breakGlass } ? "Break-glass approval" : "Approved"
         return [
             ConsoleParts.lines(
                 ConsoleParts.link(summary?.headline ?? object.metadata.name, to: object.path),
                 HTML(object.metadata.namespace)),
             ConsoleParts.lines(
                 "\(verb) by \(deciding.map(\.by).joined(separator: ", "))",
-                ConsoleParts.excerpt(deciding.last?.justification ?? "")),
+                ConsoleParts.quoted(deciding.last?.justification)),
             ConsoleParts.cost(of: summary), ConsoleParts.state(object.state),
             at.map { ConsoleParts.time($0, now: now) } ?? "",
         ]

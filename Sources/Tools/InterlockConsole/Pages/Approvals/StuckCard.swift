@@ -13,7 +13,9 @@ struct StuckCard {
         let shown = items.filter { $0.reason != .approvalOverdue }
         guard !shown.isEmpty else { return "" }
         let rest = shown.count - Self.mostListed
-        let more = rest > 0 ? [ConsoleParts.quiet("And \(rest) more: interlock status -A -o json lists all.")] : []
+        let more =
+            rest > 0
+            ? [ConsoleParts.quiet("\(rest) more are not shown. To list all, run interlock status -A -o json.")] : []
         return ConsoleParts.card("Stuck", id: "stuck", shown.prefix(Self.mostListed).map(row) + more)
     }
 

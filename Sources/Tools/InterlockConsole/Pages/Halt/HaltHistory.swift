@@ -30,7 +30,7 @@ struct HaltHistory {
         if entry.act == ConditionReason.halted {
             if halted.insert(entry.object.uid).inserted { add("Halted", entry, detail: entry.message, tone: .danger) }
         } else if isEnded || entry.act == ActName.deleted, halted.remove(entry.object.uid) != nil {
-            add("Resumed", entry, detail: isEnded ? "" : "the policy was deleted", tone: .good)
+            add("Resumed", entry, detail: isEnded ? "" : "The policy was deleted.", tone: .good)
         }
     }
 

@@ -21,7 +21,7 @@ struct HaltPage {
     let scope: String
     let now: Timestamp
 
-    private static let pausedDrains: HTML = "Paused for busy nodes, which keep costing money."
+    private static let pausedDrains: HTML = "Paused for busy nodes, which continue to incur costs."
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let (session, policies) = (visit.session, try await visit.all(GuardPolicy.self))
@@ -54,7 +54,7 @@ struct HaltPage {
             title: isAll
                 ? "All changes are halted" : effective.isEmpty ? "Nothing is halted" : "Some changes are halted",
             section: .halt,
-            below: effective.isEmpty ? "A halt stops changes at once, in an emergency." : nil,
+            below: effective.isEmpty ? "In an emergency, a halt stops changes immediately." : nil,
             content: halts.map(card) + [isAll ? past : HTML("div", ["class": "split"], start, past)],
             binding: halts.map { "\($0.policy) \($0.at?.description ?? "")" }.joined(separator: " "))
     }
@@ -63,11 +63,16 @@ struct HaltPage {
         let facts = ConsoleParts.facts([
             (halt.enforcement == .enforce ? "Stops" : "Would stop", HTML(halt.scope)),
             (
-                "Because",
-                HTML("span", ["data-fact": "Reason of \(halt.policy)"], HTML(halt.reason ?? "no reason was given"))
+                "Reason",
+                HTML("span", ["data-fact": "Reason of \(halt.policy)"], HTML(halt.reason ?? "none given"))
             ),
             ("Since", halt.at.map { ConsoleParts.time($0, now: now) } ?? ConsoleParts.unknown),
-            ("By (not proven)", halt.by.map { HTML($0) } ?? ConsoleParts.unknown),
+            (
+                "Halted by",
+                halt.by.map {
+                    ConsoleParts.lines(HTML($0), "Self-reported; the API server's audit log has the verified user.")
+                } ?? ConsoleParts.unknown
+            ),
             ("Drains", halt.enforcement == .enforce ? Self.pausedDrains : nil),
         ])
         let form = ConsoleForm.form(
@@ -75,19 +80,19 @@ struct HaltPage {
             values: ["policy": halt.policy, "since": halt.at?.description ?? ""], isBound: true,
             [
                 ConsoleParts.quiet(
-                    "If you end it, waiting and admitted changes continue. An approval that has expired must be given again."
+                    "When you end the halt, pending and admitted changes continue. Expired approvals must be given again."
                 ),
                 HTML("div", [:], HTML("button", ["class": "primary"], "End this halt")),
             ])
         return ConsoleParts.card(
-            halt.enforcement == .enforce ? "\(halt.policy) is halted" : "The halt of \(halt.policy) stops nothing",
+            halt.enforcement == .enforce ? "\(halt.policy) is halted" : "The halt on \(halt.policy) is not enforced",
             id: "halt-\(halt.policy)",
             aside: halt.enforcement == .enforce
                 ? ConsoleParts.badge("Halted", .danger) : PolicyFacts.badge(halt.enforcement),
             [
                 facts,
                 allowed.contains(halt.policy)
-                    ? form : ConsoleParts.quiet("You may not end it: that takes the right to patch this policy."),
+                    ? form : ConsoleParts.quiet("To end this halt, you need permission to patch the policy."),
             ])
     }
 
@@ -102,8 +107,8 @@ struct HaltPage {
         var choices = everything ? [(value: "", title: "All changes", detail: "Every namespace and every agent.")] : []
         choices += others.map {
             (
-                $0.metadata.name, "What \($0.metadata.name) matches",
-                "\(HaltState($0).scope); \(stopped(by: $0) ?? "tasks unknown")"
+                $0.metadata.name, "Changes that match \($0.metadata.name)",
+                "\(HaltState($0).scope); \(stopped(by: $0) ?? "number of tasks unknown")"
             )
         }
         let radios = choices.enumerated().map { index, choice in
@@ -116,7 +121,7 @@ struct HaltPage {
         }
         // Folded, so that the button is in view in an emergency.
         let narrower = ConsoleParts.more(
-            "Only what one policy matches", [HTML("div", ["class": "choices"], Array(radios.dropFirst()))])
+            "Halt a single policy instead", [HTML("div", ["class": "choices"], Array(radios.dropFirst()))])
         let form = ConsoleForm.form(
             "/halt", next: ConsoleSection.halt.path,
             [
@@ -124,33 +129,34 @@ struct HaltPage {
                     "fieldset", ["class": "choices"],
                     [HTML("legend", [:], "What to halt")]
                         + (everything && !others.isEmpty ? [radios[0], narrower] : radios)),
-                ConsoleForm.reason("Reason, which people whose changes are held can read"),
+                ConsoleForm.reason("Reason (shown to requesters whose changes are held)"),
                 HTML("div", [:], HTML("button", ["class": "harmful"], "Halt now")),
             ])
         let refusal = ConsoleParts.notice(
             .plain,
-            "You may not halt: you need the ClusterRole interlock-halter, or permission to patch and create GuardPolicies."
+            "To halt changes, you need the ClusterRole interlock-halter, or permission to patch and create GuardPolicies."
         )
-        let count = stopped(by: nil).map { "If you halt all changes, \($0) stop \(scope)." }
+        let count = stopped(by: nil).map { "Halting all changes would stop \($0) \(scope)." }
         let effects = [
-            "Agents could ask for nothing, no change would be admitted, and no further step would start.",
-            "Nothing would be undone: running nodes stay, and leases still end.",
-            "Drains of busy nodes would pause, and those nodes would keep costing money.",
+            "Agents could not request changes, no change would be admitted, and no further step would start.",
+            "Nothing would be rolled back: nodes keep running, and leases still expire.",
+            "Drains of busy nodes would pause, and those nodes would continue to incur costs.",
             isEnforcedByServer == false
-                ? "The admission policies are missing, so only the controller would refuse requests of agents." : nil,
+                ? "The admission policies are missing, so only the controller would refuse requests from agents." : nil,
         ]
         return ConsoleParts.card(
             "Halt changes", id: "start",
             [
                 HTML(
                     "p", ["class": "sentence"],
-                    HTML(count ?? "You may not read the tasks, so it is unknown how many would stop.")),
+                    HTML(count ?? "You do not have permission to read tasks, so the number that would stop is unknown.")
+                ),
                 HTML("ul", ["class": "links"], effects.compactMap { $0.map { HTML("li", [:], HTML($0)) } }),
                 choices.isEmpty ? refusal : form,
             ])
     }
 
-    /// `11 waiting and 2 running tasks`. For a policy these are the tasks of its namespaces and kinds, which it may not all match.
+    /// `11 pending and 2 running tasks`. For a policy these are the tasks of its namespaces and kinds, which it may not all match.
     private func stopped(by policy: GuardPolicy?) -> String? {
         guard var tasks else { return nil }
         if let compiled = policy.map({ PolicySet.compile($0) }) {
@@ -163,7 +169,7 @@ struct HaltPage {
         }
         let phases = tasks.compactMap(\.phase)
         let waiting = phases.count { $0 == .awaitingApproval || $0 == .planning }
-        return (policy == nil ? "" : "up to ") + "\(waiting.groupedText) waiting and "
+        return (policy == nil ? "" : "up to ") + "\(waiting.groupedText) pending and "
             + NumberText.count(phases.count(where: \.isInProgress), "running task")
     }
 
@@ -171,8 +177,8 @@ struct HaltPage {
         let moments = Array((history?.moments ?? []).reversed())
         let other =
             history == nil
-            ? "This console has no journal, and a policy keeps only its present halt. Earlier ones are in interlock journal show."
-            : "The journal has no halt."
+            ? "This console has no journal, and a policy records only its current halt. To see past halts, run interlock journal show."
+            : "The journal contains no halts."
         return ConsoleParts.card(
             "History", id: "history",
             [

@@ -111,22 +111,23 @@ struct BudgetGauge: Sendable {
         return used > limit ? .danger : alerts.contains { percent >= $0 } ? .wait : .info
     }
 
-    /// `20,000.00 USD a month for each namespace`.
+    /// `20,000 USD per month for each namespace`.
     var limitText: String {
-        "\(limit.text) \(currency) \(window == .hour ? "an" : "a") \(window.rawValue.lowercased())"
+        "\(limit.limitText) \(currency) per \(window.rawValue.lowercased())"
             + (per == .policy ? "" : " for each \(per.rawValue.lowercased())")
     }
 
-    /// `1,200.00 spent, 300.00 committed, 500.00 left`.
+    /// `1,200 spent · 300 committed · 500 remaining`.
     var useText: String {
         guard let spent, let used else {
-            return window == .hour && per != .policy ? "Checked for each change." : "Not counted yet."
+            return window == .hour && per != .policy ? "Checked for each change." : "No data yet."
         }
-        let rest = used > limit ? "\((used - limit).text) over" : "\((limit - used).roundedDown.text) left"
+        let rest = used > limit ? "\((used - limit).upperBoundText) over" : "\((limit - used).remainderText) remaining"
         let parts = [
-            "\(spent.text) \(window == .hour ? "admitted" : window == .day ? "spent today" : "spent")"
-                + (highest.map { " by \($0), the highest" } ?? ""),
-            committed.flatMap { $0 > .zero ? "\($0.text) committed" : nil }, rest + (lacksForecast ? " so far" : ""),
+            "\(spent.estimateText) \(window == .hour ? "admitted" : window == .day ? "spent today" : "spent")"
+                + (highest.map { " by \($0) (the highest)" } ?? ""),
+            committed.flatMap { $0 > .zero ? "\($0.estimateText) committed" : nil },
+            rest + (lacksForecast ? " so far" : ""),
         ]
         return parts.compactMap(\.self).joined(separator: " · ")
     }

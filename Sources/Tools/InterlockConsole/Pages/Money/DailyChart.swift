@@ -23,12 +23,17 @@ struct DailyChart {
     /// Spent on days that the ledger does not name.
     let undated: Money
     private let begun: Int
+    /// How much of the month is counted, from 0 to 1.
+    private let elapsed: Double
+    /// The forecast for the rest of the month; nil if there is none.
+    var remaining: Money?
 
     /// - Parameter isWhole: whether the ledger still has all namespaces. Only then do its sums of days apply.
     init(_ ledger: SpendLedger, days: MonthDays, by grouping: CostStatement.Grouping, isWhole: Bool) {
         self.days = days
         currency = ledger.spec.currency
         begun = ledger.status.through.map(days.begun) ?? 0
+        elapsed = ledger.status.through.map(days.place) ?? 1
         let zero = [Money](repeating: .zero, count: days.count)
         func sum(_ left: [Money], _ right: [Money]) -> [Money] { zip(left, right + zero).map(+) }
         var named: [String: [Money]] = [:]
@@ -58,19 +63,31 @@ struct DailyChart {
     /// The sum of each day.
     var totals: [Money] { (0..<days.count).map { day in series.reduce(.zero) { $0 + $1.amounts[day] } } }
 
+    /// The remaining forecast, spread evenly: the ledger does not say on which day each part of it falls.
+    var expected: [Double] {
+        let left = (1 - elapsed) * Double(days.count)
+        return (0..<days.count).map { day in
+            let part = min(1, max(0, Double(day + 1) - elapsed * Double(days.count)))
+            return left > 0 ? max(0, remaining?.share ?? 0) * part / left : 0
+        }
+    }
+
     var html: [HTML] {
-        let gap = "\(undated.text) \(currency) of this month are not in the chart: the ledger has no days for them."
+        let gap =
+            "The chart omits \(undated.text) \(currency) of this month's spend, for which the ledger has no daily breakdown."
         let note = undated > .zero ? ConsoleParts.quiet(gap) : ""
-        guard !series.isEmpty else { return [undated > .zero ? note : ConsoleParts.quiet("Nothing was spent.")] }
-        return [chart.html, Chart.legend(series.map { ($0.name, $0.style) }), note, table]
+        guard !series.isEmpty else { return [undated > .zero ? note : ConsoleParts.quiet("No spend was recorded.")] }
+        let forecast = expected.contains { $0 > 0 } ? [("Forecast (daily average)", "expected")] : []
+        return [chart.html, Chart.legend(series.map { ($0.name, $0.style) } + forecast), note, table]
     }
 
     private var chart: Chart {
         let totals = totals
-        let most = totals.max() ?? .zero
+        let (most, expected) = (totals.max() ?? .zero, expected)
+        let highest = zip(totals, expected).map { $0.share + $1 }.max() ?? 0
         var chart = Chart(
-            "Spend on each day of \(days.title), at most \(most.text) \(currency)",
-            scale: ChartScale(reaching: most.share), marks: days.marks)
+            "Daily spend in \(days.title), up to \(most.text) \(currency)",
+            scale: ChartScale(reaching: highest), marks: days.marks)
         let width = 1 / Double(days.count)
         for day in 0..<days.count {
             var below = 0.0
@@ -82,6 +99,11 @@ struct DailyChart {
                     tip: "\(days.name(ofDay: day)), \(part.name): \(amount.text) of \(totals[day].text) \(currency)")
                 below += amount.share
             }
+            guard expected[day] > 0 else { continue }
+            let amount = Money(millionths: Int64(min(expected[day], 9e12) * 1e6))
+            chart.addBox(
+                x: (Double(day) + 0.12) * width, width: 0.76 * width, values: below...(below + expected[day]),
+                style: "expected", tip: "\(days.name(ofDay: day)), forecast: about \(amount.estimateText) \(currency)")
         }
         return chart
     }
@@ -93,7 +115,7 @@ struct DailyChart {
         }
         let table = ConsoleTable(
             caption: "Spend by day in \(currency)",
-            columns: [.title("Day"), .number("Sum in \(currency)")] + series.map { .number($0.name) }, rows: rows)
+            columns: [.title("Day"), .number("Total in \(currency)")] + series.map { .number($0.name) }, rows: rows)
         return ConsoleParts.more("Show as a table", [table.html])
     }
 }

@@ -34,8 +34,9 @@ struct ForecastChart {
         let tone: Tone = ahead.flatMap { end in budget.map { end > $0 } } == true ? .danger : .info
         let most = [spent, ahead, budget].compactMap(\.self).max() ?? .zero
         let words = [
-            "\(spent.text) \(currency) spent", ahead.map { "\($0.text) expected at the end" },
-            budget.map { "the budget is \($0.text)" },
+            "\(spent.estimateText) \(currency) spent",
+            ahead.map { "\($0.estimateText) forecast for the end of the month" },
+            budget.map { "the budget is \($0.limitText)" },
         ]
         var chart = Chart(
             words.compactMap(\.self).joined(separator: ", "), scale: ChartScale(reaching: most.share * 1.05),
@@ -43,17 +44,19 @@ struct ForecastChart {
         let sums = sums
         let points = sums.map { Chart.Point(min(now, Double($0.day + 1) / Double(days.count)), $0.sum.share) }
         chart.addLine((sums.first?.day == 0 ? [(0, 0)] : []) + points, style: Tone.info.style, isFilled: true)
-        if let budget { chart.addLimit(budget.share, name: "Budget \(budget.text)", tone: .plain) }
+        if let budget { chart.addLimit(budget.share, name: "Budget \(budget.limitText)", tone: .plain) }
         if let ahead {
             chart.addLine([(now, spent.share), (1, ahead.share)], style: "dashed \(tone.style)")
-            chart.addDot(at: (1, ahead.share), style: "open \(tone.style)", tip: "Forecast: \(ahead.text) \(currency)")
+            chart.addDot(
+                at: (1, ahead.share), style: "open \(tone.style)", tip: "Forecast: \(ahead.estimateText) \(currency)")
         }
-        chart.addDot(at: (now, spent.share), style: Tone.info.style, tip: "Spent: \(spent.text) \(currency)")
+        chart.addDot(at: (now, spent.share), style: Tone.info.style, tip: "Spent: \(spent.estimateText) \(currency)")
         let legend =
-            [("Spent \(spent.text)", Tone.info.style)]
-            + (ahead.map { [("Forecast \($0.text)", "faint \(tone.style)")] } ?? [])
+            [("Spent \(spent.estimateText)", Tone.info.style)]
+            + (ahead.map { [("Forecast \($0.estimateText)", "faint \(tone.style)")] } ?? [])
         let table = ConsoleTable(
-            caption: "Spend until each day in \(currency)", columns: [.title("Day"), .number("Sum in \(currency)")],
+            caption: "Cumulative spend by day in \(currency)",
+            columns: [.title("Day"), .number("Total in \(currency)")],
             rows: sums.map { [HTML(days.name(ofDay: $0.day)), HTML($0.sum.text)] })
         return [
             chart.html, Chart.legend(legend), sums.isEmpty ? "" : ConsoleParts.more("Show as a table", [table.html]),

@@ -4,7 +4,7 @@ import InterlockAPI
 import InterlockClient
 import KubeCore
 
-/// The forecast, the budgets and the table of the page Money.
+/// The forecast, the budgets and the table of the Cost page.
 struct MoneyCards {
     let statement: CostStatement
     let uses: [BudgetGauge]
@@ -14,8 +14,6 @@ struct MoneyCards {
     private var monthly: [BudgetGauge] {
         uses.filter { $0.window == .month }.sorted { ($1.percent ?? -1, $0.policy) < ($0.percent ?? -1, $1.policy) }
     }
-
-    var tightest: BudgetGauge? { monthly.first }
 
     var closings: [HTML] {
         let messages = statement.closings.sorted { $0.key < $1.key }.flatMap(\.value).map(\.message)
@@ -40,7 +38,7 @@ struct MoneyCards {
                 isCurrent: $0 == chosen?.policy ?? "*")
         }
         return ConsoleParts.card(
-            "Forecast", id: "forecast", aside: budgets.isEmpty ? "" : ConsoleParts.tabs("Forecast of", tabs),
+            "Forecast", id: "forecast", aside: budgets.isEmpty ? "" : ConsoleParts.tabs("Forecast for", tabs),
             charts.flatMap { $0?.html ?? [] })
     }
 
@@ -62,9 +60,9 @@ struct MoneyCards {
             budget: nil, currency: total.currency)
     }
 
-    var budgets: HTML { Self.card("Budgets for the month", id: "budgets", monthly) }
+    var budgets: HTML { Self.card("Monthly budgets", id: "budgets", monthly) }
 
-    var limits: HTML { Self.card("Budgets for a day and an hour", id: "limits", uses.filter { $0.window != .month }) }
+    var limits: HTML { Self.card("Daily and hourly budgets", id: "limits", uses.filter { $0.window != .month }) }
 
     private static func card(_ title: String, id: String, _ uses: [BudgetGauge]) -> HTML {
         guard !uses.isEmpty else { return "" }
@@ -72,7 +70,7 @@ struct MoneyCards {
             let name = ConsoleParts.inline([
                 ConsoleParts.link(use.policy, to: PolicyFacts.address(of: use.policy)),
                 use.enforcement == .enforce ? "" : PolicyFacts.badge(use.enforcement),
-                HTML("span", ["class": "quiet"], HTML(use.limitText)),
+                HTML("span", ["class": "quiet"], ConsoleParts.amounts(use.limitText)),
             ])
             let percent = HTML("strong", [:], HTML(use.percent.map { "\($0) %" } ?? ""))
             return HTML(
@@ -98,8 +96,9 @@ struct MoneyCards {
             let bar = Bar(label: "\(percent) % of the spend", parts: [.init(amount: row.spent.share)], total: total)
             return [
                 HTML(row.name), HTML("div", ["class": "share"], bar.html, HTML("span", [:], "\(percent) %")),
-                "\(row.spent.text) \(row.currency)", row.forecast.map { HTML($0.text) } ?? ConsoleParts.unknown,
-                HTML(row.budget?.text ?? ""), HTML(row.left?.roundedDown.text ?? ""),
+                ConsoleParts.amounts("\(row.spent.estimateText) \(row.currency)"),
+                row.forecast.map { HTML($0.estimateText) } ?? ConsoleParts.unknown,
+                HTML(row.budget?.limitText ?? ""), HTML(row.left?.remainderText ?? ""),
             ]
         }
         let name = statement.grouping.rawValue
@@ -108,7 +107,7 @@ struct MoneyCards {
             columns: [
                 .title(name.prefix(1).uppercased() + name.dropFirst()), .prose("Share"), .number("Spent"),
                 .number("Forecast"),
-            ] + (hasBudgets ? [.number("Budget"), .number("Left")] : []), rows: cells)
+            ] + (hasBudgets ? [.number("Budget"), .number("Remaining")] : []), rows: cells)
         return HTML([ConsoleParts.card("By \(name)", id: "breakdown", [table.html]), paging.html])
     }
 }

@@ -21,7 +21,7 @@ extension MoneyPage {
 
     private init(reading visit: ConsoleVisit) async throws {
         guard let month = visit.address["month"].map(CostMonth.init(parsing:)) ?? CostMonth(at: visit.now) else {
-            throw ClientError(.invalid, "write the month as in 2026-11")
+            throw ClientError(.invalid, "the month must have the format YYYY-MM, such as 2026-11")
         }
         // Ledgers belong to no namespace, so somebody who may list none still sees the whole cluster's.
         let shown = visit.namespaces == .all || visit.namespaces.names.isEmpty ? nil : visit.namespaces.names

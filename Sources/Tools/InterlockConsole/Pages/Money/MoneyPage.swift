@@ -1,9 +1,10 @@
+import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
 
-/// What a month costs, where the money goes, and what is left.
+/// The Cost page: a month's spend, its forecast, and its budgets.
 struct MoneyPage {
     let month: CostMonth
     /// Of all months.
@@ -40,26 +41,31 @@ struct MoneyPage {
             .sorted { $0.spec.currency < $1.spec.currency }
         let cards = MoneyCards(statement: statement, uses: uses, address: address)
         let charts = whole.compactMap { ledger in
-            MonthDays(of: ledger.spec).map {
-                (ledger, DailyChart(ledger, days: $0, by: grouping, isWhole: namespaces == nil))
+            MonthDays(of: ledger.spec).map { days -> (SpendLedger, DailyChart) in
+                var chart = DailyChart(ledger, days: days, by: grouping, isWhole: namespaces == nil)
+                let total = statement.totals.first { $0.currency == ledger.spec.currency }
+                chart.remaining = total.flatMap { total in total.forecast.map { $0 - total.spent } }
+                return (ledger, chart)
             }
         }
         let byDay = charts.map { _, chart in
             ConsoleParts.card(
-                "By day, in \(chart.currency)", id: "days-\(chart.currency)",
+                "Daily spend in \(chart.currency)", id: "days-\(chart.currency)",
                 aside: groupingTabs(label: "Stack \(chart.currency) by"), chart.html)
         }
         let messages: [String] = statement.warnings + statement.ungoverned.map(\.message)
         let warnings = messages.map { ConsoleParts.notice(.wait, "Warning: \($0).") }
         let place = namespaces.map { "in " + $0.joined(separator: ", ") } ?? "in the whole cluster"
-        let counted = statement.through.map { HTML([" Counted until ", ConsoleParts.time($0, now: now), "."]) }
+        let counted = statement.through.map { HTML([" Last updated ", ConsoleParts.time($0, now: now), "."]) }
         let csv = PageAddress(Self.csvPath, query: ["month": "\(month)", "by": grouping.rawValue])
         let outlook = [cards.forecast(of: charts), cards.budgets].filter { !$0.markup.isEmpty }
         return ConsolePage(
-            title: "Money in \(title(of: month))", section: .money,
-            below: HTML(["What GPUs cost \(place).", isPresent ? counted ?? "" : ""]),
+            title: "Cost in \(title(of: month))", section: .money,
+            below: HTML(["GPU spend \(place).", isPresent ? counted ?? "" : ""]),
             tools: [months, HTML("a", ["class": "button", "href": csv.text], "Download CSV")],
-            content: warnings + cards.closings + [Tile.row(tiles(statement, tightest: cards.tightest))] + byDay + [
+            content: warnings + cards.closings + [
+                Tile.row(tiles(statement, budgets: uses.filter { $0.window == .month }))
+            ] + byDay + [
                 outlook.isEmpty ? "" : ConsoleParts.columns(outlook), cards.breakdown, cards.limits,
             ])
     }
@@ -89,7 +95,7 @@ struct MoneyPage {
         )
     }
 
-    private func tiles(_ statement: CostStatement, tightest: BudgetGauge?) -> [Tile] {
+    private func tiles(_ statement: CostStatement, budgets: [BudgetGauge]) -> [Tile] {
         var (spent, forecast) = (CurrencySums(), CurrencySums())
         for total in statement.totals {
             spent.add(total.spent, in: total.currency)
@@ -97,29 +103,32 @@ struct MoneyPage {
         }
         // A forecast for only some currencies would look like the whole.
         if statement.totals.contains(where: { $0.forecast == nil }) { forecast = CurrencySums() }
-        guard isPresent else { return [spent.tile("Spent", note: "in the whole month"), left(of: tightest)] }
+        guard isPresent else { return [spent.tile("Spent", note: "for the full month"), tile(of: budgets)] }
         let rate =
-            pools.map { PoolFigures.costTile("Rate now", of: $0) }
-            ?? Tile(label: "Rate now", value: "unknown", note: "you may not read the pools")
+            pools.map { PoolFigures.costTile("Current rate", of: $0) }
+            ?? Tile(label: "Current rate", value: "unknown", note: "no permission to read pools")
         return [
-            rate, spent.tile("Month so far", note: "spent"),
-            forecast.tile("Forecast", note: "after leases end and budgets close pools"), left(of: tightest),
+            rate, spent.tile("Month to date", note: "spent"),
+            forecast.tile("Forecast", note: "month end, including lease expiry and budget closing"), tile(of: budgets),
         ]
     }
 
-    private func left(of use: BudgetGauge?) -> Tile {
-        guard let use else {
-            return isPresent
-                ? Tile(label: "Left", value: "no limit", note: "no budget is for a month")
-                : Tile(label: "Left", value: "unknown", note: "no budget is on record for this month")
+    /// Only a count: each budget covers a part of the spend, so its amounts do not belong beside the totals.
+    private func tile(of budgets: [BudgetGauge]) -> Tile {
+        let label = "Monthly budgets"
+        guard !budgets.isEmpty else { return Tile(label: label, value: "none") }
+        let over = budgets.filter { $0.tone == .danger }.map(\.policy)
+        guard over.isEmpty else {
+            return Tile(
+                label: label, value: "\(over.count) of \(budgets.count) over",
+                note: (isPresent ? "spent or forecast: " : "") + PoolFigures.list(over), tone: .danger)
         }
-        guard let used = use.used else { return Tile(label: "Left", value: "unknown", note: "of \(use.policy)") }
-        let isOver = used > use.limit
-        return Tile(
-            label: isOver ? "Over budget" : "Left",
-            value: isOver ? (used - use.limit).text : (use.limit - used).roundedDown.text, unit: use.currency,
-            note: "of budget \(use.policy)" + (use.highest.map { " for \($0)" } ?? "")
-                + (use.lacksForecast ? ", so far" : isPresent ? ", by the forecast" : ""),
-            tone: use.tone == .info ? .plain : use.tone)
+        guard budgets.allSatisfy({ $0.used != nil }) else {
+            return Tile(label: label, value: "unknown", note: "not all budgets have data")
+        }
+        let near = budgets.count { $0.tone == .wait }
+        let note =
+            near > 0 ? "\(near) past an alert threshold" : budgets.contains(where: \.lacksForecast) ? "so far" : nil
+        return Tile(label: label, value: "Within limits", note: note, tone: near > 0 ? .wait : .plain)
     }
 }

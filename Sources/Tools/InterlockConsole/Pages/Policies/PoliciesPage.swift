@@ -22,11 +22,12 @@ struct PoliciesPage {
             PolicyFacts($0, ledgers: ledgers, now: now)
         }
         let table = ConsoleTable(caption: "Policies", columns: PolicyFacts.columns, rows: facts.map(\.row))
-        let empty = ConsoleParts.empty("No policies yet", "A GuardPolicy sets limits, budgets and who has to approve.")
+        let empty = ConsoleParts.empty(
+            "No policies yet", "A GuardPolicy defines limits, budgets and required approvals.")
         return ConsolePage(
             title: "Policies", section: .policies,
             below:
-                "The rules of the whole cluster. Every enforced policy that matches a change applies, and the strictest wins.",
+                "Policies are cluster-wide. Every enforced policy that matches a change applies, and the strictest wins.",
             content: facts.isEmpty ? [empty] : [table.html] + facts.map(\.card))
     }
 }

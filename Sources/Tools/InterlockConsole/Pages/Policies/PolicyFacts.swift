@@ -28,8 +28,8 @@ struct PolicyFacts {
     static func badge(_ enforcement: Enforcement) -> HTML {
         switch enforcement {
         case .enforce: ConsoleParts.badge("Enforced", .info)
-        case .warn: ConsoleParts.badge("Warn: only warns", .wait)
-        case .audit: ConsoleParts.badge("Audit: only records", .plain)
+        case .warn: ConsoleParts.badge("Warn only", .wait)
+        case .audit: ConsoleParts.badge("Audit only", .plain)
         }
     }
 
@@ -37,7 +37,7 @@ struct PolicyFacts {
     private var isEnforced: Bool { policy.spec.enforcement == .enforce }
 
     static let columns: [ConsoleTable.Column] = [
-        .title("Policy"), .short("Mode"), .short("Validity"), .prose("Budget"), .short("In 7 days"),
+        .title("Policy"), .short("Mode"), .short("Validity"), .prose("Budget"), .short("Last 7 days"),
         .text("Next freeze"),
     ]
 
@@ -61,7 +61,7 @@ struct PolicyFacts {
         guard compiled.problems.isEmpty else { return ConsoleParts.state(ConditionReason.invalid) }
         guard let ready = policy.status.conditions[ConditionType.ready],
             policy.status.observedGeneration == policy.metadata.generation
-        else { return ConsoleParts.badge("Not seen yet", .plain) }
+        else { return ConsoleParts.badge("Not reconciled yet", .plain) }
         return ConsoleParts.state(ready.reason)
     }
 
@@ -69,17 +69,19 @@ struct PolicyFacts {
     private var budget: HTML {
         let uses = BudgetGauge.all(of: policy, in: CostMonth(at: now), ledgers: ledgers ?? [], now: now)
         guard let use = uses.max(by: { $0.percent ?? -1 < $1.percent ?? -1 }) else {
-            return policy.spec.budget?.maxPerTask.map { "\($0.text) \(policy.spec.budget?.currency ?? "") for a task" }
+            return policy.spec.budget?.maxPerTask.map {
+                ConsoleParts.amounts("\($0.limitText) \(policy.spec.budget?.currency ?? "") per task")
+            }
                 ?? ConsoleParts.none
         }
-        let text = use.percent.map { "\($0) % of \(use.limitText)" } ?? "\(use.limitText); its use is unknown"
-        return HTML("div", ["class": "size small"], HTML(text), use.bar)
+        let text = use.percent.map { "\($0) % of \(use.limitText)" } ?? "\(use.limitText); usage unknown"
+        return HTML("div", ["class": "size small"], HTML("div", [:], ConsoleParts.amounts(text)), use.bar)
     }
 
     /// Each denial knows the mode of its own time.
     private static func verb(of denial: PolicyDenial) -> String {
         denial.enforcement == .enforce
-            ? "stopped" : denial.decision == .requireApproval ? "would have waited" : "would have stopped"
+            ? "stopped" : denial.decision == .requireApproval ? "would have required approval" : "would have stopped"
     }
 
     private var recent: HTML {
@@ -129,7 +131,9 @@ struct PolicyFacts {
         let denials = policy.status.denials
         guard !denials.isEmpty else {
             return ConsoleParts.quiet(
-                isEnforced ? "It has stopped nothing recently." : "It would have stopped nothing recently.")
+                isEnforced
+                    ? "This policy has not stopped any changes recently."
+                    : "This policy would not have stopped any recent changes.")
         }
         let rows = denials.map { denial -> [HTML] in
             let key = ObjectKey(namespace: denial.namespace, name: denial.name)
@@ -146,8 +150,8 @@ struct PolicyFacts {
         let stopped = denials.count { $0.enforcement == .enforce }
         let titles = [("Stopped", stopped), ("Would have stopped", denials.count - stopped)].filter { $0.1 > 0 }
         let table = ConsoleTable(
-            caption: "What \(name) judged against",
-            columns: [.title("Change"), .short("Effect"), .prose("Why"), .short("When")],
+            caption: "Changes that violated \(name)",
+            columns: [.title("Change"), .short("Effect"), .prose("Reason"), .short("When")],
             rows: rows)
         return ConsoleParts.more(titles.map { "\($0) recently: \($1)" }.joined(separator: " · "), [table.html])
     }

@@ -18,11 +18,11 @@ struct DrainsCard {
         guard !all.isEmpty else { return "" }
         let shown: [NodeDrain] = isOverview ? Array(all.prefix(Self.overviewRows)) : all
         let table = ConsoleTable(
-            caption: "Upcoming drains", columns: [.title("Node"), .short("Drain"), .prose("Pods"), .prose("Why")],
+            caption: "Upcoming drains", columns: [.title("Node"), .short("Drain"), .prose("Pods"), .prose("Reason")],
             rows: shown.map { row($0) })
         var content: [HTML] = [table.html]
         if all.count > shown.count {
-            content.append(ConsoleParts.quiet("and \(all.count - shown.count) more, on the pages of their pools"))
+            content.append(ConsoleParts.quiet("See the pool pages for \(all.count - shown.count) more."))
         }
         return ConsoleParts.card("Upcoming drains", id: "drains", content)
     }

@@ -30,10 +30,10 @@ struct PoolFigures {
         names.prefix(4).joined(separator: ", ") + (names.count > 4 ? " and \(names.count - 4) more" : "")
     }
 
-    /// `floor 2 · 4 leased · ceiling 12`.
+    /// `min 2 · 4 leased · max 12`.
     var bounds: String {
         let parts = [
-            "floor \(spec.floor)", leased > 0 ? "\(leased) leased" : nil, spec.ceiling.map { "ceiling \($0)" },
+            "min \(spec.floor)", leased > 0 ? "\(leased) leased" : nil, spec.ceiling.map { "max \($0)" },
         ]
         return parts.compactMap(\.self).joined(separator: " · ")
     }
@@ -52,8 +52,9 @@ struct PoolFigures {
 
     static var legend: HTML {
         Chart.legend([
-            ("Floor", Tone.info.style), ("Base", "faint \(Tone.info.style)"), ("Leased", Tone.good.style),
-            ("Room to the ceiling", "room"),
+            ("Minimum size", Tone.info.style), ("Above minimum", "faint \(Tone.info.style)"),
+            ("Leased", Tone.good.style),
+            ("Headroom to maximum", "room"),
         ])
     }
 
@@ -68,7 +69,7 @@ struct PoolFigures {
             return badge ?? HTML("span", ["class": "use"], ConsoleParts.excerpt(idle.message ?? "unknown"))
         }
         let bar = Bar(
-            label: "The GPUs are used to \(percent) %",
+            label: "GPU utilization is \(percent) %",
             parts: [.init(amount: Double(percent), tone: badge == nil ? .good : .wait)], total: 100)
         return HTML(
             "div", ["class": "size used", "title": idle.message],
@@ -79,7 +80,9 @@ struct PoolFigures {
         guard let hourly = pool.status.hourlyCost, let currency = pool.status.currency else {
             return size == nil ? ConsoleParts.none : ConsoleParts.unknown
         }
-        return ConsoleParts.lines("\(hourly.text) \(currency)/h", "\((hourly * Money.hoursPerMonth).text) a month")
+        return ConsoleParts.lines(
+            ConsoleParts.amounts("\(hourly.text) \(currency)/h"),
+            "\((hourly * Money.hoursPerMonth).estimateText) per month")
     }
 
     /// What the existing nodes cost. It names the pools that it leaves out.
@@ -96,8 +99,8 @@ struct PoolFigures {
         }
         let note =
             unpriced > 0
-            ? "no price for \(NumberText.count(unpriced, "pool"))" : monthly.text.map { "\($0) a month at this rate" }
-        return hourly.tile(label, per: "/h", note: note, otherwise: admitted.isEmpty ? "nothing" : "unknown")
+            ? "no price for \(NumberText.count(unpriced, "pool"))" : monthly.text.map { "\($0) per month at this rate" }
+        return hourly.tile(label, per: "/h", note: note, otherwise: admitted.isEmpty ? "none" : "unknown")
     }
 }
 

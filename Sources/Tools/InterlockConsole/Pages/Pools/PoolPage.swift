@@ -68,17 +68,18 @@ struct PoolPage {
 
     private func tiles(_ figures: PoolFigures) -> [Tile] {
         guard let size = figures.size else {
-            return [Tile(label: "Size", value: "not admitted", note: "it has no nodes")]
+            return [Tile(label: "Size", value: "not admitted", note: "no nodes")]
         }
         let full = pool.status.admittedHourlyCost.map { cost in
             Tile(
-                label: "Cost when full", value: cost.text, unit: "\(pool.status.currency ?? "")/h",
-                note: "with all that is admitted")
+                label: "Cost at admitted size", value: cost.text, unit: "\(pool.status.currency ?? "")/h",
+                note: "if all admitted capacity is running")
         }
         return [
             Tile(label: "Size", value: size.groupedText, unit: figures.spec.sizeUnit, note: figures.ready),
             Tile(label: "GPUs", value: figures.gpus.groupedText, note: PoolFigures.list(figures.spec.allGPUClasses)),
-            PoolFigures.costTile("Cost now", of: [pool]), full ?? Tile(label: "Cost when full", value: "unknown"),
+            PoolFigures.costTile("Current cost", of: [pool]),
+            full ?? Tile(label: "Cost at admitted size", value: "unknown"),
         ]
     }
 
@@ -87,14 +88,14 @@ struct PoolPage {
         func text(_ names: [String]) -> HTML? { names.isEmpty ? nil : HTML(PoolFigures.list(names)) }
         let existing = status.machines.map { "\($0.nodes) × \($0.instanceType ?? $0.gpuClass)" }
         let facts = ConsoleParts.facts([
-            ("Bounds", HTML(figures.bounds)), ("Utilisation", figures.use(now: now)),
-            ("Types", text(spec.allInstanceTypes)),
-            ("Bought as", text(spec.allCapacityTypes.map(\.rawValue))), ("Zones", text(spec.zones)),
+            ("Size limits", HTML(figures.bounds)), ("Utilization", figures.use(now: now)),
+            ("Instance types", text(spec.allInstanceTypes)),
+            ("Capacity types", text(spec.allCapacityTypes.map(\.rawValue))), ("Zones", text(spec.zones)),
             ("Running", text(existing)), ("Provider", status.provider.map { "\($0.kind) \($0.name)" }),
             ("Retires", spec.retireAfterIdle.map { "after \($0) idle" }),
         ])
         return ConsoleParts.card(
-            status.admitted == nil ? "As requested" : "As admitted", id: "admitted",
+            status.admitted == nil ? "Requested spec" : "Admitted spec", id: "admitted",
             (figures.bar.map { [$0.html, PoolFigures.legend] } ?? []) + [facts])
     }
 
@@ -113,17 +114,18 @@ struct PoolPage {
                 time("ends", lease.until),
             ]
         }
-        if let own = status.ownLease { rows.append(["The pool's own lease", "", time("ends", own.until)]) }
+        if let own = status.ownLease { rows.append(["Lease on the pool", "", time("ends", own.until)]) }
         rows += status.scaleDowns.map { scaleDown in
             let change = (scaleDown.task ?? scaleDown.agent).map { "by the nodes of \($0)" }
             return [
                 "Scaled down \(change ?? "to \(spec.sizeText(scaleDown.replicas))")", HTML(scaleDown.message),
-                scaleDown.until == nil ? time("began", scaleDown.at) : time("ends", scaleDown.until),
+                scaleDown.until == nil ? time("started", scaleDown.at) : time("ends", scaleDown.until),
             ]
         }
         guard !rows.isEmpty else { return "" }
         let table = ConsoleTable(
-            caption: "Leases and scale-downs", columns: [.title("What"), .prose("Why"), .short("When")], rows: rows)
+            caption: "Leases and scale-downs", columns: [.title("Change"), .prose("Reason"), .short("When")], rows: rows
+        )
         return ConsoleParts.card("Leases and scale-downs", id: "terms", [table.html])
     }
 
@@ -134,7 +136,7 @@ struct PoolPage {
                 ConsoleParts.link(policy.metadata.name, to: PolicyFacts.address(of: policy.metadata.name)),
                 PolicyFacts.badge(policy.spec.enforcement))
         }
-        let other = items == nil ? "You may not read the policies." : "No policy matches this pool."
+        let other = items == nil ? "You do not have permission to read policies." : "No policy matches this pool."
         return ConsoleParts.card(
             "Policies", id: "policies",
             [items?.isEmpty == false ? HTML("ul", ["class": "rows"], items ?? []) : ConsoleParts.quiet(other)])

@@ -5,7 +5,7 @@ import KubeCore
 import Summaries
 import Text
 
-/// All pools, the dearest first.
+/// All pools, the most expensive first.
 struct PoolsPage {
     let pools: [GPUNodePool]
     /// Nil if the visitor may not read them.
@@ -25,7 +25,8 @@ struct PoolsPage {
     var page: ConsolePage {
         let below: HTML = "The GPU nodes that Interlock has admitted \(scope)."
         guard !pools.isEmpty else {
-            let advice = "A GPUNodePool describes GPU nodes. interlock init writes one for the nodes that you have."
+            let advice =
+                "A GPUNodePool describes a group of GPU nodes. Run interlock init to generate pools for your existing nodes."
             return ConsolePage(
                 title: "Pools", section: .pools, below: below, content: [ConsoleParts.empty("No pools yet", advice)])
         }
@@ -37,7 +38,7 @@ struct PoolsPage {
         let table = ConsoleTable(
             caption: "Pools",
             columns: [
-                .title("Pool"), .prose("Size"), .prose("Utilisation"), .number("Cost"), .short("Waiting"),
+                .title("Pool"), .prose("Size"), .prose("Utilization"), .number("Cost"), .short("Pending"),
                 .short("State"),
             ],
             rows: sorted[paging.range].map { row($0, waiting: waiting.map { [key = $0.key] in $0[key] ?? 0 }) })
@@ -71,15 +72,15 @@ struct PoolsPage {
             Tile(
                 label: "GPUs admitted", value: figures.reduce(0) { $0 &+ $1.gpus }.groupedText,
                 note:
-                    "in \(NumberText.count(pools.count, "pool")), of \(NumberText.count(classes.count, "class", plural: "classes"))"
+                    "in \(NumberText.count(pools.count, "pool")), \(NumberText.count(classes.count, "GPU class", plural: "GPU classes"))"
             ),
-            PoolFigures.costTile("Cost now", of: pools),
+            PoolFigures.costTile("Current cost", of: pools),
             Tile(
                 label: "Leases", value: leases.count.groupedText,
-                note: end.map { "the first ends in \(ConsoleParts.length($0 - now))" }),
+                note: end.map { "the next ends in \(ConsoleParts.length($0 - now))" }),
             Tile(
-                label: "Waiting for approval", value: waiting?.groupedText ?? "unknown",
-                note: waiting == nil ? "you may not read the tasks" : "changes of pools",
+                label: "Awaiting approval", value: waiting?.groupedText ?? "unknown",
+                note: waiting == nil ? "no permission to read tasks" : "changes to pools",
                 tone: (waiting ?? 0) > 0 ? .wait : .plain),
         ]
     }
@@ -103,7 +104,7 @@ struct PoolsPage {
                 "\(pool.metadata.namespace) · \(figures.machines)"),
             size ?? HTML("span", ["class": "quiet"], "not admitted"), figures.use(now: now), figures.cost,
             object.isWaiting && waiting == 0
-                ? ConsoleParts.link("an edit", to: object.path) : tasks ?? ConsoleParts.unknown,
+                ? ConsoleParts.link("1 edit", to: object.path) : tasks ?? ConsoleParts.unknown,
             ConsoleParts.state(object.state),
         ]
     }

@@ -34,15 +34,15 @@ struct SizeChart {
             [HTML(Self.text(of: step, in: spec)), link(step.cause), ConsoleParts.time(step.at, now: now)]
         }
         let table = ConsoleTable(
-            caption: "Changes of the size", columns: [.title("Size"), .text("Cause"), .short("When")], rows: rows)
+            caption: "Size changes", columns: [.title("Size"), .text("Cause"), .short("When")], rows: rows)
         let source =
             hasJournal
-            ? "" : " This console has no journal, so these are the last changes in the pool's status, at most 64."
+            ? "" : " This console has no journal, so the chart shows only the changes in the pool's status (up to 64)."
         return ConsoleParts.card(
             "Admitted \(spec.sizeUnit) over time", id: "sizes", aside: ConsoleParts.tabs("Range", tabs),
             [
                 chart(steps, from: start, of: spec).html, ConsoleParts.quiet("Times are in UTC." + source),
-                rows.isEmpty ? "" : ConsoleParts.more("Each step and its cause", [table.html]),
+                rows.isEmpty ? "" : ConsoleParts.more("Size changes and their causes", [table.html]),
             ])
     }
 
@@ -63,13 +63,13 @@ struct SizeChart {
         // A distant ceiling would flatten the line.
         let ceiling = spec.ceiling.flatMap { Double($0) <= 3 * max(2, most) ? $0 : nil }
         var chart = Chart(
-            "\(steps.count) changes of the size; it is now \(spec.sizeText(spec.desiredReplicas))",
+            "Size changes: \(steps.count). Current size: \(spec.sizeText(spec.desiredReplicas))",
             scale: ChartScale(reaching: max(most, Double(ceiling ?? 0)) * 1.1, isWhole: true),
             marks: marks(from: start).map {
                 (place($0), days == 1 ? CalendarText.clock(of: $0) : CalendarText.day(of: $0))
             })
         chart.addLine(points, style: Tone.info.style, isFilled: true)
-        if let ceiling { chart.addLimit(Double(ceiling), name: "Ceiling \(ceiling)", tone: .plain) }
+        if let ceiling { chart.addLimit(Double(ceiling), name: "Maximum \(ceiling)", tone: .plain) }
         for step in steps.suffix(Self.mostSteps) {
             let time = "\(CalendarText.day(of: step.at)) \(CalendarText.clock(of: step.at))"
             chart.addDot(
@@ -97,7 +97,7 @@ struct SizeChart {
         case .leaseEnd(let name)?: "the lease of task \(name) ended"
         case .edit(let user)?: "an edit" + (user.map { " by \($0)" } ?? "")
         case .scaleDown(let reason)?: "scaled down: \(ConsoleParts.words(ofState: reason.rawValue).lowercased())"
-        case nil: "cause not on record"
+        case nil: "cause not recorded"
         }
     }
 

@@ -44,7 +44,7 @@ struct SchedulesPage {
         let empty = ConsoleParts.empty("No schedules yet", "A ScheduledTask creates tasks, as a CronJob creates Jobs.")
         return ConsolePage(
             title: "Schedules", section: .schedules,
-            below: "Tasks that are created by the clock \(scope). Policies decide on each one.",
+            below: "Schedules that create tasks \(scope). Policies evaluate each task.",
             content: schedules.isEmpty ? [empty] : [table.html, paging.html])
     }
 
@@ -60,11 +60,11 @@ struct SchedulesPage {
         let last = tasks.max { $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? "" }
         let time = status.lastScheduleTime.map { ConsoleParts.time($0, now: now) }
         let ready = status.conditions[ConditionType.ready]
-        let state = spec.suspend ? TaskPhase.suspended.rawValue : ready?.reason ?? "not seen yet"
+        let state = spec.suspend ? TaskPhase.suspended.rawValue : ready?.reason ?? "Not reconciled yet"
         let isFine = spec.suspend || state == ConditionReason.scheduled
         return [
             ConsoleParts.lines(
-                HTML("strong", [:], HTML(schedule.metadata.name)), ConsoleParts.excerpt(template.objective)),
+                HTML("strong", [:], HTML(schedule.metadata.name)), ConsoleParts.quoted(template.objective)),
             ConsoleParts.lines(HTML("code", [:], HTML(spec.schedule)), HTML(spec.timeZone ?? "UTC")),
             ConsoleParts.lines(ConsoleParts.link(template.agent, to: agent), HTML(schedule.metadata.namespace)),
             Self.next(of: schedule).map { ConsoleParts.time($0, now: now) }

@@ -43,7 +43,7 @@ struct ChangeGraph {
         let picture = HTML(
             "svg", ["width": "\(width)", "height": "\(height)", "role": "img", "aria-label": words], shapes)
         return ConsoleParts.card(
-            "Order", id: "order",
+            "Order of changes", id: "order",
             [
                 HTML(
                     "div", ["class": "graph", "tabindex": "0", "role": "group", "aria-label": "Order of the changes"],

@@ -32,7 +32,9 @@ enum SearchPage {
         guard let query = visit.address["q"] else {
             return ConsolePage(
                 title: "Search", section: .search,
-                content: [ConsoleParts.empty("Type a few words", "The search finds tasks, pools, agents and policies.")]
+                content: [
+                    ConsoleParts.empty("Enter a search term", "You can search for tasks, pools, agents and policies.")
+                ]
             )
         }
         let words = SearchWords(query)
@@ -51,20 +53,21 @@ enum SearchPage {
             let all = PageAddress(ConsoleSection.tasks.path, query: ["q": query])
             content.append(
                 ConsoleParts.card(
-                    "Tasks", aside: ConsoleParts.link("All \(tasks.count.groupedText), with filters", to: all.text),
+                    "Tasks", aside: ConsoleParts.link("View and filter all \(tasks.count.groupedText)", to: all.text),
                     [TasksPage.table(tasks.prefix(most).compactMap { $0.listed.decoded() }, now: visit.now)]))
         }
         if content.allSatisfy(\.markup.isEmpty) {
-            content = [ConsoleParts.empty("Nothing was found", "Try fewer words.")]
+            content = [ConsoleParts.empty("No results", "Try fewer search terms.")]
         }
-        return ConsolePage(title: "Search", section: .search, below: "“\(query)” \(visit.scope).", content: content)
+        return ConsolePage(
+            title: "Search", section: .search, below: "Results for “\(query)” \(visit.scope).", content: content)
     }
 
     private static func links(_ title: String, _ links: [(text: String, address: String)]) -> HTML {
         guard !links.isEmpty else { return "" }
         let items = links.prefix(most).map { HTML("li", [:], ConsoleParts.link($0.text, to: $0.address)) }
         return ConsoleParts.card(
-            title, aside: links.count > most ? "The first \(most) of \(links.count.groupedText)" : "",
+            title, aside: links.count > most ? "First \(most) of \(links.count.groupedText)" : "",
             [HTML("ul", ["class": "links"], items)])
     }
 }

@@ -32,16 +32,20 @@ struct TaskPage {
             above: [ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card],
             below: [progress.steps, progress.checks], side: [undo, request])
         return ConsolePage(
-            title: task.spec.objective.isEmpty ? metadata.name : task.spec.objective,
+            title: plan.summary?.sentence ?? "Task \(metadata.name)",
             section: plan.isOpen ? .approvals : .tasks,
             above: [
                 ConsoleParts.state(object.state), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
             ],
-            below: plan.sentence,
+            below: ConsoleParts.quotation(task.spec.objective, as: "Objective", by: author),
             tools: plan.isOpen
                 ? [HTML("a", ["class": "button to-decision", "href": "#decision"], "Go to the decision")] : [],
-            content: plan.notices + [progress.stages, result ?? "", layout, timeline], binding: plan.binding)
+            content: plan.notices + [progress.stages, result ?? "", layout, timeline], binding: plan.binding,
+            impact: plan.summary?.impact)
     }
+
+    /// Who wrote the objective and the justification.
+    private var author: String { plan.object.requester ?? task.spec.agent }
 
     private var request: HTML {
         let (spec, object) = (task.spec, plan.object)
@@ -54,13 +58,13 @@ struct TaskPage {
             ("Requested", time(task.metadata.creationTimestamp.flatMap { Timestamp(parsing: $0) })),
             ("Deadline", task.status.phase?.isEnd == true ? nil : time(object.deadline)),
             (lease?.endedAt == nil ? "Lease ends" : "Lease ended", time(lease?.endedAt ?? lease?.until)),
-            ("Sandbox", spec.sandbox.map { "from \($0.warmPool)" }), ("Afterwards", object.afterwards.map { HTML($0) }),
+            ("Sandbox", spec.sandbox.map { "from \($0.warmPool)" }),
+            ("After applying", object.afterwards.map { HTML($0) }),
         ])
-        let said = HTML("p", ["class": "said", "data-fact": "Justification"], HTML(spec.justification))
         return ConsoleParts.card(
             "Request", id: "request",
             [
-                facts, spec.justification.isEmpty ? "" : HTML([ConsoleParts.quiet("The requester says:"), said]),
+                facts, ConsoleParts.quotation(spec.justification, as: "Justification", by: author),
                 spec.context.isEmpty ? "" : HTML("ul", ["class": "links small"], spec.context.map(Self.source)),
             ])
     }
@@ -89,7 +93,8 @@ struct TaskPage {
                 ],
                 isBound: true,
                 [
-                    ConsoleParts.quiet("This is an edit in your name, which policies judge like any other."),
+                    ConsoleParts.quiet(
+                        "The rollback is an edit made as you. Policies evaluate it like any other edit."),
                     HTML("button", ["class": "stop"], "Roll back"),
                 ])
             return steps.isEmpty

@@ -30,7 +30,7 @@ struct TaskProgress {
             (
                 needed > 0
                     ? "Approval \(approvals?.have ?? 0)/\(needed)"
-                    : status.admission != nil ? "No approval" : "Approval", approval
+                    : status.admission != nil ? "No approval needed" : "Approval", approval
             ),
             ("Apply", Self.tone(ofAll: steps)),
         ]
@@ -45,7 +45,8 @@ struct TaskProgress {
 
     var stages: HTML {
         let words: [Tone: String] = [
-            .plain: "not reached or needed", .info: "runs", .good: "done", .wait: "waits", .danger: "failed",
+            .plain: "not reached or not needed", .info: "in progress", .good: "done", .wait: "waiting",
+            .danger: "failed",
         ]
         let items = results.map { name, tone in
             HTML(

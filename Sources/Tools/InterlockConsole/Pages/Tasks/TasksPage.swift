@@ -41,10 +41,10 @@ struct TasksPage {
                 .init(
                     name: "days", label: "Time",
                     choices: [("", "Any"), ("1", "Last 24 hours"), ("7", "Last 7 days"), ("30", "Last 30 days")]),
-            ])
+            ], tabs: ConsoleParts.tabs("Phases", tabs))
         return ConsolePage(
-            title: "Tasks", section: .tasks, below: "What agents, people and tools asked for \(scope).",
-            content: [filters, ConsoleParts.tabs("Phases", tabs)]
+            title: "Tasks", section: .tasks, below: "Changes requested by agents, users and tools \(scope).",
+            content: [filters]
                 + list(matching.filter { phase == nil || $0.state == phase }))
     }
 
@@ -63,8 +63,8 @@ struct TasksPage {
             return [
                 self.tasks.isEmpty
                     ? ConsoleParts.empty(
-                        "No tasks yet", "An AgentTask asks for a change. Agents write one over MCP, or with kubectl.")
-                    : ConsoleParts.empty("No task matches", "Remove a filter to see more.")
+                        "No tasks yet", "An AgentTask requests a change. Agents create tasks over MCP or with kubectl.")
+                    : ConsoleParts.empty("No matching tasks", "Remove a filter to see more.")
             ]
         }
         let paging = Paging(total: tasks.count, at: address)
@@ -84,7 +84,7 @@ struct TasksPage {
             return [
                 ConsoleParts.lines(
                     ConsoleParts.link(summary?.headline ?? task.metadata.name, to: task.path),
-                    ConsoleParts.excerpt((isExplained ? task.message : task.objective) ?? "")),
+                    isExplained ? ConsoleParts.excerpt(task.message ?? "") : ConsoleParts.quoted(task.objective)),
                 ConsoleParts.state(task.state),
                 ConsoleParts.lines(HTML(task.agent ?? ""), HTML(task.metadata.namespace)),
                 summary == nil ? "" : ConsoleParts.cost(of: summary),
