@@ -21,7 +21,7 @@ FORMS = {
     r"^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$": "label key",
     r"^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$": "label value",
     r"^sha256:[0-9a-f]{64}$": "digest",
-    "self.matches('^([0-9]{1,9}(h|ms|m|s))+$')": "duration",
+    "self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')": "duration",
 }
 # How a description says what these keys of the schema say.
 SAID = {"minimum": r"(Minimum:|From|At least) -?\d", "maximum": r"Maximum:|From \S+ to ", "default": "Default"}
@@ -134,13 +134,16 @@ def scalar(schema: Schema) -> str:
     if schema.get("x-kubernetes-preserve-unknown-fields"):
         return "any object" if schema.get("type") == "object" else "any value"
     tests = [schema.get("pattern"), *(rule["rule"] for rule in schema.get("x-kubernetes-validations", []))]
-    return next((FORMS[test] for test in tests if test in FORMS), str(schema["type"]))
+    return next((FORMS[test] for test in tests if test in FORMS), str(schema.get("type", "decimal")))
 
 
 def description(field: Schema) -> str:
     """With what the schema demands, unless the description says it already."""
     text, element = prose(field["description"]), unwrapped(field)[2]
     for key, said in SAID.items():
+        # The range of a decimal only repeats its pattern, for numbers without quotes.
+        if key != "default" and field.get("x-kubernetes-int-or-string"):
+            continue
         if field.get(key, {}) not in ({}, []) and not re.search(said, text):
             text += f" {key.capitalize()}: {prose(json.dumps(field[key]).strip(chr(34)))}."
     if field.get("minItems"):

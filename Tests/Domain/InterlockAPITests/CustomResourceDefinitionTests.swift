@@ -46,7 +46,9 @@ struct CustomResourceDefinitionTests {
     func structural(resource: AnyResource) throws {
         for node in SchemaNode.walk(try resource.schema()) {
             let keeps = node.schema["x-kubernetes-preserve-unknown-fields"] == true
-            #expect(node.schema["type"]?.stringValue != nil || keeps, "\(resource.name) \(node.path)")
+            #expect(
+                node.schema["type"]?.stringValue != nil || keeps || node.schema["x-kubernetes-int-or-string"] == true,
+                "\(resource.name) \(node.path)")
         }
     }
 

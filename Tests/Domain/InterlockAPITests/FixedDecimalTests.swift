@@ -6,6 +6,21 @@ import Testing
 
 struct FixedDecimalTests {
     @Test(
+        "a number is read exactly, and written as the same string as its text",
+        arguments: ["5000", "12.5", "0.1", "0.000001", "-98.32", "999999999999", "999999999.999999", "1.005"])
+    func number(text: String) throws {
+        #expect(try FixedDecimal(json: JSONValue(parsing: text)).json == FixedDecimal(json: .string(text)).json)
+    }
+
+    @Test(
+        "a number that would have to be rounded is rejected",
+        arguments: ["0.0000001", "1000000000000", "1e300", "9223372036854775807", "123456789012.123456"])
+    func inexactNumber(text: String) throws {
+        let json = try JSONValue(parsing: text)
+        #expect(throws: DecodingFailure.self) { try FixedDecimal(json: json) }
+    }
+
+    @Test(
         "text becomes an exact number of millionths and the shortest text with two places",
         arguments: [
             ("0", 0, "0"), ("-0", 0, "0"), ("98.32", 98_320_000, "98.32"), ("0.5", 500_000, "0.50"),

@@ -32,13 +32,16 @@ struct WrongTypeTests {
             ("AgentTask", "/spec/changes/0/spec", [1], "spec.changes[0].spec: expected an object, found array"),
             (
                 "AgentTask", "/spec/lease", "1 hour",
-                "spec.lease: \"1 hour\" is not a duration; write one as 30s, 10m or 1h30m"
+                "spec.lease: \"1 hour\" is not a duration; use a value such as 30s, 1h30m or 2d"
             ),
             (
                 "AgentTask", "/spec/bounds/maxTotal", "1,000",
-                "spec.bounds.maxTotal: \"1,000\" is not a decimal number; write it as a string of digits, as in \"98.32\""
+                "spec.bounds.maxTotal: \"1,000\" is not a decimal number; use a value such as 5000 or \"98.32\""
             ),
-            ("AgentTask", "/spec/bounds/maxTotal", 900, "spec.bounds.maxTotal: expected a string, found integer"),
+            (
+                "AgentTask", "/spec/bounds/maxTotal", true,
+                "spec.bounds.maxTotal: expected a number or a string, found boolean"
+            ),
             (
                 "GuardPolicy", "/spec/freeze/0/start", "tomorrow",
                 "spec.freeze[0].start: \"tomorrow\" is not a time; write one as 2026-12-28T00:00:00Z"
@@ -74,7 +77,7 @@ struct WrongTypeTests {
             ),
             (
                 "PriceBook", "/spec/prices/0/hourly", "-",
-                "spec.prices[0].hourly: \"-\" is not a decimal number; write it as a string of digits, as in \"98.32\""
+                "spec.prices[0].hourly: \"-\" is not a decimal number; use a value such as 5000 or \"98.32\""
             ),
             ("PriceBook", "/spec", .null, "spec: is required"),
             ("PriceBook", "/spec/currency", .null, "spec.currency: is required"),

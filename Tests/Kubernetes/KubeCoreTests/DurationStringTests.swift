@@ -11,6 +11,8 @@ struct DurationStringTests {
             ("250ms", 250, "250ms"), ("1s500ms", 1_500, "1s500ms"), ("24h", 86_400_000, "24h"), ("1m1m", 120_000, "2m"),
             ("30m1h", 5_400_000, "1h30m"), ("0h0m0s", 0, "0s"), ("999999999h", 3_599_999_996_400_000, "999999999h"),
             ("999999999h999999999h", 3_599_999_996_400_000, "999999999h"),
+            ("2d", 172_800_000, "48h"), ("1d12h", 129_600_000, "36h"), ("0d", 0, "0s"),
+            ("999999999d", 3_599_999_996_400_000, "999999999h"),
             ("999999999h1ms", 3_599_999_996_400_000, "999999999h"),
         ] as [(String, Int64, String)])
     func parsing(text: String, milliseconds: Int64, written: String) throws {
@@ -20,13 +22,20 @@ struct DurationStringTests {
     }
 
     @Test(
-        "other texts are rejected: no days, signs, fractions, spaces or bare numbers",
+        "other texts are rejected: no days after another unit, signs, fractions, spaces or bare numbers",
         arguments: [
-            "", "5", "h", "5d", "-5m", "+5m", "1.5h", "1 h", "5M", "5m ", " 5m", "1hm", "١h", "1us", "9999999999s",
+            "", "5", "h", "d", "12h1d", "1d1d", "1.5d", "1w", "-5m", "+5m", "1.5h", "1 h", "5M", "5m ", " 5m", "1hm",
+            "١h", "1us", "9999999999s",
             "P1D", "\u{0}", String(repeating: "1h", count: 40),
         ])
     func refused(text: String) {
         #expect(DurationString(parsing: text) == nil)
+    }
+
+    @Test("text that a Go program also reads has no days")
+    func withoutDays() {
+        #expect(DurationString(parsingWithoutDays: "1d") == nil)
+        #expect(DurationString(parsingWithoutDays: "24h") == .hours(24))
     }
 
     @Test("too long and negative durations become the ends of the range")
@@ -54,7 +63,7 @@ struct DurationStringTests {
         }
         #expect(
             throws: DecodingFailure(
-                field: "", message: "\"1 day\" is not a duration; write one as 30s, 10m or 1h30m")
+                field: "", message: "\"1 day\" is not a duration; use a value such as 30s, 1h30m or 2d")
         ) { try DurationString(json: "1 day") }
     }
 

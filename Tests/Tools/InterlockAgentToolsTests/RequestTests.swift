@@ -76,7 +76,7 @@ struct RequestTests {
         arguments: [
             (#""spek":{"replicas":3}"#, "changes[0].spek"), (#""spec":{"asJSON":"{"}"#, "changes[0].spec is not valid"),
             (#""spec":{"asJSON":"{}","replicas":3}"#, "either"), (#""spec":{}"#, "need a spec"),
-            (#""spec":{"replicas":3},"timeout":"1d""#, "changes[0].timeout"),
+            (#""spec":{"replicas":3},"timeout":"1w""#, "changes[0].timeout"),
         ])
     func mistakes(_ members: String, _ words: String) throws {
         let change = try JSONValue(parsing: Array(#"{"target":{"kind":"GPUNodePool","name":"a"},\#(members)}"#.utf8))

@@ -58,13 +58,14 @@ struct PolicyEntriesTests {
             ("freeze: [{name: night, schedule: \"5 * * *\", duration: 5m}]", "write the five fields minute, hour,"),
             (
                 "freeze: [{name: night, schedule: \"5 * * * *\", duration: 2 hours}]",
-                "spec.freeze[0].duration: Invalid value: \"2 hours\": write hours, minutes and seconds without spaces"
+                "spec.freeze[0].duration: Invalid value: \"2 hours\": must be a duration without spaces"
             ),
             (
                 "freeze: [{name: night, schedule: \"5 * * * *\", duration: 5m, timeZone: PST}]",
                 "spec.freeze[0].timeZone: Invalid value: \"PST\": write UTC or an IANA time zone"
             ),
-            ("breakGlass: {from: {groups: [on-call]}, validFor: 1d}", "write a day as 24h"),
+            ("breakGlass: {from: {groups: [on-call]}, validFor: 1d}", "at most 1h"),
+            ("budget: {currency: USD, maxHourly: 12.5}", "requires quotes around a number with a fraction"),
         ])
     func refused(spec: String, message: String) {
         let findings = Self.findings(spec)
@@ -78,7 +79,7 @@ struct PolicyEntriesTests {
             set.add([CheckFixture.text(CheckFixture.approvals + rest)], for: .policies)
             return set.policies.compactMap(PolicySummary.init).flatMap(\.lines)
         }
-        let title = "  leaves to the baseline approval"
+        let title = "  applies the baseline approval to"
         #expect(lines("").contains(title))
         let waived = lines("  - {name: nobody-else, when: \"false\"}\n")
         #expect(!waived.contains(title))

@@ -86,6 +86,9 @@ struct PolicyTestTests {
     func quorumAndCost() throws {
         #expect(try failures("{decision: Deny, quorum: 3}").first?.hasPrefix("expected a quorum of 3, got ") == true)
         #expect(try failures("{decision: Deny, cost: {hourlyDelta: '0.07'}}").isEmpty == false)
+        #expect(
+            try failures("{decision: Deny, cost: {hourlyDelta: 0.07}}")
+                == failures("{decision: Deny, cost: {hourlyDelta: '0.07'}}"))
     }
 
     @Test("a mistyped expectation never passes for none")

@@ -10,7 +10,7 @@ extension GPUNodePoolSpec {
     public var drainTime: DurationString { enforcedDrainTime ?? .minutes(5) }
 
     var enforcedDrainTime: DurationString? {
-        provider.karpenter?.terminationGracePeriod.flatMap(DurationString.init(parsing:))
+        provider.karpenter?.terminationGracePeriod.flatMap(DurationString.init(parsingWithoutDays:))
     }
 
     /// The notice before a drain that no approver has seen, unless the pool states its own.

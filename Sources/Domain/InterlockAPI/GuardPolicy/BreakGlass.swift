@@ -21,14 +21,14 @@ public struct BreakGlass: SchemaObject {
     public static let rules: [SchemaRule] = [
         SchemaRule(
             """
-            !\(DurationString.isWritten("self.validFor")) || duration(self.validFor) > duration('0s') \
-            && duration(self.validFor) <= duration('1h')
+            !\(DurationString.isWritten("self.validFor")) \
+            || \(DurationString.isWritten("self.validFor", from: DurationString(milliseconds: 1), to: .hours(1)))
             """,
             message: "validFor must be longer than 0s and at most 1h"),
         SchemaRule(
             """
-            !\(DurationString.isWritten("self.reviewWithin")) || duration(self.reviewWithin) >= duration('1m') \
-            && duration(self.reviewWithin) <= duration('720h')
+            !\(DurationString.isWritten("self.reviewWithin")) \
+            || \(DurationString.isWritten("self.reviewWithin", from: .minutes(1), to: .hours(720)))
             """,
             message: "reviewWithin must be between 1m and 720h"),
     ]

@@ -43,7 +43,7 @@ public enum CustomResourceDefinition {
                 "statusReplicasPath": .string(scale.statusReplicasPath),
             ]
         }
-        var specSchema = spec.json
+        var specSchema = spec.acceptingWholeNumbers.json
         specSchema["description"] = "Requested state."
         var statusSchema = status.json
         statusSchema["description"] = "Observed state. Only the controller writes it."

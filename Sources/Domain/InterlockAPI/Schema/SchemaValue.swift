@@ -56,10 +56,23 @@ extension DurationString: SchemaValue {
             .rule(
                 SchemaRule(
                     isWritten("self"),
-                    message: "write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h"
+                    message: "must be a duration without spaces, such as 30s, 1h30m or 2d"
                 )))
     }
 
     /// A CEL expression: whether the text at `path` is a length of time.
     static func isWritten(_ path: String) -> String { "\(path).matches('\(pattern)')" }
+
+    /// A CEL expression: whether the valid text at `path` is from `shortest` to `longest`.
+    ///
+    /// CEL's `duration` has no days and cannot be multiplied, so the days become the distance between two timestamps.
+    static func isWritten(_ path: String, from shortest: DurationString, to longest: DurationString) -> String {
+        let days = "(\(path).contains('d') ? int(\(path).split('d')[0]) : 0)"
+        let rest = "duration('0s' + \(path).substring(\(path).indexOf('d') + 1))"
+        return """
+            \(days) <= \(longest.milliseconds / 86_400_000) \
+            && [timestamp(\(days) * 86400) - timestamp(0) + \(rest)]\
+            .all(d, d >= duration('\(shortest)') && d <= duration('\(longest)'))
+            """
+    }
 }

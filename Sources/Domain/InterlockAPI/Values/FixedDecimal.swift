@@ -2,7 +2,8 @@ import JSON
 import KubeCore
 import Text
 
-/// An exact decimal number with six places, for money and factors. JSON contains it as a string.
+/// An exact decimal number with six places, for money and factors. It is written as a string, and
+/// read from a string or a number.
 ///
 /// Sums and products stop at the ends of the range. A cost that is too large to represent is then larger than every
 /// limit, which is the safe side.
@@ -111,14 +112,42 @@ extension FixedDecimal: SchemaValue {
     public static var schema: Schema { Schema(["type": "string", "pattern": .string(pattern), "maxLength": 20]) }
 
     public init(json: JSONValue) throws(DecodingFailure) {
-        let text = try String(json: json)
+        if let number = json.doubleValue {
+            guard let value = FixedDecimal(exactly: number) else {
+                throw DecodingFailure(
+                    field: "",
+                    message: "\(json) has too many digits; use at most 12 before the decimal point and 6 after it, "
+                        + "and quote a number of more than 15")
+            }
+            self = value
+            return
+        }
+        guard let text = json.stringValue else {
+            throw DecodingFailure(field: "", message: "expected a number or a string, found \(json.typeName)")
+        }
         guard let value = FixedDecimal(parsing: text) else {
             throw DecodingFailure(
                 field: "",
-                message:
-                    "\"\(text.prefix(40))\" is not a decimal number; write it as a string of digits, as in \"98.32\"")
+                message: "\"\(text.prefix(40))\" is not a decimal number; use a value such as 5000 or \"98.32\"")
         }
         self = value
     }
+
+    /// The decimal number that was parsed into `number`. Nil if it has more digits than `pattern` allows, or more than
+    /// the 15 that a double preserves.
+    private init?(exactly number: Double) {
+        guard number.magnitude < 1e12 else { return nil }
+        var (factor, unit) = (1.0, Self.scale)
+        while unit > 0 {
+            let digits = (number * factor).rounded()
+            if digits.magnitude < 1e15, digits / factor == number {
+                self.init(millionths: Int64(digits) * unit)
+                return
+            }
+            (factor, unit) = (factor * 10, unit / 10)
+        }
+        return nil
+    }
+
     public var json: JSONValue { .string(description) }
 }

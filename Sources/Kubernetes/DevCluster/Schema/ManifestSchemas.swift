@@ -41,12 +41,20 @@ public struct ManifestSchemas: Sendable {
         let pruned = known.schema.pruning(object)
         let unknown = pruned.unknownFields.map(Status.Cause.unknownField)
         let value = known.schema.settingDefaults(in: pruned.value)
-        var faults = unknown + known.schema.violations(in: value)
+        var faults = unknown + known.schema.violations(in: value).map(Self.explainingFraction)
         // Like the API server, checks CEL rules only for objects that are valid otherwise.
         if faults.isEmpty, let rules = known.rules {
             faults = RuleEvaluation.evaluate(rules, value, replacing: nil).causes
         }
         return Reading(object: value, faults: faults)
+    }
+
+    /// Adds the fix to the API server's error for a fraction in a field that takes an integer or a string.
+    private static func explainingFraction(_ fault: Status.Cause) -> Status.Cause {
+        guard fault.message.hasSuffix(#"must be of type integer,string: "number""#) else { return fault }
+        var explained = fault
+        explained.message += #"; Kubernetes requires quotes around a number with a fraction, such as "12.5""#
+        return explained
     }
 
     /// `live` after a server-side apply of `applied`. No field is removed.

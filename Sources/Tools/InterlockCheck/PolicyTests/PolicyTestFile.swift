@@ -57,6 +57,7 @@ package struct PolicyTestFile: Sendable {
         var value = document.value
         // A single file may be written without a list.
         if case .string? = value["policy"] { value["policy"] = .array([value["policy"] ?? .null]) }
+        value["cases"] = value["cases"].map { $0.arrayValue.map { .array($0.map(quotingAmounts)) } ?? $0 }
         let wrapped: JSONValue = [
             "apiVersion": "interlock.dev/file", "kind": "PolicyTest", "metadata": ["name": "file"], "spec": value,
         ]
@@ -78,6 +79,17 @@ package struct PolicyTestFile: Sendable {
         } catch {
             throw fail("spec.\(error.field)", error.message)
         }
+    }
+
+    /// The schema describes amounts as strings, but no API server reads this file, so any number is accepted.
+    private static func quotingAmounts(in testCase: JSONValue) -> JSONValue {
+        var quoted = testCase
+        for name in ["hourlyDelta", "worstCase"] {
+            guard let number = testCase[path: "expect", "cost", name], number.doubleValue != nil else { continue }
+            // The schema reports a number with too many digits.
+            quoted["expect"]?["cost"]?[name] = (try? Money(json: number))?.json ?? .string(number.text())
+        }
+        return quoted
     }
 
     private static func path(_ path: String, relativeTo file: String) -> String {

@@ -206,7 +206,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             """, [add("/spec/freeze/1/timeZone", "MST")]),
         BrokenRule(
             GuardPolicy.kind,
-            "write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h",
+            "must be a duration without spaces, such as 30s, 1h30m or 2d",
             [add("/spec/freeze/1/duration", "2 h")]),
     ]
 

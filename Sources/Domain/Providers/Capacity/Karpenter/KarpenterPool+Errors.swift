@@ -100,7 +100,7 @@ extension KarpenterPool {
 
     /// Whether the text contains numbers that each have a unit, such as `1h30m`. Karpenter cannot read one of centuries.
     private static func isDuration(_ text: String) -> Bool {
-        !text.contains("ms") && DurationString(parsing: text).map { $0 <= .hours(2_000_000) } == true
+        !text.contains("ms") && DurationString(parsingWithoutDays: text).map { $0 <= .hours(2_000_000) } == true
     }
 
     /// Karpenter treats these old labels like the new ones.

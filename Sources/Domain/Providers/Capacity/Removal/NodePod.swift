@@ -47,7 +47,7 @@ public struct NodePod: Sendable, Hashable {
         guard let value = pod[path: "metadata", "annotations", KarpenterKey.doNotDisrupt]?.stringValue else {
             return false
         }
-        guard let time = DurationString(parsing: value) else { return value == "true" }
+        guard let time = DurationString(parsingWithoutDays: value) else { return value == "true" }
         let start = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         return start.map { now - $0 < time.duration } ?? true
     }
