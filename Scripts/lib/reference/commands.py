@@ -31,7 +31,7 @@ def pages(program: str) -> Pages:
     # The dump does not have the groups.
     groups = {
         title.capitalize(): [commands[name] for name in re.findall(r"^  (\S+) ", lines, re.M) if name in commands]
-        for title, lines in re.findall(r"^(\w+) SUBCOMMANDS:\n((?:.+\n)+)", output(program, "--help"), re.M)
+        for title, lines in re.findall(r"^([A-Z ]+) SUBCOMMANDS:\n((?:.+\n)+)", output(program, "--help"), re.M)
     }
     if sum(map(len, groups.values())) != len(commands):
         raise SourceError("interlock --help does not show each command in a group; correct Scripts/lib/reference")

@@ -8,29 +8,32 @@ import JSON
 struct Interlock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "interlock",
-        abstract: "Check changes to GPU nodes and AI agents before they happen.",
+        abstract: "Check changes by AI agents against policies before they reach your infrastructure.",
         discussion: """
-            Agents create AgentTasks, and cluster admins write GuardPolicies. For each change, Interlock makes a plan with its \
-            cost, checks it against the policies, waits for approvals, and then applies it.
+            Agents request changes with AgentTasks, and cluster admins define rules in GuardPolicies. Interlock plans \
+            and prices each change, checks it against the policies, waits for any required approvals, and then \
+            applies it.
 
-            New here? `interlock demo` shows it on an embedded API server, without a cluster. `interlock scan` shows the GPUs of \
-            your cluster, and installs nothing.
+            To get started, run `interlock demo`, which needs no cluster, or `interlock scan`, which reports on your \
+            cluster's GPUs without installing anything.
 
-            Name an object as NAME, KIND/NAME or KIND/NAMESPACE/NAME, with the kinds task, pool and agent. Every command accepts \
-            --no-color. Exit codes: 0 success, 1 error, 2 approval needed, 3 denied.
+            Specify an object as NAME, KIND/NAME or KIND/NAMESPACE/NAME, where KIND is task, pool or agent. Every \
+            command accepts --no-color. Exit codes: 0 success, 1 error, 2 approval needed, 3 denied.
             """,
         version: InterlockVersion.text,
         groupedSubcommands: [
-            CommandGroup(name: "Start", subcommands: [ScanCommand.self, InitCommand.self]),
-            CommandGroup(name: "Try", subcommands: [DemoCommand.self, DevClusterCommand.self]),
-            CommandGroup(name: "Look", subcommands: [StatusCommand.self, ListCommand.self]),
             CommandGroup(
-                name: "Approve",
+                name: "Everyday",
                 subcommands: [
-                    PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self, StatementCommand.self,
-                    SignCommand.self,
-                    RollbackCommand.self, ConsoleCommand.self,
+                    StatusCommand.self, PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self,
+                    HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self, ConsoleCommand.self,
                 ]),
+            CommandGroup(
+                name: "Getting Started",
+                subcommands: [DemoCommand.self, ScanCommand.self, InitCommand.self, DevClusterCommand.self]),
+            CommandGroup(
+                name: "Emergency",
+                subcommands: [HaltCommand.self, ResumeCommand.self, BreakGlassCommand.self, RollbackCommand.self]),
             CommandGroup(
                 name: "Agent",
                 subcommands: [
@@ -38,17 +41,17 @@ struct Interlock: AsyncParsableCommand {
                     ProposeCommand.self,
                 ]),
             CommandGroup(
-                name: "Emergency", subcommands: [HaltCommand.self, ResumeCommand.self, BreakGlassCommand.self]),
-            CommandGroup(name: "Check", subcommands: [PlanCommand.self, CheckCommand.self, PolicyCommand.self]),
-            CommandGroup(name: "Cost", subcommands: [CostCommand.self, PricesCommand.self]),
-            CommandGroup(name: "Audit", subcommands: [JournalCommand.self, ReplayCommand.self, ReportCommand.self]),
+                name: "Policy and Pricing",
+                subcommands: [CheckCommand.self, PolicyCommand.self, ReplayCommand.self, PricesCommand.self]),
             CommandGroup(
-                name: "Operate",
+                name: "Signing and Audit",
+                subcommands: [SignCommand.self, StatementCommand.self, JournalCommand.self, ReportCommand.self]),
+            CommandGroup(
+                name: "Administration",
                 subcommands: [
                     InstallCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self,
-                    UndeleteCommand.self,
-                    UninstallCommand.self, ControllerCommand.self,
-                    KueueCommand.self, CompletionCommand.self, VersionCommand.self,
+                    UndeleteCommand.self, UninstallCommand.self, ControllerCommand.self, KueueCommand.self,
+                    CompletionCommand.self, VersionCommand.self,
                 ]),
         ])
 
@@ -88,10 +91,27 @@ struct Interlock: AsyncParsableCommand {
 
     /// A message for a mistyped command. ArgumentParser would only mention its first option.
     static func unknownCommand(in arguments: ArraySlice<String>) -> String? {
-        let commands = configuration.subcommands.map { $0._commandName } + ["help"]
-        guard let name = arguments.first, !name.hasPrefix("-"), !commands.contains(name) else { return nil }
-        let similar = Spelling.closest(to: name, among: commands).map { "; did you mean \($0)?" }
-        return "unknown command \"\(name)\"" + (similar ?? "; \(Invocation.command("help")) lists all commands")
+        var (path, parent) = ([String](), configuration)
+        for name in arguments {
+            guard !parent.subcommands.isEmpty, parent.defaultSubcommand == nil, !name.hasPrefix("-"), name != "help"
+            else { return nil }
+            guard let next = parent.subcommands.first(where: { $0._commandName == name }) else {
+                let names = parent.subcommands.map { $0._commandName }
+                return "unknown command \"\((path + [name]).joined(separator: " "))\"; "
+                    + advice(for: name, among: names + ["help"], after: path)
+            }
+            (path, parent) = (path + [name], next.configuration)
+        }
+        return nil
+    }
+
+    private static func advice(for name: String, among names: [String], after path: [String]) -> String {
+        if path.isEmpty, ["audit", "log", "logs", "events", "activity"].contains(name) {
+            return "\(Invocation.command("history")) shows who approved what, and "
+                + "\(Invocation.command("journal show")) prints the audit journal"
+        }
+        return Spelling.closest(to: name, among: names).map { "did you mean \($0)?" }
+            ?? "\(Invocation.command((["help"] + path).joined(separator: " "))) lists all commands"
     }
 
     private static func complete() async {

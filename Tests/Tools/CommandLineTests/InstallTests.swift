@@ -115,7 +115,7 @@ struct InstallTests {
             let edited = try await deployment(session)
             let lines = try await install(session)
             #expect(try await deployment(session)["spec"] == edited["spec"])
-            #expect(lines.last == "the image stays registry.example.com/interlock:1; --image changes it")
+            #expect(lines.last == "keeping the image registry.example.com/interlock:1; use --image to change it")
             let line = try #require(lines.dropLast().last)
             #expect(line.hasPrefix("deployments/interlock applied; others set "))
             #expect(line.contains(".spec.replicas") && line.contains(".resources.limits.memory"))

@@ -39,7 +39,7 @@ struct ObjectAddressTests {
         "a refusal says what to write",
         arguments: [
             ("pol/h100", "did you mean pool/h100?"), ("shop/x", "as in task/shop/x"),
-            ("policy/x", "does not work on policies"),
+            ("policy/x", "does not support policies"),
         ])
     func advice(text: String, expected: String) {
         let error = #expect(throws: ClientError.self) { try ObjectAddress(parsing: text, accepting: NamedKind.guarded) }

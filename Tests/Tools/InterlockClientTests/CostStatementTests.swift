@@ -251,7 +251,7 @@ struct CostStatementTests {
             CostDocument.lines(priced, terminal).suffix(4) == [
                 "all            1.00       0.00      1.00       -     -  USD",
                 "(ungoverned)      -     960.00         -       -     -  USD", "",
-                "no pool governs 3 GPU nodes at 2.00 USD an hour, which no total or budget includes",
+                "3 GPU nodes at 2.00 USD per hour are not governed by any pool, and not included in any total or budget",
             ])
         #expect(CostDocument.json(priced)["ungoverned"]?[0]?["committed"] == "960")
         #expect(whole.only(in: ["shop"]).status.ungoverned == nil)

@@ -68,7 +68,7 @@ struct HaltTests {
         for part in [
             "Halt GuardPolicy interlock-halt, which matches everything", "(2 tasks are in progress)",
             "running nodes", "because the admission policies are missing", "interlock install --apply",
-            "pauses    the drains of busy nodes; those nodes keep costing money",
+            "pauses    the drains of busy nodes; those nodes continue to incur cost",
         ] { #expect(text.contains(part), "\(text)") }
         #expect(text.split(separator: "\n").allSatisfy { $0.count <= 110 }, "\(text)")
     }
@@ -94,7 +94,7 @@ struct HaltTests {
             lines == [
                 "POLICY     SINCE                 BY     MATCHES     REASON",
                 "gpu-guard  2026-01-01T12:00:00Z  alice  everything  agents fight", "Not halted: other",
-                "While a policy is halted, the API server rejects requests of agents.",
+                "While a policy is halted, the API server rejects requests from agents.",
             ])
     }
 }

@@ -29,7 +29,7 @@ struct PendingTests {
         let lines = PendingTable(now: ApprovingFixture.now).lines([try item("triple-h100")], on: pipe)
         #expect(
             lines == [
-                "OBJECT       ASKED BY          IMPACT  COST/H   NEEDS                    AGE",
+                "OBJECT       REQUESTED BY      IMPACT  COST/H   NEEDS                    AGE",
                 "triple-h100  devops-assistant  High    +393.28  2 of platform-approvers  30m",
                 "  " + GuardedObject(ApprovingFixture.task("x")).attentionText,
             ])
@@ -75,7 +75,7 @@ struct PendingTests {
         #expect(order.sorted(items).map(\.rank.key.name) == expected)
         #expect(
             PendingTable.summary(items)
-                == "3 changes wait for approval; 1 without a price; the rest adds up to 900.00 USD an hour")
+                == "3 changes are pending approval; 1 without a price; the others add up to 900.00 USD per hour")
     }
 
     @Test(

@@ -43,7 +43,7 @@ struct TaskRollbackTests {
         }
         let sets = ResourceKind(group: "apps", version: "v1", kind: "StatefulSet", plural: "statefulsets")
         #expect(try command(sets) == "kubectl get statefulsets.apps/p -n shop")
-        #expect(try command(GPUNodePool.kind)?.hasSuffix(" why gpunodepool/p -n shop") == true)
+        #expect(try command(GPUNodePool.kind)?.hasSuffix(" why pool/p -n shop") == true)
     }
 
     @Test("approvers see the checks of a task, and what a failure does")

@@ -36,7 +36,7 @@ struct DecisionTests {
             #expect(lines.count { $0.contains("3f2a9c013f2a") } == 1, "\(lines)")
             #expect(lines.count { $0.contains("platform-approvers") } == 1, "\(lines)")
             let next = try #require(lines.firstIndex { $0.hasPrefix("  next") })
-            #expect(try next < #require(lines.firstIndex { $0.hasPrefix("  asked by") }))
+            #expect(try next < #require(lines.firstIndex { $0.hasPrefix("  requester") }))
         }
     }
 

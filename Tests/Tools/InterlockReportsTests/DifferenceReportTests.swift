@@ -39,7 +39,7 @@ struct DifferenceReportTests {
 
     @Test("equal documents say so, and a gap is never taken for that")
     func empty() {
-        #expect(Self.lines(["a": 1], ["a": 1]) == ["no difference"])
+        #expect(Self.lines(["a": 1], ["a": 1]) == ["no changes"])
         var difference = ChangeDifference(change: "c", lines: [], gap: "the task was edited")
         difference.isVerified = false
         let report = DifferenceReport(terminal: Terminal(isColoured: false, isInteractive: false) { _ in })

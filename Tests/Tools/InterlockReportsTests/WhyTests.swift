@@ -29,8 +29,8 @@ struct WhyTests {
             testDescription: "an approver gets the exact commands", reader: reader(.counts(["gpu-guard/gpu-class"])),
             expected: [
                 "  next      approvals, 0 of 2 from platform-approvers",
-                "  you       interlock approve agenttask/triple-h100 -n shop --digest 3f2a9c013f2a9c013f2a9c013f2a9c01 -m \"why\"",
-                "            interlock deny agenttask/triple-h100 -n shop -m \"why\"",
+                "  you       interlock approve task/triple-h100 -n shop --digest 3f2a9c013f2a9c013f2a9c013f2a9c01 -m \"why\"",
+                "            interlock deny task/triple-h100 -n shop -m \"why\"",
             ]),
         Case(
             testDescription: "a user whose approval does not count gets the reason and no command",
@@ -43,13 +43,13 @@ struct WhyTests {
                 user: "alice", approval: .no("you asked for it"), denial: .counts(["gpu-guard/gpu-class"])),
             expected: [
                 "  you       your approval would not count: you asked for it",
-                "            interlock deny agenttask/triple-h100 -n shop -m \"why\"",
+                "            interlock deny task/triple-h100 -n shop -m \"why\"",
             ], excluded: ["interlock approve"]),
         Case(
             testDescription: "a user whose key may be listed gets the commands with a signature",
             reader: reader(.signatureNeeded("eve is not listed")),
             expected: [
-                "            interlock deny agenttask/triple-h100 -n shop -m \"why\" --sign-with KEY   (if the policy lists your key)"
+                "            interlock deny task/triple-h100 -n shop -m \"why\" --sign-with KEY   (if the policy lists your key)"
             ]),
         Case(
             testDescription: "without a reader there are no commands", expected: [],
@@ -82,7 +82,7 @@ struct WhyTests {
                 $0.status.approvals?.given = [approval]
                 $0.status.approvals?.used = [UsedApproval.mark(of: approval)]
             },
-            expected: ["            already used: an approval works once"]),
+            expected: ["            already used: an approval can be used only once"]),
         Case(
             testDescription: "a signature has its key",
             task: {
@@ -125,7 +125,7 @@ struct WhyTests {
             expected: [
                 "  denied    by carol at 2026-01-01T11:50:00Z, proven by the API server",
                 "            this denial stops the plan",
-                "  next      a denied task is over; edit its spec or create a new task",
+                "  next      a denied task does not run; edit its spec or create a new task",
             ]),
         Case(
             testDescription: "approvals cannot change the denial of a rule",
@@ -134,7 +134,7 @@ struct WhyTests {
                 $0.status.verdict = ApprovingFixture.verdict(.deny)
             },
             expected: [
-                "  next      change the request or the policy, because approvals cannot change this; then create the task again"
+                "  next      change the request or the policy, because approvals cannot override this denial; then create the task again"
             ]),
         Case(
             testDescription: "an emergency approval needs a review",
@@ -151,8 +151,8 @@ struct WhyTests {
             },
             expected: [
                 "  emergency approval of plan 3f2a9c013f2a by alice, allowed by policy gpu-guard: checkout is down; not reviewed; due by 2026-01-01T12:00:00Z",
-                "  next      another approver must review the emergency approval",
-                "  you       interlock approve agenttask/triple-h100 -n shop -m \"reviewed\"",
+                "  next      another approver must review the break-glass approval",
+                "  you       interlock approve task/triple-h100 -n shop -m \"reviewed\"",
             ]),
     ]
 
@@ -226,7 +226,8 @@ struct UnknownEditorTests {
         let reader = ReportReader(user: "bob", approval: .no("the requester is unknown"), denial: .counts([]))
         let text = WhyReport(terminal: RecordedOutput().terminal, reader: reader).lines(for: object)
             .joined(separator: "\n")
-        #expect(text.contains("asked by  unknown") && text.contains("edit the spec itself") && !text.contains("admin"))
+        #expect(
+            text.contains("requester unknown") && text.contains("edit the spec directly") && !text.contains("admin"))
         #expect(PendingItem(object, policies: nil)?.asker == "unknown")
     }
 }

@@ -25,7 +25,8 @@ package struct AgentOnboarding: Sendable {
     package func manifests() throws -> String {
         for value in [name, namespace, accountNamespace, controllerNamespace] where !NamespaceName.isValid(value) {
             throw ClientError(
-                .invalid, "\"\(printable(value))\" is no name; use at most 63 lower-case letters, digits and hyphens")
+                .invalid,
+                "\"\(printable(value))\" is not a valid name; use at most 63 lowercase letters, digits and hyphens")
         }
         guard user?.isEmpty != true, user?.contains("*") != true, maxGPUs ?? 0 >= 0 else {
             throw ClientError(.invalid, "--user must be one user name, and --max-gpus must not be negative")
@@ -103,12 +104,12 @@ package struct AgentOnboarding: Sendable {
     private var roles: [String] {
         let verbs = "verbs: [get, list, watch, create, update, patch, delete]"
         return [
-            "# The agent reads the namespace without its Secrets, creates tasks, and reads the policies.\n"
+            "# The agent can read the namespace except its Secrets, create tasks, and read the policies.\n"
                 + binding("view", to: "view"),
             binding("tasks", to: "interlock-agent"), binding("policies", to: "interlock-reader", isClusterWide: true),
             role(
                 "workloads",
-                "What the agent may write if the policy allows it. The controller needs the same to plan and to apply tasks.",
+                "Objects that the agent can write if the policy allows it. The controller needs the same permissions to plan and apply tasks.",
                 rules: """
                     - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], \(verbs)}
                     - {apiGroups: [batch], resources: [jobs, cronjobs], \(verbs)}
@@ -120,7 +121,7 @@ package struct AgentOnboarding: Sendable {
             binding(
                 "workloads", also: "{kind: ServiceAccount, name: interlock, namespace: \"\(controllerNamespace)\"}"),
             role(
-                "operations", "Interlock judges these like any other write. Each exec needs an approval.",
+                "operations", "Interlock checks these operations like any other write. Each exec requires approval.",
                 rules: """
                     - {apiGroups: [apps], resources: [deployments/scale, statefulsets/scale], verbs: [get, update, patch]}
                     - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
@@ -134,7 +135,7 @@ package struct AgentOnboarding: Sendable {
         [
             role(
                 "helm",
-                "For the history of Helm. The agent can read all Secrets of the namespace, and change them until the policy is enforced.",
+                "For Helm's release history. The agent can read all Secrets of the namespace, and change them until the policy is enforced.",
                 rules: """
                     - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update, patch, delete]}
                     - {apiGroups: [""], resources: [serviceaccounts], verbs: [patch]}
@@ -146,7 +147,7 @@ package struct AgentOnboarding: Sendable {
     private var nodes: [String] {
         [
             role(
-                "nodes", "Interlock lets the agent cordon and uncordon nodes, and denies its other changes of them.",
+                "nodes", "Interlock lets the agent cordon and uncordon nodes, and denies its other changes to nodes.",
                 isClusterWide: true,
                 rules: "- {apiGroups: [\"\"], resources: [nodes], verbs: [get, list, watch, patch]}"),
             binding("nodes", isClusterWide: true),
@@ -172,7 +173,7 @@ package struct AgentOnboarding: Sendable {
         let mode =
             enforces
             ? "enforcement: Enforce"
-            : "# Every write passes and is recorded. When `interlock agent writes` shows what you expect, change this to Enforce.\n  enforcement: Audit"
+            : "# Every write is allowed and recorded. When `interlock agent writes` shows what you expect, change this to Enforce.\n  enforcement: Audit"
         return """
             apiVersion: interlock.dev/v1alpha1
             kind: GuardPolicy
@@ -186,7 +187,7 @@ package struct AgentOnboarding: Sendable {
                 kinds: [Deployment.apps, StatefulSet.apps, DaemonSet.apps, Job.batch, CronJob.batch,
                   HorizontalPodAutoscaler.autoscaling, Ingress.networking.k8s.io, ConfigMap, Service, Pod\(cordons ? ", Node" : "")]
               \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
-              # These need no approval. Other changes of pods, deletions, and large increases of GPUs wait for a person.
+              # These operations require no approval. Other changes to pods, deletions, and large GPU increases do.
               routine:
               - {operation: Restart, maxPerHour: 3}
               - {operation: Scale, maxReplicas: 20}

@@ -29,7 +29,7 @@ extension ClusterSession {
                 throw ClientError(
                     .conflict,
                     """
-                    nothing would judge the writes of this agent; run \(Invocation.command("install --apply --guard-writes\(printable(flags))")), \
+                    Interlock would not check the writes of this agent; run \(Invocation.command("install --apply --guard-writes\(printable(flags))")), \
                     or set guardWrites and agentGroups in the chart. For an agent that only creates tasks, add --unguarded
                     """)
             }

@@ -20,15 +20,15 @@ extension AgentConfig {
     /// Why a command must not be written that somebody gave for the rollout at `place`; nil if it may.
     func refusal(of verb: RolloutCommand.Verb, at place: String) -> String? {
         guard let rollout = status.rollout, rollout.place == place else {
-            return "its rollout has moved on since it was shown"
+            return "its rollout has progressed since it was shown"
         }
         // A second promotion would end the pause after this one, and either would replace a rollback.
-        if verb != .rollback, hasUnreadCommand { return "the controller has not read an earlier command yet" }
+        if verb != .rollback, hasUnreadCommand { return "the controller has not processed a previous command yet" }
         return switch (verb, rollout.phase) {
         case (.promote, .progressing), (.promote, .paused), (.retry, .rolledBack): nil
         case (.promote, _): "it has no rollout in progress"
         case (.retry, _): "it was not rolled back"
-        case (.rollback, _): rollout.phase == .rolledBack ? "it was rolled back already" : nil
+        case (.rollback, _): rollout.phase == .rolledBack ? "it was already rolled back" : nil
         }
     }
 }
@@ -48,7 +48,7 @@ extension ClusterSession {
             let agent = try AgentConfig(
                 json: try await named(AgentConfig.kind, ObjectKey(namespace: namespace, name: name)))
             if let reason = agent.refusal(of: verb, at: place) {
-                throw ClientError(.conflict, "nothing was asked of AgentConfig \(printable(name)): \(reason)")
+                throw ClientError(.conflict, "no command was sent to AgentConfig \(printable(name)): \(reason)")
             }
             let command = RolloutCommand(verb, revision: agent.status.rollout?.revision ?? "", at: .systemNow())
             let metadata: JSONValue = [
@@ -65,6 +65,6 @@ extension ClusterSession {
             }
         }
         throw ClientError(
-            .conflict, "nothing was asked of AgentConfig \(printable(name)): it keeps changing; try again")
+            .conflict, "no command was sent to AgentConfig \(printable(name)): it keeps changing; try again")
     }
 }

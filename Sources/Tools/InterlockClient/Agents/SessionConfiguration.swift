@@ -26,7 +26,7 @@ package struct SessionConfiguration {
 
     package var lines: [String] {
         var lines = ["Session \(printable(session)) of agent \(printable("\(agent)"))"]
-        if !isEnabled { lines.append("  disabled  the agent may not act") }
+        if !isEnabled { lines.append("  disabled  the agent is not allowed to act") }
         lines.append("  revision  \(printable(revision))")
         lines.append("  because   \(reason)")
         if let model = config["model"]?.stringValue { lines.append("  model     \(printable(model))") }
@@ -76,11 +76,11 @@ extension AgentRolloutStatus {
     /// Why a session has this revision.
     func reason(for revision: String, ofSession session: String, of agent: String, started: Timestamp) -> String {
         let share = shares.last { $0.from.map { $0.description <= started.description } ?? true } ?? shares.first
-        guard let share, share.weight > 0 else { return "every session that began then has it" }
+        guard let share, share.weight > 0 else { return "every session that started at that time gets it" }
         let bucket = AgentPointer.bucket(agent + session)
         let had = bucket < share.weight ? share.canary : share.stable
         if let had, had != revision { return "\(had) was rolled back" }
         return
-            "\(share.weight)% of the sessions that began then have \(share.canary ?? ""), and this is number \(bucket) of 0 to 99"
+            "\(share.weight)% of the sessions that started at that time get \(share.canary ?? ""), and this session is in bucket \(bucket) (0 to 99)"
     }
 }

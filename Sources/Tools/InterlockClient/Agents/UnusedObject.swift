@@ -54,7 +54,8 @@ extension ClusterSession {
 
     private static func kind(_ text: String) throws -> (version: String, kind: String) {
         guard let slash = text.lastIndex(of: "/") else {
-            throw ClientError(.invalid, "\"\(printable(text))\" is no kind; write it as apps/v1/Deployment")
+            throw ClientError(
+                .invalid, "\"\(printable(text))\" is not a valid kind; use a value such as apps/v1/Deployment")
         }
         return (String(text[..<slash]), String(text[text.index(after: slash)...]))
     }

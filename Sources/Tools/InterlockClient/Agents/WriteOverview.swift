@@ -62,17 +62,17 @@ package struct WriteOverview: Sendable {
         var parts: [String] = []
         if all.counts.contains(where: \.isAudited) {
             parts += [
-                "\(all.count(.approvalNeeded, isAudited: true).groupedText) would have waited",
+                "\(all.count(.approvalNeeded, isAudited: true).groupedText) would have required approval",
                 "\(all.count(.denied, isAudited: true).groupedText) would have been denied",
             ]
         }
-        let stopped = [(WriteOutcome.approvalNeeded, "held for approval"), (.denied, "denied")].compactMap {
+        let stopped = [(WriteOutcome.approvalNeeded, "blocked pending approval"), (.denied, "denied")].compactMap {
             outcome, word -> String? in
             let count = all.count(outcome, isAudited: false)
             return count == 0 ? nil : "\(NumberText.count(count, "attempt was", plural: "attempts were")) \(word)"
         }
         let undecided = all.count(.undecided)
-        parts += stopped + (undecided == 0 ? [] : ["\(undecided.groupedText) could not be judged"])
+        parts += stopped + (undecided == 0 ? [] : ["\(undecided.groupedText) could not be evaluated"])
         let period = days == 1 ? "today" : "in the last \(days) days"
         return
             "Your agents made \(NumberText.count(made, "change")) \(period)\(parts.isEmpty ? "" : "; " + parts.joined(separator: ", "))."
@@ -109,9 +109,9 @@ extension StoppedWrite {
     /// `Would have waited`.
     package var result: String {
         switch outcome {
-        case .approvalNeeded: isAudited ? "Would have waited" : "Held for approval"
+        case .approvalNeeded: isAudited ? "Would have required approval" : "Approval required"
         case .denied: isAudited ? "Would have been denied" : "Denied"
-        case .undecided: "Not judged"
+        case .undecided: "Not evaluated"
         case .allowed, .approved: outcome.rawValue
         }
     }

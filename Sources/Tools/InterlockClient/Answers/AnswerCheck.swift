@@ -12,7 +12,7 @@ package struct AnswerCheck: Sendable {
         let object = draft.object
         if draft.verb == .approve, object.isHeldByRule {
             let message = printable(object.message ?? "held")
-            return "\(object.title) is \(message); approve it afterwards, because its plan will have another digest"
+            return "\(object.title) is \(message); approve it afterward, because its plan will have a different digest"
         }
         let reason: String
         switch draft.eligibility {
@@ -20,13 +20,13 @@ package struct AnswerCheck: Sendable {
         case .no(let text), .signatureNeeded(let text): reason = printable(text)
         }
         if draft.withdrawn != nil { return nil }
-        let result = isWritten ? "it was written, because it prevents an emergency approval" : "nothing was written"
+        let result = isWritten ? "it was written, because it prevents a break-glass approval" : "nothing was written"
         switch draft.verb {
         case .approve: return "your approval would not count: \(reason); \(result)"
-        case .breakGlass: return "your emergency approval would not count: \(reason); \(result)"
+        case .breakGlass: return "your break-glass approval would not count: \(reason); \(result)"
         case .deny where object.approvals?.needed.isEmpty != false:
             return """
-                your denial does not stop this plan, because it needs no approval; \(result); \
+                your denial does not stop this plan, because it requires no approval; \(result); \
                 \(Invocation.command("halt")) stops such changes
                 """
         case .deny: return "your denial does not stop this plan: \(reason); \(result)"

@@ -62,7 +62,7 @@ package struct AnswerDraft: Sendable {
             return "a rule denied \(title), and approvals cannot change that: \(message)"
         }
         guard object.kind == AgentTask.kind else { return nil }
-        return "\(title) was denied, and a denied task is over; edit its spec or create a new task: \(message)"
+        return "\(title) was denied and will not run; edit its spec or create a new task: \(message)"
     }
 
     static let maximumJustification = 1024

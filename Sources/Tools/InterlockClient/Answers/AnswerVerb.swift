@@ -23,7 +23,7 @@ package enum AnswerVerb: String, Sendable, CaseIterable {
         switch self {
         case .approve: "approval"
         case .deny: "denial"
-        case .breakGlass: "emergency approval"
+        case .breakGlass: "break-glass approval"
         }
     }
 }

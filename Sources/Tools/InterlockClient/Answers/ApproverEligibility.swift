@@ -58,14 +58,14 @@ package enum ApproverEligibility: Sendable, Hashable {
         let reason = "\(printable(earlier.by)) has approved, and you count as the same person"
         // The groups of this name may open another rule or seat.
         guard object.approvals?.needed.count == 1 else { return .unknown(reason) }
-        return .no("\(reason); ask an approver with another login")
+        return .no("\(reason); ask an approver with a different login")
     }
 
     /// Whether the caller's approval would count as the review of an emergency approval.
     static func of(_ caller: Caller, reviewing record: BreakGlassRecord) -> ApproverEligibility {
         guard Gate.mayBeOnePerson(record.by, caller.user) else { return .counts(["\(record.policy), as its review"]) }
         let who = record.by == caller.user ? "you" : "you count as \(printable(record.by)), who"
-        return .no("\(who) gave the emergency approval, so another approver must review it")
+        return .no("\(who) gave the break-glass approval, so another approver must review it")
     }
 
     static func missingVerb(_ caller: Caller) -> ApproverEligibility {

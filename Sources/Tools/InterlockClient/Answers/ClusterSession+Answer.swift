@@ -132,7 +132,7 @@ package struct GivenAnswer: Sendable {
     package var outdatedMessage: String? {
         guard currentDigest != draft.digest, !draft.isReview else { return nil }
         return """
-            the plan of \(draft.object.title) changed before your answer was written, so the answer for \
+            the plan of \(draft.object.title) changed before your decision was written, so the decision on \
             \(DigestText.short(draft.digest)) does not count; \(Invocation.command("why \(draft.object.argument)")) \
             shows the new plan
             """

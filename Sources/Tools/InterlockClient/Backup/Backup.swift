@@ -55,8 +55,9 @@ package struct Backup: Sendable {
         let place = namespace.map { " in namespace \($0)" } ?? ""
         throw ClientError(
             .invalid,
-            printable("\(path) has no objects of Interlock\(place)")
-                + "; name a file of \(Invocation.command("backup")), or the directory of an unpacked Velero backup")
+            printable("\(path) contains no Interlock objects\(place)")
+                + "; specify a file from \(Invocation.command("backup")), or the directory of an unpacked Velero backup"
+        )
     }
 
     package var isEmpty: Bool { items.isEmpty }
@@ -96,7 +97,7 @@ package struct Backup: Sendable {
         do {
             return try JSONValue(parsing: try LocalFile.read(path, limit: maximumBytes))
         } catch let error as JSONError {
-            throw ClientError(.invalid, printable("\(path) is not a complete backup in JSON: \(error)"))
+            throw ClientError(.invalid, printable("\(path) is not a complete JSON backup: \(error)"))
         } catch {
             throw ClientError(.invalid, printable("\(error)"))
         }

@@ -34,7 +34,7 @@ extension ClusterSession {
         guard try await mayTry("impersonate", accounts, ObjectKey(namespace: namespace, name: "interlock")) else {
             throw ClientError(
                 .forbidden,
-                "a restore writes admissions and spend, so it needs the permission to impersonate \(printable(user)); ask a cluster admin"
+                "a restore writes admissions and spend, so it requires permission to impersonate \(printable(user)); ask a cluster admin"
             )
         }
         var configuration = client.configuration

@@ -15,7 +15,7 @@ extension ClusterSession {
         }
         guard pool.metadata.isBeingDeleted else { throw refusal("is not being deleted") }
         guard pool.status.conditions[ConditionType.draining] == nil else {
-            throw refusal("has an admitted deletion; create it again when it is gone")
+            throw refusal("has an admitted deletion; create it again after it has been deleted")
         }
         if let other = pool.metadata.finalizers.first(where: { $0 != InterlockKey.capacityFinalizer }) {
             throw refusal("has the finalizer \(other); try again when that is removed")
@@ -72,7 +72,8 @@ extension ClusterSession {
             if let step = plan.steps.first, case .skip(let reason) = step.action {
                 throw ClientError(
                     .conflict,
-                    "\(step.item.title) did not get its status back, because \(reason); give it the spec in the backup")
+                    "the status of \(step.item.title) was not restored, because \(reason); set its spec to the one in the backup"
+                )
             }
             try await writer.write(plan)
         }

@@ -34,7 +34,7 @@ enum RestoreAction: Sendable, Hashable {
         } else if metadata.uid == item.metadata.uid || Self.continues(item, in: status) {
             self = .nothing
         } else if !Self.hasSameContent(item, live, metadata) {
-            self = .skip("it exists with another spec or other labels")
+            self = .skip("it exists with a different spec or different labels")
         } else if item.isGuarded {
             self = Self.action(ofGuarded: item, status)
         } else {
@@ -72,7 +72,7 @@ enum RestoreAction: Sendable, Hashable {
         let hasHistory = ["overlays", "breakGlass", "breakers"].contains { status[$0]?.arrayValue?.isEmpty == false }
         let admitted = status["base"] ?? status["admitted"]
         guard !hasHistory, admitted == nil || admitted == item.status["base"] ?? item.status["admitted"] else {
-            return .skip("this cluster has admitted other changes of it")
+            return .skip("this cluster has admitted other changes to it")
         }
         return .restoreStatus
     }
@@ -81,7 +81,7 @@ enum RestoreAction: Sendable, Hashable {
         let isOwnCopy = metadata.annotations[RestoreKey.restoredFrom] == item.metadata.uid
         let requester = InterlockKey.requestedBy
         guard isOwnCopy || metadata.annotations[requester] == item.metadata.annotations[requester] else {
-            return .skip("it exists with another requester")
+            return .skip("it exists with a different requester")
         }
         guard item.status["session"] != nil else { return .nothing }
         let isBlank = metadata.generation == 1 && ["plan", "admission", "lease"].allSatisfy { status[$0] == nil }

@@ -57,7 +57,7 @@ package struct RestorePlan: Sendable {
         switch item.kind {
         case GPUNodePool.kind:
             let status = try GPUNodePool(json: item.object).status
-            guard let base = status.base ?? status.admitted else { return "not admitted; it is planned again" }
+            guard let base = status.base ?? status.admitted else { return "not admitted; it will be planned again" }
             let leases = status.activeLeases.compactMap { lease in
                 lease.until.map {
                     ", and a lease of \(lease.replicas) that \($0 > now ? "ends" : "ended") at \($0.withoutFraction)"
@@ -66,10 +66,10 @@ package struct RestorePlan: Sendable {
             return "admitted with \(base.sizeText(base.desiredReplicas))" + leases.joined()
         case AgentConfig.kind:
             let admitted = try AgentConfig(json: item.object).status.admitted
-            return admitted.map { "admitted as \($0.riskClass.rawValue)" } ?? "not admitted; it is planned again"
+            return admitted.map { "admitted as \($0.riskClass.rawValue)" } ?? "not admitted; it will be planned again"
         case AgentTask.kind:
             let phase = try AgentTask(json: item.object).status.phase
-            if phase == .awaitingApproval { return "is planned again; earlier approvals do not count" }
+            if phase == .awaitingApproval { return "will be planned again; earlier approvals do not count" }
             return phase?.isEnd == true ? nil : "had not ended; it is suspended until its spec changes"
         case SpendLedger.kind:
             let ledger = try SpendLedger(json: item.object)

@@ -118,7 +118,7 @@ package struct CostStatement: Hashable {
         if ledgers.isEmpty {
             warnings.append("there is no SpendLedger for \(month); the controller writes them while it runs")
         } else if whole.isEmpty, grouping != .policy {
-            warnings.append("the SpendLedger of the whole cluster is missing for \(month)")
+            warnings.append("the SpendLedger for the whole cluster is missing for \(month)")
         }
         for ledger in current {
             let name = ledger.metadata.name

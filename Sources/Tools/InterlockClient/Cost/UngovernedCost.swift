@@ -27,8 +27,9 @@ package struct UngovernedCost: Hashable {
     /// One sentence for people, without a period.
     package var message: String {
         let count = nodes.nodes == 0 ? "an unknown number of GPU nodes" : NumberText.count(nodes.nodes, "GPU node")
-        let rate = (nodes.isComplete ? "" : "at least ") + "\(nodes.hourly.text) \(row.currency) an hour"
+        let rate = (nodes.isComplete ? "" : "at least ") + "\(nodes.hourly.text) \(row.currency) per hour"
         let cost = row.committed == nil ? "an unknown cost" : rate
-        return "no pool governs \(count) at \(cost), which no total or budget includes"
+        return
+            "\(count) at \(cost) \(nodes.nodes > 1 ? "are" : "is") not governed by any pool, and not included in any total or budget"
     }
 }

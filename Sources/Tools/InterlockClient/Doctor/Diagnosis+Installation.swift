@@ -13,7 +13,7 @@ enum Diagnosis {
         let minor = version["minor"]?.stringValue.flatMap { Int($0.prefix(while: \.isNumber)) }
         guard let minor, KubernetesVersion(minor: minor) < .oldestSupported else { return .ok("Kubernetes \(name)") }
         return .problem(
-            "Kubernetes \(name) has no ValidatingAdmissionPolicy",
+            "Kubernetes \(name) does not support ValidatingAdmissionPolicy",
             remedy: "use Kubernetes \(KubernetesVersion.oldestSupported) or later")
     }
 
@@ -32,10 +32,10 @@ enum Diagnosis {
         let others = pairs.filter { fields($0.shipped) != fields($0.installed) }
         guard others.isEmpty else {
             return .warning(
-                "the fields of \(names(others)) are of another version than this command",
-                remedy: "use the command of the installed version, or upgrade the installation")
+                "the CRDs of \(names(others)) are from a different version than this CLI",
+                remedy: "use the CLI of the installed version, or upgrade the installation")
         }
-        return .ok("all \(pairs.count) kinds have the fields of this command, version \(InterlockVersion.text)")
+        return .ok("all \(pairs.count) CRDs match this CLI, version \(InterlockVersion.text)")
     }
 
     /// The paths of all fields. Schemas cannot be compared whole, because the API server rewrites parts of them.
@@ -68,28 +68,28 @@ enum Diagnosis {
             return [.problem(message + (cause.first ?? ""), remedy: wanted == 0 ? scale : look)]
         }
         if count("readyReplicas") < wanted || count("updatedReplicas") < wanted {
-            let rollout = count("updatedReplicas") < wanted ? "; a rollout has not ended" : ""
+            let rollout = count("updatedReplicas") < wanted ? "; a rollout is in progress" : ""
             return [.warning(message + rollout + (cause.first ?? ""), remedy: look)]
         }
         return [.ok(message)]
     }
 
     static func leader(_ lease: JSONValue?, in namespace: String, now: Timestamp) -> DoctorFinding {
-        let remedy = "start the controller; its log says why it does not lead"
+        let remedy = "start the controller; its log explains why it is not the leader"
         guard let holder = lease?[path: "spec", "holderIdentity"]?.stringValue, !holder.isEmpty,
             let renewed = lease?[path: "spec", "renewTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
-        else { return .problem("no controller leads, so nothing is admitted", remedy: remedy) }
+        else { return .problem("no controller is the leader, so nothing is admitted", remedy: remedy) }
         // Far more than a lease lasts, because this machine's clock is not the controller's.
         guard now - renewed < .seconds(60) else {
             return .problem(
                 "\(holder) has not renewed its lease since \(renewed), so nothing is admitted", remedy: remedy)
         }
-        return .ok("\(holder) leads")
+        return .ok("\(holder) is the leader")
     }
 
     static func journal(of deployment: ControllerDeployment) -> DoctorFinding {
         func has(_ flag: String) -> Bool { deployment.arguments.contains { $0 == flag || $0.hasPrefix(flag + "=") } }
-        guard has("--journal") else { return .ok("off: what happened is known only as long as its objects exist") }
+        guard has("--journal") else { return .ok("off: history is available only as long as the objects exist") }
         return .ok(has("--journal-bucket") ? "on, with a copy in a bucket" : "on, without a copy in a bucket")
     }
 }

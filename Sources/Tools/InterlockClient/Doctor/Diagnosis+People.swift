@@ -14,7 +14,7 @@ extension Diagnosis {
         let others = SeparationWarning.about(users: approvers.filter { $0 != caller }, on: platform).map {
             DoctorFinding.warning("approvers \($0.finding)", remedy: $0.remedy)
         }
-        return [own ?? .ok("you are \(printable(caller)), and nothing in this name shows that others can have it")]
+        return [own ?? .ok("you are \(printable(caller)), which does not look like a shared login")]
             + others
     }
 }

@@ -23,7 +23,7 @@ extension Diagnosis {
 
     static func prices(_ books: [JSONValue]) -> [DoctorFinding] {
         guard !books.isEmpty else {
-            let remedy = "apply a PriceBook; interlock prices import makes one"
+            let remedy = "apply a PriceBook; interlock prices import generates one"
             return [.warning("there is no PriceBook, so no change has a price", remedy: remedy)]
         }
         let findings = unready(books, kind: PriceBook.kind.kind)
@@ -79,7 +79,7 @@ extension Diagnosis {
         return [
             .ok(
                 names.isEmpty
-                    ? "neither Karpenter, Cluster API nor a cloud's operator: pools get no machines"
+                    ? "neither Karpenter, Cluster API nor a cloud operator is installed, so pools cannot get nodes"
                     : "installed: \(names.joined(separator: ", "))")
         ]
     }
@@ -89,7 +89,8 @@ extension Diagnosis {
         objects.compactMap { object in
             let title = "\(kind) \(name(of: object))"
             guard let ready = object.condition(ConditionType.ready) else {
-                return .warning("the controller has not seen \(title) yet", remedy: "wait until a controller leads")
+                return .warning(
+                    "the controller has not seen \(title) yet", remedy: "wait until a controller is the leader")
             }
             guard ready.status != .yes else { return nil }
             return .problem("\(title): \(ready.message ?? "")", remedy: "correct it with kubectl edit")

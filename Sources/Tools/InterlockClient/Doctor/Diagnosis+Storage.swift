@@ -40,8 +40,8 @@ extension Diagnosis {
             $0[path: "spec", "retention", "endedTasks"] != nil
                 && ($0[path: "spec", "enforcement"]?.stringValue ?? "Enforce") == "Enforce"
         }
-        let used = "etcd has \(NumberText.count(tasks.count, "task")) (about \(size(Int64(tasks.bytes))))"
-        let risk = "the controller's default memory limit is near"
+        let used = "etcd stores \(NumberText.count(tasks.count, "task")) (about \(size(Int64(tasks.bytes))))"
+        let risk = "the controller is close to its default memory limit"
         let remedy =
             hasRetention
             ? "shorten retention.endedTasks, and check that its GuardPolicy matches all tasks"
@@ -49,13 +49,13 @@ extension Diagnosis {
         if tasks.bytes >= taskBytesLimit {
             return .warning("\(used); at this size, \(risk), and etcd's default quota is 2 GiB", remedy: remedy)
         }
-        if hasRetention { return .ok("\(used), and a policy deletes ended tasks") }
-        let unbounded = "\(used), and no policy deletes ended tasks"
+        if hasRetention { return .ok("\(used), and a policy deletes finished tasks") }
+        let unbounded = "\(used), and no policy deletes finished tasks"
         guard tasks.bytesPerDay > 0 else { return .ok(unbounded) }
         let days = (taskBytesLimit - tasks.bytes) / tasks.bytesPerDay + 1
         guard days <= warningDays else { return .ok(unbounded) }
         return .warning(
-            "\(unbounded); in about \(NumberText.count(days, "day")) they take \(size(Int64(taskBytesLimit))), and \(risk)",
+            "\(unbounded); in about \(NumberText.count(days, "day")) they will use \(size(Int64(taskBytesLimit))), and \(risk)",
             remedy: remedy)
     }
 

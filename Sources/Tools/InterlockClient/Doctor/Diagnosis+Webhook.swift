@@ -26,7 +26,7 @@ extension Diagnosis {
     static func fault(of certificate: ServingCertificate) -> DoctorFinding? {
         guard let left = certificate.timeLeft else {
             return .problem(
-                "the Secret \(printable(certificate.secret)) is missing or has no certificate, so the webhook cannot answer",
+                "the Secret \(printable(certificate.secret)) is missing or has no certificate, so the webhook cannot respond",
                 remedy: certificate.isGenerated
                     ? "a running controller creates it within seconds; otherwise its log says why it cannot"
                     : "restore it, or remove webhook.existingSecret so that the controller generates a certificate")
@@ -53,7 +53,7 @@ extension Diagnosis {
                 remedy: "a running controller sets it within seconds; otherwise its log says why it cannot")
         }
         return .problem(
-            "it does not answer, so kubectl cannot write tasks, pools and agents; Interlock's commands still work",
+            "it does not respond, so kubectl cannot write tasks, pools and agents; Interlock's commands still work",
             remedy: """
                 make a pod of the controller ready, and let the API server reach its port \(port.map(String.init) ?? "named webhook"); \
                 an overlay network may need hostNetwork in the chart
@@ -89,7 +89,13 @@ extension Doctor {
         let answer = await AdmissionProbe(client: session.client).stamps()
         if answer == .cannotTell {
             let message = "you may not create tasks in namespace default, so no dry run can test it"
-            return [DoctorFinding(state: .unknown, message: message, remedy: "run it as a cluster admin")]
+            return [
+                DoctorFinding(
+                    state: .unknown, message: message,
+                    remedy:
+                        "you do not have permission to create tasks in namespace default, so the webhook cannot be tested with a dry run"
+                )
+            ]
         }
         let deployment = try await session.controllerDeployment(in: namespace)
         let writes = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)

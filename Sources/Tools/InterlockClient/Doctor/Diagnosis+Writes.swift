@@ -56,7 +56,7 @@ extension Diagnosis {
         let install = "interlock install --apply --guard-writes, or guardWrites in the chart"
         let writing = grants.filter(\.writes)
         func unjudged(_ grant: AgentGrant) -> String {
-            "\(grant.holder) can write objects through \(grant.binding), and nothing judges these writes: no limit, approval or halt applies"
+            "\(grant.holder) can write objects through \(grant.binding), and Interlock does not check these writes: no limit, approval or halt applies"
         }
         var findings = writing.filter { !$0.isInAgentGroup }.prefix(5).map {
             DoctorFinding.warning(
@@ -66,12 +66,12 @@ extension Diagnosis {
             findings += writing.filter(\.isInAgentGroup).prefix(5).map {
                 .warning(unjudged($0), remedy: "remove the binding, or use \(install)")
             }
-            return findings.isEmpty ? [.ok("no role lets agents write objects themselves")] : findings
+            return findings.isEmpty ? [.ok("no role lets agents write objects directly")] : findings
         }
         if !isGuarding(configuration, groups: groups) {
             findings.insert(
                 .problem(
-                    "\(WriteWebhook.name) is not for the agent groups, or does not fail closed",
+                    "\(WriteWebhook.name) does not cover the agent groups, or does not fail closed",
                     remedy: "run \(install)"), at: 0)
         } else if let answer {
             findings.insert(
@@ -81,13 +81,13 @@ extension Diagnosis {
                         "check that the controller runs, and that the API server reaches the port named webhook of its pods"
                 ), at: 0)
         } else {
-            findings.insert(.ok("the controller judges the writes of agents"), at: 0)
+            findings.insert(.ok("the controller checks the direct writes of agents"), at: 0)
         }
         return findings
             + grants.filter(\.escapes).prefix(5).map {
                 .warning(
                     "\($0.holder) can impersonate users or access webhook configurations through \($0.binding), and so could evade the webhook",
-                    remedy: "give the agent a role without these rights, such as view")
+                    remedy: "give the agent a role without these permissions, such as view")
             }
     }
 }

@@ -119,7 +119,7 @@ package struct Doctor: Sendable {
         }
         return .problem(
             "approvals do not count: \(problem)",
-            remedy: "install again with the controller's version and agent groups, and wait until it is ready")
+            remedy: "reinstall with the controller's version and agent groups, and wait until it is ready")
     }
 
     private func writes(_ roles: RoleDiagnosis) async throws -> [DoctorFinding] {

@@ -48,7 +48,7 @@ struct RoleDiagnosis {
         }
         findings += agents.compactMap(outsider)
         findings += subjects(of: ["interlock-approver", "interlock-breakglass"]).filter(isAgent).map {
-            .warning("\($0.title) is an agent, so it cannot approve", remedy: "give this role to people instead")
+            .warning("\($0.title) is an agent, so it cannot approve", remedy: "give this role to human users instead")
         }
         findings += subjects(of: ["interlock-agent", "interlock-approver", "interlock-breakglass"])
             .filter { !readsRules($0) }.map {
@@ -110,7 +110,7 @@ struct RoleDiagnosis {
                 remedy: "check that the user is a member, or add a group to --agent-group or agentGroups")
         }
         return .problem(
-            "\(title) but is no agent, so only its roles limit it",
+            "\(title) but is not an agent, so only its roles limit it",
             remedy: "add \(group) with interlock install --agent-group, or to agentGroups of the chart")
     }
 

@@ -17,7 +17,7 @@ package enum APIErrorMessage {
         }
         if error.isNotFound {
             return
-                "there is no \(kind.kind) \(key); \(Invocation.command("pending -A")) lists all that wait for approval"
+                "there is no \(kind.kind) \(key); \(Invocation.command("pending -A")) lists all pending approvals"
         }
         if error.isForbidden {
             let next = role.map { grant($0, to: caller, in: key.namespace) } ?? rights(kind)
@@ -33,7 +33,7 @@ package enum APIErrorMessage {
     {
         """
         \(printable(caller.user)) may not \(verb) \(kind.qualifiedPlural)\(key.namespace.isEmpty ? "" : " in namespace \(key.namespace)"), \
-        so your answer would not count; \(grant(role, to: caller, in: key.namespace))
+        so your decision would not count; \(grant(role, to: caller, in: key.namespace))
         """
     }
 
@@ -101,7 +101,7 @@ package enum APIErrorMessage {
         // An approver without a role is already refused when the command reads the plan.
         let isForApprovers = ["interlock-approver", "interlock-viewer"].contains(role)
         let note = isForApprovers && !namespace.isEmpty ? terminatingNote : ""
-        return "an admin grants it with: \(command)\(note)"
+        return "an admin can grant it with: \(command)\(note)"
     }
 
     /// The admission policy that rejected a request, and its message. All versions of Kubernetes use this form.

@@ -31,7 +31,7 @@ extension ClusterSession {
             }
         }
         let kept = applied.kept.joined(separator: ", ")
-        let others = kept.isEmpty ? "" : "; others set \(kept), which stays"
+        let others = kept.isEmpty ? "" : "; kept \(kept), which other field managers set"
         return "\(kind.plural)/\(name) applied\(others)"
     }
 

@@ -29,12 +29,12 @@ extension ClusterSession {
                 if !kind.kind.hasPrefix("Mutating"), denial == nil { throw error }
                 let remedy =
                     kind.kind.hasPrefix("Mutating")
-                    ? "use --without-mutation, and name the account of your GitOps tool with --sync-account"
+                    ? "use --without-mutation, and specify the account of your GitOps tool with --sync-account"
                     : "ask the cluster's administrator for an exception"
                 throw ClientError(
                     .conflict,
                     """
-                    nothing was installed, because the cluster refuses \(kind.kind) \(key.name): \
+                    nothing was installed, because the cluster rejects \(kind.kind) \(key.name): \
                     \(denial?.message ?? printable(status.message)); \(remedy)
                     """)
             }

@@ -15,7 +15,7 @@ package enum EmbeddedFiles {
 extension EmbeddedFiles {
     package static func text(of path: String) throws -> String {
         guard let file = all.first(where: { $0.path == path }) else {
-            throw ClientError(.failed, "this program does not contain the example \(path)")
+            throw ClientError(.failed, "this binary does not contain the example \(path)")
         }
         return file.text
     }

@@ -87,7 +87,7 @@ package struct Installation: Sendable {
         try await session.remove(plan.obsolete, report)
         let used = plan.objects.compactMap(ControllerDeployment.init).first?.image
         if let used, image == nil, !ControllerDeployment.isShipped(image: used) {
-            report("the image stays \(printable(used)); --image changes it")
+            report("keeping the image \(printable(used)); use --image to change it")
         }
         if plan.objects.contains(where: { $0["kind"] == "MutatingWebhookConfiguration" }) {
             report(
@@ -158,7 +158,7 @@ package struct Installation: Sendable {
                     .conflict,
                     """
                     the Deployment has the agent groups \(printable(groups.joined(separator: ", "))), but the admission policies \
-                    do not; name the right groups with --agent-group
+                    do not; specify the correct groups with --agent-group
                     """)
             }
         }

@@ -19,7 +19,7 @@ struct WebhookManifests: Sendable {
         guard let service = shipped.first(where: { $0["kind"] == "Service" }),
             let stamps = shipped.first(where: { $0["kind"] == "MutatingWebhookConfiguration" }),
             let writes = shipped.first(where: { $0["kind"] == .string(WriteWebhook.kind.kind) })
-        else { throw ClientError(.failed, "this program lacks the manifests of the webhook; build it again") }
+        else { throw ClientError(.failed, "this binary does not contain the webhook manifests; rebuild it") }
         (self.service, configuration, writesTemplate) = (service, stamps, writes)
         secrets = [CertificateRenewal.secretName, "interlock-webhook"].map {
             ["apiVersion": "v1", "kind": "Secret", "metadata": ["name": .string($0), "namespace": .string(namespace)]]

@@ -9,7 +9,7 @@ extension ClusterSession {
         guard let map = try await find(.configMap, namespace: namespace, name: name) else {
             throw ClientError(
                 .notFound,
-                "ConfigMap \(namespace)/\(name) does not exist; the controller writes it a minute after its start. Name the controller's namespace with -n"
+                "ConfigMap \(namespace)/\(name) does not exist; the controller writes it a minute after it starts. Specify the controller's namespace with -n"
             )
         }
         return (map["data"]?.objectValue ?? [:]).compactMap { file, text in

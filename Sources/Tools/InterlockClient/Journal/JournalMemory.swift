@@ -13,7 +13,8 @@ package struct JournalMemory {
         return try UserFile.text(of: path).split(separator: "\n").map { line in
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
             guard parts.count == 2, let head = JournalHead(file: parts[0], text: parts[1]) else {
-                throw ClientError(.invalid, "\(printable(path)) is not a file that --remember wrote; name another one")
+                throw ClientError(
+                    .invalid, "\(printable(path)) is not a file that --remember wrote; specify a different file")
             }
             return KnownHead(head, from: printable(path))
         }

@@ -38,12 +38,12 @@ extension ClusterSession {
         guard found.isEmpty else { throw Self.ambiguity(of: address.name, found.map(\.path)) }
         let all = try await objects(of: address.kinds, in: scope.namespaces)
         let advice = Self.similar(to: address.name, among: all).map { "did you mean \($0.path)?" }
-        let place = scope.limit.map { "\($0), where you may look" } ?? "in the cluster"
+        let place = scope.limit.map { "\($0), where you have access" } ?? "in the cluster"
         throw ClientError(
             .notFound,
             printable(
                 "there is no \(NamedKind.text(of: address.kinds)) \(address.name) \(place); "
-                    + (advice ?? "\(Invocation.command("list -A")) shows what there is")))
+                    + (advice ?? "\(Invocation.command("list -A")) lists the existing objects")))
     }
 
     private struct Listed {
@@ -72,7 +72,7 @@ extension ClusterSession {
             let prefix = similar.kind == kind ? "" : "\(similar.kind.rawValue)/"
             return "did you mean \(prefix)\(similar.key.name)?"
         }
-        return "\(Invocation.command(kind == .policy ? "list policies" : "list -A")) shows what there is"
+        return "\(Invocation.command(kind == .policy ? "list policies" : "list -A")) lists the existing objects"
     }
 
     /// Only what the user may list.
@@ -106,7 +106,7 @@ extension ClusterSession {
     }
 
     private static func ambiguity(of name: String, _ paths: [String]) -> ClientError {
-        ClientError(.invalid, printable("\(paths.count) objects have the name \(name); write \(alternatives(paths))"))
+        ClientError(.invalid, printable("\(paths.count) objects have the name \(name); use \(alternatives(paths))"))
     }
 
     private static func alternatives(_ paths: [String]) -> String {

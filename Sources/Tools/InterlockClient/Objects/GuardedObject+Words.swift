@@ -8,7 +8,7 @@ extension GuardedObject {
         if let requester { return requester + (agent.map { " through agent \($0)" } ?? "") }
         if let agent { return "agent \(agent)" }
         if metadata.isBeingDeleted { return "unknown: Kubernetes does not record who deletes an object" }
-        return hasUnknownEditor ? "unknown: writes such as kubectl scale name nobody" : nil
+        return hasUnknownEditor ? "unknown: writes such as kubectl scale do not record a user" : nil
     }
 
     /// Whether the message only repeats the plan's rules, approvals or denials.

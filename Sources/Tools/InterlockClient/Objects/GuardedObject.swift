@@ -82,10 +82,10 @@ package struct GuardedObject: Sendable {
     /// An emergency approval that still needs a review.
     package var unreviewed: BreakGlassRecord? { isWaiting ? nil : breakGlass.first { $0.reviewed == nil } }
 
-    /// As a user types it: `agenttask/fix-latency`.
-    var name: String { "\(kind.kind.lowercased())/\(printable(metadata.name))" }
+    /// As a user types it: `task/fix-latency`.
+    var name: String { "\(NamedKind(kind)?.rawValue ?? kind.kind)/\(printable(metadata.name))" }
 
-    /// As short as a user can type it: `fix-latency`, `gpool/h100`.
+    /// As short as a user can type it: `fix-latency`, `pool/h100`.
     package var shortName: String { NamedKind(kind)?.argument(metadata.name) ?? metadata.name }
 
     /// From any namespace: `task/shop/fix-latency`.

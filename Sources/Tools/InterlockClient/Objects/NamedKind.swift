@@ -23,9 +23,9 @@ package enum NamedKind: String, Sendable, Hashable, CaseIterable {
 
     package var plural: String { self == .policy ? "policies" : rawValue + "s" }
 
-    /// As lists print an object, and as users can type it: `fix-latency`, `gpool/h100`.
+    /// As lists print an object, and as users can type it: `fix-latency`, `pool/h100`.
     package func argument(_ name: String) -> String {
-        self == .task ? name : "\(definition.shortNames.first ?? rawValue)/\(name)"
+        self == .task ? name : "\(rawValue)/\(name)"
     }
 
     /// `task, pool or agent`.

@@ -11,13 +11,14 @@ package struct ObjectAddress: Sendable, Hashable {
     package init(parsing text: String, accepting accepted: [NamedKind]) throws(ClientError) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         func refusal(_ advice: String) -> ClientError {
-            ClientError(.invalid, "\"\(printable(text))\" names no \(NamedKind.text(of: accepted)); \(advice)")
+            ClientError(
+                .invalid, "\"\(printable(text))\" is not a valid \(NamedKind.text(of: accepted)) name; \(advice)")
         }
         let isNamespaced = accepted.contains { $0.resource.isNamespaced }
         guard parts.count <= (isNamespaced ? 3 : 2), parts.allSatisfy({ !$0.isEmpty }) else {
             let kind = accepted.count == 1 ? accepted[0].rawValue : "KIND"
             throw refusal(
-                "write NAME" + (isNamespaced ? ", \(kind)/NAME or \(kind)/NAMESPACE/NAME" : " or \(kind)/NAME"))
+                "use NAME" + (isNamespaced ? ", \(kind)/NAME or \(kind)/NAMESPACE/NAME" : " or \(kind)/NAME"))
         }
         (kinds, namespace, name) = (accepted, parts.count == 3 ? parts[1] : nil, parts[parts.count - 1])
         guard parts.count > 1 else { return }
@@ -27,9 +28,9 @@ package struct ObjectAddress: Sendable, Hashable {
                 throw refusal("did you mean \(similar)/\(rest)?")
             }
             let example = parts.count == 2 && isNamespaced ? printable(text) : rest
-            throw refusal("begin with the kind, as in \(accepted[0].rawValue)/\(example)")
+            throw refusal("start with the kind, such as \(accepted[0].rawValue)/\(example)")
         }
-        guard accepted.contains(kind) else { throw refusal("this command does not work on \(kind.plural)") }
+        guard accepted.contains(kind) else { throw refusal("this command does not support \(kind.plural)") }
         kinds = [kind]
     }
 
@@ -56,7 +57,7 @@ package struct ObjectAddress: Sendable, Hashable {
         if let namespace, let option, namespace != option {
             throw ClientError(
                 .invalid,
-                "the object is named in namespace \(printable(namespace)), but -n says \(printable(option)); remove one"
+                "the object's name specifies namespace \(printable(namespace)), but -n specifies \(printable(option)); remove one"
             )
         }
         return namespace ?? option

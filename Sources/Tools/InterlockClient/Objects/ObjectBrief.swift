@@ -53,7 +53,8 @@ package final class ObjectBrief: Sendable {
         if object.kind == AgentTask.kind { return summary?.briefText ?? object.objective ?? "" }
         if let serving = object.rollout?.serving, !serving.isEmpty { return "serves \(serving)" }
         guard let capacity = object.capacity, let size = capacity.size else { return "" }
-        return size + ", " + (capacity.hourlyCost.map { "\($0.text) \(capacity.currency ?? "") an hour" } ?? "no price")
+        return size + ", "
+            + (capacity.hourlyCost.map { "\($0.text) \(capacity.currency ?? "") per hour" } ?? "no price")
     }
 }
 

@@ -9,7 +9,7 @@ extension ClusterSession {
     /// A sentence for each part that is known not to work.
     package func healthWarnings() async throws -> [String] {
         try await health(now: .systemNow()).filter { $0.state == .problem }.map { finding in
-            "Interlock does not work as it should: \(finding.message). An admin can run interlock doctor."
+            "Interlock is not healthy: \(finding.message). An admin can run interlock doctor."
         }
     }
 
@@ -45,7 +45,7 @@ extension ClusterSession {
         }
         guard binding?[path: "spec", "validationActions"]?.arrayValue?.contains("Deny") == true else {
             return .problem(
-                "the admission policy \(name) is not in force, so nothing proves who asks or approves",
+                "the admission policy \(name) is not in force, so the identity of requesters and approvers cannot be verified",
                 remedy: "run \(Invocation.command("install --apply"))")
         }
         return .ok("the policy that proves approvals is bound")
@@ -58,17 +58,18 @@ extension Diagnosis {
         guard let ledgers else { return .unreadable }
         guard let last = ledgers.compactMap(\.status.through).max() else {
             return DoctorFinding(
-                state: .unknown, message: "no lease and no SpendLedger shows that a controller runs",
+                state: .unknown, message: "neither a lease nor a SpendLedger shows that a controller is running",
                 remedy: "run \(Invocation.command("doctor"))")
         }
         guard now - last <= CostStatement.staleAfter else {
-            return .problem("no controller has counted costs since \(last)", remedy: "start the controller")
+            return .problem("no controller has recorded costs since \(last)", remedy: "start the controller")
         }
-        return .ok("it has counted costs until \(last)")
+        return .ok("it has recorded costs up to \(last)")
     }
 }
 
 extension DoctorFinding {
     fileprivate static let unreadable: DoctorFinding = DoctorFinding(
-        state: .unknown, message: "you may not read that", remedy: "ask an admin for the ClusterRole interlock-reader")
+        state: .unknown, message: "you do not have permission to read this",
+        remedy: "ask an admin for the ClusterRole interlock-reader")
 }

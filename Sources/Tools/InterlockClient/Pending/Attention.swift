@@ -31,7 +31,7 @@ extension GuardedObject {
         case .approval?: summary?.headline ?? ""
         case .promotion?: "Promote or roll back the new revision of agent \(metadata.name)"
         case .stalled?: "Stalled: \(summary?.headline ?? metadata.name)"
-        case .review?: "Review the emergency approval by \(unreviewed?.by ?? "")"
+        case .review?: "Review the break-glass approval by \(unreviewed?.by ?? "")"
         case nil: ""
         }
     }

@@ -20,8 +20,8 @@ package struct PendingScope: Sendable {
             throw ClientError(
                 .forbidden,
                 """
-                you may not list the whole cluster, and no namespace was found that you may list; name yours with -n, or ask \
-                an admin for the ClusterRole interlock-reader
+                you do not have permission to list the whole cluster, and no namespace that you can list was found; \
+                specify one with -n, or ask an admin for the ClusterRole interlock-reader
                 """)
         }
         let place = "in \(printable(names.joined(separator: ", ")))"

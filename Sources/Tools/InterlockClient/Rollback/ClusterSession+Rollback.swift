@@ -23,7 +23,7 @@ extension ClusterSession {
         guard !task.spec.isAppliedByRequester else {
             throw ClientError(
                 .conflict,
-                "the requester of \(title) made its writes itself, so Interlock has no earlier values; use kubectl rollout undo or helm rollback"
+                "the requester of \(title) wrote the objects directly, so Interlock has no previous values; use kubectl rollout undo or helm rollback"
             )
         }
         var steps: [TaskRollback] = []

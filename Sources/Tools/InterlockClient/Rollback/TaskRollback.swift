@@ -26,8 +26,8 @@ package struct TaskRollback {
             switch self {
             case .restore(let spec): "restores \(spec.keys.sorted().joined(separator: ", "))"
             case .delete: "deletes it, because the task created it"
-            case .none: "is as before the task"
-            case .keep(let reason): "stays: it \(reason)"
+            case .none: "is already in its previous state"
+            case .keep(let reason): "is kept: it \(reason)"
             }
         }
     }
@@ -47,7 +47,7 @@ package struct TaskRollback {
         guard action != .delete else { return nil }
         let place = "\(printable(name)) -n \(printable(namespace))"
         return kind.group == InterlockGroup.name
-            ? Invocation.command("why \(kind.kind.lowercased())/\(place)")
+            ? Invocation.command("why \(NamedKind(kind)?.rawValue ?? kind.kind)/\(place)")
             : "kubectl get \(printable(kind.qualifiedPlural))/\(place)"
     }
 

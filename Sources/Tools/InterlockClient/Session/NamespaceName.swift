@@ -1,6 +1,6 @@
 /// The name of a namespace in a request from the network.
 package enum NamespaceName {
-    package static let problem = "The name of a namespace has 1 to 63 characters: a-z, 0-9 and hyphens."
+    package static let problem = "A namespace name must have 1 to 63 characters: a-z, 0-9 and hyphens."
 
     package static func isValid(_ name: String) -> Bool {
         (1...63).contains(name.utf8.count)

@@ -21,7 +21,7 @@ package struct SigningProgram: Sendable {
             throw ClientError(
                 .failed,
                 """
-                --sign-with needs ssh-keygen in PATH; install OpenSSH, or sign the output of \
+                --sign-with requires ssh-keygen in PATH; install OpenSSH, or sign the output of \
                 \(Invocation.command("statement")) elsewhere
                 """)
         }
@@ -38,7 +38,7 @@ package struct SigningProgram: Sendable {
         _ text: String, with key: String, namespace: String = SignedStatement.namespace
     ) async throws -> String {
         guard !key.hasPrefix("-"), FileManager.default.fileExists(atPath: key) else {
-            throw ClientError(.invalid, "there is no file \(printable(key)); --sign-with needs the path of a key")
+            throw ClientError(.invalid, "there is no file \(printable(key)); --sign-with requires the path of a key")
         }
         let folder = try Self.privateFolder()
         defer { try? FileManager.default.removeItem(at: folder) }
@@ -52,7 +52,7 @@ package struct SigningProgram: Sendable {
             let bytes = try LocalFile.read("\(file).sig", limit: SignedStatement.maximumText)
             return String(decoding: bytes, as: UTF8.self)
         } catch {
-            throw ClientError(.failed, "\(Self.name) left no signature: \(error)")
+            throw ClientError(.failed, "\(Self.name) did not produce a signature: \(error)")
         }
     }
 
@@ -66,7 +66,7 @@ package struct SigningProgram: Sendable {
             switch error {
             case .cancelled: throw ClientError(.failed, "interrupted")
             case .timedOut: throw ClientError(.failed, "\(Self.name) did not sign within 3 minutes, and was stopped")
-            case .cannotStart(let words): throw ClientError(.failed, "\(printable(path)) does not start: \(words)")
+            case .cannotStart(let words): throw ClientError(.failed, "\(printable(path)) cannot be started: \(words)")
             case .outputTooLarge: throw ClientError(.failed, "\(Self.name) wrote too much output, and was stopped")
             }
         }
@@ -79,7 +79,8 @@ package struct SigningProgram: Sendable {
             try FileManager.default.createDirectory(
                 at: folder, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
         } catch {
-            throw ClientError(.failed, "no folder can be made in \(printable(folder.deletingLastPathComponent().path))")
+            throw ClientError(
+                .failed, "cannot create a directory in \(printable(folder.deletingLastPathComponent().path))")
         }
         return folder
     }

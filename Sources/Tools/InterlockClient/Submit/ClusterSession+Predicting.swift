@@ -89,7 +89,7 @@ extension ClusterSession {
         guard !kind.isNamespaced || ["", namespace].contains(key.namespace) else {
             throw ClientError(
                 .invalid,
-                "\(manifest.objectTitle) is in namespace \(printable(key.namespace)), and a task is for one namespace; submit it with -n \(printable(key.namespace))"
+                "\(manifest.objectTitle) is in namespace \(printable(key.namespace)), and a task covers only one namespace; submit it with -n \(printable(key.namespace))"
             )
         }
         return (kind, ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: key.name))

@@ -61,7 +61,7 @@ extension ClusterSession {
             let found =
                 names.isEmpty
                 ? "no AgentConfig in namespace \(printable(namespace)) lists" : "several AgentConfigs list"
-            throw ClientError(.invalid, "\(found) \(printable(user)); name the agent with --agent")
+            throw ClientError(.invalid, "\(found) \(printable(user)); specify the agent with --agent")
         }
         return names[0]
     }
@@ -74,7 +74,7 @@ extension ClusterSession {
         guard writes.count <= RequestedWrite.maximumInTask else {
             throw ClientError(
                 .invalid,
-                "\(writes.count) objects change, and a task takes \(RequestedWrite.maximumInTask); submit them in parts"
+                "\(writes.count) objects would change, but a task can contain at most \(RequestedWrite.maximumInTask); submit them in parts"
             )
         }
         var spec = spec

@@ -13,10 +13,10 @@ extension ClusterSession {
     func letGo(of json: JSONValue, _ report: (String) -> Void) async {
         guard let removed = Removal.Pool(json), removed.isReference, let object = removed.providerObject else { return }
         do {
-            if try await restoreTarget(of: try GPUNodePool(json: json)) { report("\(printable(object)) let go") }
+            if try await restoreTarget(of: try GPUNodePool(json: json)) { report("\(printable(object)) released") }
         } catch {
             report(
-                "\(printable(object)) keeps the size that Interlock gave it, so set it there: \(ClientError(error).message)"
+                "\(printable(object)) keeps the size that Interlock set, so change it manually: \(ClientError(error).message)"
             )
         }
     }

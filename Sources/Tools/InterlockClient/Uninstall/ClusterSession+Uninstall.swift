@@ -112,7 +112,7 @@ extension ClusterSession {
             guard ContinuousClock.now < end else {
                 throw ClientError(
                     .conflict,
-                    "controller \(printable(holder)) still runs, so only its Deployment was deleted; stop it and run uninstall again"
+                    "controller \(printable(holder)) is still running, so only its Deployment was deleted; stop it and run uninstall again"
                 )
             }
             try await Task.sleep(for: .milliseconds(500))

@@ -32,7 +32,7 @@ package struct AnswerReport {
             switch (draft.eligibility, draft.verb) {
             // The command ends with this reason.
             case (.no, _), (.signatureNeeded, _): nil
-            case (.unknown(let reason), _): "it is unknown whether your answer counts: \(reason)"
+            case (.unknown(let reason), _): "it is unknown whether your decision counts: \(reason)"
             case (.counts, .approve) where !differences.allSatisfy(\.isVerified):
                 "it is unknown whether your approval counts: the plan could not be checked against its targets"
             case (.counts(let rules), .approve): "your approval counts for \(rules.joined(separator: ", "))\(proviso)"
@@ -41,7 +41,7 @@ package struct AnswerReport {
                 "you replace the missing approvals; Interlock reports it, and another approver must review it"
             }
         return facts.lines(
-            "you", [effect, earlier.map { "this replaces your earlier answer: \($0)" }].compactMap(\.self))
+            "you", [effect, earlier.map { "this replaces your previous decision: \($0)" }].compactMap(\.self))
     }
 
     package func written(_ answer: GivenAnswer) -> [String] {
@@ -57,7 +57,8 @@ package struct AnswerReport {
         if now.hasAdmitted(digest) {
             guard asked.unreviewed?.digest != digest else {
                 return [
-                    now.unreviewed?.digest == digest ? "The review is still open. See \(why)" : "The review is done."
+                    now.unreviewed?.digest == digest
+                        ? "The review is still open. See \(why)" : "The review is complete."
                 ]
             }
             let approvals = now.plan?.digest == digest ? now.summary?.approvals : nil
@@ -84,7 +85,7 @@ package struct AnswerReport {
             return "Wrote your \(verb.noun) of \(plan). It is unknown whether it counts: \(printable(reason))."
         case (.counts, .approve): return "Approved \(plan)."
         case (.counts, .deny): return "Denied \(plan)."
-        case (.counts, .breakGlass): return "Wrote your emergency approval of \(plan)."
+        case (.counts, .breakGlass): return "Wrote your break-glass approval of \(plan)."
         }
     }
 }

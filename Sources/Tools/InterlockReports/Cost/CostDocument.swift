@@ -19,13 +19,13 @@ package enum CostDocument {
         }
         let rows: [CostStatement.Row] = statement.rows + totals + statement.ungoverned.map(\.row)
         for row in rows { table.add([row.name] + shown(row) + [row.currency]) }
-        let through = statement.through.map { ", counted until \($0)" } ?? ""
+        let through = statement.through.map { ", recorded up to \($0)" } ?? ""
         return [terminal.styled("\(statement.month)\(through)", .bold)] + table.lines() + notes(statement)
     }
 
     private static func notes(_ statement: CostStatement) -> [String] {
         let messages = closings(statement).map { printable($0.closing.message) }
-        let more = messages.count > 8 ? ["and \(messages.count - 8) more; -o json has all"] : []
+        let more = messages.count > 8 ? ["and \(messages.count - 8) more; -o json lists all"] : []
         let notes: [String] = Array(messages.prefix(8)) + more + statement.ungoverned.map(\.message)
         return notes.isEmpty ? [] : [""] + notes
     }

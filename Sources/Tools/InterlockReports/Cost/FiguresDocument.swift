@@ -58,7 +58,7 @@ package enum FiguresDocument {
 
     private static let note: HTML = """
         A change has failed if its task failed or was rolled back. Times are medians: from the plan to its admission, and from the \
-        first failure until the earlier state was back.
+        first failure until the previous state was restored.
         """
 
     /// One page to look at and to print. Its content policy allows its own style and nothing else.
@@ -75,7 +75,7 @@ package enum FiguresDocument {
             HTML.title("Interlock \(figures.month)"), HTML("style", [:], style),
         ]
         let table = HTML("table", [:], HTML("thead", [:], HTML("tr", [:], titles)), HTML("tbody", [:], rows))
-        let heading = HTML("h1", [:], "Changes of agents in \(figures.month)")
+        let heading = HTML("h1", [:], "Changes by agents in \(figures.month)")
         return HTML.document(head, [heading, table, HTML("p", [:], note)]) + "\n"
     }
 

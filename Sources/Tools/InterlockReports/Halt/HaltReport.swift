@@ -17,10 +17,10 @@ package struct HaltReport {
             terminal.styled("Halt GuardPolicy \(printable(title))", .bold) + ", which matches \(printable(scope))"
         ]
         lines.append(
-            "  stops     all changes that it matches: waiting changes are held, agents cannot ask for new ones,")
-        lines.append("            and admitted changes start no further step" + applying(situation))
+            "  stops     all changes that it matches: pending changes are held, agents cannot request new ones,")
+        lines.append("            and admitted changes start no further steps" + applying(situation))
         lines += enforcement(situation).map { "            " + $0 }
-        lines.append("  pauses    the drains of busy nodes; those nodes keep costing money until the halt ends")
+        lines.append("  pauses    the drains of busy nodes; those nodes continue to incur cost until the halt ends")
         lines.append("  keeps     running nodes, delivered configurations and finished writes; users can still edit")
         lines.append("            objects, but Interlock holds the changes")
         if let enforcement = situation.policy?.spec.enforcement, enforcement != .enforce {
@@ -28,7 +28,7 @@ package struct HaltReport {
             lines.append("  " + terminal.styled(message, .yellow))
         }
         if name == nil, let policy = situation.policy, policy.spec.match != PolicyMatch() {
-            lines.append("  " + terminal.styled("\(printable(title)) does not match every change any more", .yellow))
+            lines.append("  " + terminal.styled("\(printable(title)) no longer matches every change", .yellow))
         }
         return lines
     }
@@ -36,13 +36,13 @@ package struct HaltReport {
     /// Whether the API server stops agents, too.
     private func enforcement(_ situation: HaltSituation) -> [String] {
         switch situation.isEnforcedByServer {
-        case true?: ["the API server rejects requests of agents, even if the controller is down"]
+        case true?: ["the API server rejects requests from agents, even if the controller is down"]
         case false?:
             [
                 terminal.styled(Self.missingPolicies, .yellow),
                 "(\(Invocation.command("install --apply")) installs them); the controller still stops the changes",
             ]
-        case nil: ["(you may not read whether the API server rejects requests of agents)"]
+        case nil: ["(you do not have permission to check whether the API server rejects requests from agents)"]
         }
     }
 
@@ -52,7 +52,7 @@ package struct HaltReport {
                 + ", which matches \(printable(halt.scope))"
         ]
         lines.append("  halted    " + Self.origin(of: halt))
-        lines.append("  continues waiting changes, and admitted ones that have not expired" + applying(situation))
+        lines.append("  continues pending changes, and admitted ones that have not expired" + applying(situation))
         if situation.isHaltApplied {
             lines.append(
                 "  " + terminal.styled("its manifest has halt: true, so the next sync starts the halt again", .yellow))
@@ -77,7 +77,7 @@ package struct HaltReport {
         let others = states.filter { !$0.isHalted }.map(\.policy)
         if !others.isEmpty { lines.append("Not halted: \(printable(others.joined(separator: ", ")))") }
         switch isEnforcedByServer {
-        case true?: lines.append("While a policy is halted, the API server rejects requests of agents.")
+        case true?: lines.append("While a policy is halted, the API server rejects requests from agents.")
         case false?: lines.append(terminal.styled(Self.missingPolicies, .yellow))
         case nil: break
         }
@@ -85,7 +85,7 @@ package struct HaltReport {
     }
 
     private static let missingPolicies =
-        "the API server does not reject requests of agents, because the admission policies are missing"
+        "the API server does not reject requests from agents, because the admission policies are missing"
 
     /// For a halted policy that only warns or audits.
     package static func unenforced(_ halt: HaltState) -> String {

@@ -21,6 +21,6 @@ extension DoctorFinding {
             let count = findings.count { $0.state == state }
             return count == 0 ? nil : "\(count) \(state.rawValue)\(count == 1 || state == .unknown ? "" : "s")"
         }
-        return lines + ["", counts.isEmpty ? "Everything is in order." : counts.joined(separator: ", ") + "."]
+        return lines + ["", counts.isEmpty ? "No problems found." : counts.joined(separator: ", ") + "."]
     }
 }

@@ -9,11 +9,11 @@ extension Removal {
         let place = "namespace \(printable(namespace))"
         if deletesNamespace {
             lines.append("  delete    the controller, its roles, the admission policies, and \(place) with its")
-            lines.append("            objects; afterwards, only RBAC limits what agents and users can change")
+            lines.append("            objects; afterward, only RBAC limits what agents and users can change")
             if let release { lines.append("  delete    the Helm release \(printable(release)), with the namespace") }
         } else {
             lines.append(
-                "  delete    the controller, its roles and the admission policies; afterwards, only RBAC limits")
+                "  delete    the controller, its roles and the admission policies; afterward, only RBAC limits")
             lines.append("            what agents and users can change")
             lines.append("  keep      \(place)")
         }
@@ -38,8 +38,8 @@ extension Removal {
             guard pool.isReference, let governed = pool.providerObject.map({ printable($0) }) else { continue }
             lines.append(
                 keepsObjects
-                    ? "  keep      the size that Interlock gave \(governed)"
-                    : "  let go    of \(governed), as the deletion of its pool would: Interlock limits it no longer")
+                    ? "  keep      the size that Interlock set for \(governed)"
+                    : "  release   \(governed), as if its pool were deleted: Interlock stops limiting it")
         }
         if !delivered.isEmpty {
             let noun = NumberText.count(delivered.count, "ConfigMap")

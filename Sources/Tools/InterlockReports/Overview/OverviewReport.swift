@@ -26,7 +26,7 @@ package struct OverviewReport {
     private var place: String {
         let names = overview.namespaces.joined(separator: ", ")
         if overview.isLimited {
-            return names.isEmpty ? "in no namespace that you may read" : "only in \(names), where you may read"
+            return names.isEmpty ? "in no namespace that you can read" : "only in \(names), where you have access"
         }
         return names.isEmpty ? "all namespaces" : "namespace \(names)"
     }
@@ -67,12 +67,12 @@ package struct OverviewReport {
         }
         let nouns: [(Attention, String)] = [
             (.approval, "approval"), (.promotion, "paused rollout"), (.stalled, "stalled task"),
-            (.review, "emergency review"),
+            (.review, "break-glass review"),
         ]
         var counts = nouns.map { attention, noun in (queue.count { $0.attention == attention }, noun) }
         counts.append((overview.held.count, "held task"))
         var parts = counts.filter { $0.0 > 0 }.map { Self.count($0.0, $0.1) }
-        if !missing.isEmpty { parts.append("unknown for \(missing), which you may not read") }
+        if !missing.isEmpty { parts.append("unknown for \(missing), which you do not have permission to read") }
         return facts.lines("waiting", parts.isEmpty ? "nothing" : parts.joined(separator: ", "))
             + listed(queue, all: "pending") { $0.attentionText }
     }
@@ -80,7 +80,7 @@ package struct OverviewReport {
     private var running: [String] {
         guard isReadable(.task) else { return forbidden("running", "tasks", "viewer") }
         let tasks = overview.running
-        return facts.lines("running", tasks.isEmpty ? "no task" : Self.count(tasks.count, "task"))
+        return facts.lines("running", tasks.isEmpty ? "no tasks" : Self.count(tasks.count, "task"))
             + listed(tasks, all: "list tasks") { "\($0.state), \($0.text)" }
     }
 
@@ -98,7 +98,7 @@ package struct OverviewReport {
         let nodes = pools.compactMap { $0.capacity?.nodes }
         var parts = [Self.count(pools.count, "pool")]
         if !nodes.isEmpty { parts.append(Self.count(nodes.reduce(0, &+), "node")) }
-        parts += overview.hourlyCosts.map { "\($0.amount.text) \($0.currency) an hour" }
+        parts += overview.hourlyCosts.map { "\($0.amount.text) \($0.currency) per hour" }
         if overview.unpricedPools > 0 { parts.append("\(overview.unpricedPools) without a price") }
         let unready = pools.filter { $0.state != ConditionReason.ready && $0.attention == nil }
         return facts.lines("pools", parts.joined(separator: ", ")) + listed(unready, all: "list pools") { $0.state }
@@ -111,13 +111,13 @@ package struct OverviewReport {
         let totals = costs.whole.totals.filter(\.isCounted).map { total in
             let least = total.hasUnpricedPools ? "at least " : ""
             return "\(total.spent.text) \(total.currency) spent"
-                + (total.forecast.map { ", \(least)\($0.text) by its end" } ?? ", no forecast")
+                + (total.forecast.map { ", \(least)\($0.text) forecast" } ?? ", no forecast")
         }
         // The costs of other namespaces are in the ledgers, too.
         let whole = overview.isLimited ? ["in the whole cluster"] : []
         let budgets = policies.sorted { $0.status.budgetUsed ?? 0 > $1.status.budgetUsed ?? 0 }
             .compactMap { Self.budget(of: $0, costs.budgets.rows) }
-        return facts.lines("month", totals.isEmpty ? ["unknown: no costs are counted yet"] : totals + whole)
+        return facts.lines("month", totals.isEmpty ? ["unknown: no costs are recorded yet"] : totals + whole)
             + facts.lines("budgets", budgets.isEmpty ? ["none"] : first(budgets, all: "cost --by policy"))
     }
 
@@ -130,18 +130,18 @@ package struct OverviewReport {
     private static func budget(of policy: GuardPolicy, _ rows: [CostStatement.Row]) -> String? {
         guard let budget = policy.spec.budget else { return nil }
         var parts: [String] = []
-        let each = budget.division == .policy ? "" : " for each \(budget.division.rawValue.lowercased())"
+        let each = budget.division == .policy ? "" : " per \(budget.division.rawValue.lowercased())"
         if let limit = budget.maxHourly {
             let used = each.isEmpty ? policy.status.hourlyCommitted.map { "\($0.text) of " } : nil
-            parts.append("\(used ?? "")\(limit.text) an hour")
+            parts.append("\(used ?? "")\(limit.text) per hour")
         }
-        if let limit = budget.maxDaily { parts.append("\(limit.text) a day") }
+        if let limit = budget.maxDaily { parts.append("\(limit.text) per day") }
         if let limit = budget.maxMonthly {
             let left = rows.first { $0.name == policy.metadata.name && $0.budget != nil }?.left
             let rest = left.map { $0 < .zero ? "\((-$0).text) over " : "\($0.roundedDown.text) left of " }
-            parts.append("\(rest ?? "")\(limit.text) a month")
+            parts.append("\(rest ?? "")\(limit.text) per month")
         }
-        if let limit = budget.maxPerTask { parts.append("\(limit.text) a task") }
+        if let limit = budget.maxPerTask { parts.append("\(limit.text) per task") }
         let mode = policy.spec.enforcement == .enforce ? "" : ", not enforced"
         return "\(policy.metadata.name) (\(budget.currency)\(each)\(mode)): " + parts.joined(separator: "; ")
     }
@@ -162,7 +162,7 @@ package struct OverviewReport {
     private func isReadable(_ kind: NamedKind) -> Bool { !overview.unreadable.contains { $0.kind == kind } }
 
     private func forbidden(_ label: String, _ what: String, _ role: String) -> [String] {
-        facts.lines(label, "unknown: reading \(what) needs the role interlock-\(role)", style: .yellow)
+        facts.lines(label, "unknown: reading \(what) requires the role interlock-\(role)", style: .yellow)
     }
 
     private static func count(_ count: Int, _ noun: String) -> String {

@@ -21,9 +21,9 @@ package struct PendingReport {
         var lines: [String] = []
         if items.isEmpty {
             let elsewhere = namespace.isEmpty ? "" : "; \(Invocation.command("pending -A")) lists all namespaces"
-            let nothing = list.unreadable.isEmpty ? "Nothing" : "Nothing that you may read"
+            let nothing = list.unreadable.isEmpty ? "Nothing" : "Nothing that you can read"
             lines += terminal.paragraph(
-                "\(nothing) waits for \(isOnlyForCaller ? "your" : "an") approval \(place)\(elsewhere).")
+                "\(nothing) is pending \(isOnlyForCaller ? "your " : "")approval \(place)\(elsewhere).")
         } else {
             let table = PendingTable(
                 isWide: isWide, showsNamespaces: namespace.isEmpty,
@@ -32,10 +32,11 @@ package struct PendingReport {
         }
         if !isOnlyForCaller { lines += others(list.others, showsNamespaces: namespace.isEmpty, terminal) }
         if list.otherWaitingTasks > 0 {
-            let tasks = NumberText.count(list.otherWaitingTasks, "task waits", plural: "tasks wait")
+            let tasks = NumberText.count(list.otherWaitingTasks, "task is", plural: "tasks are")
             let place = namespace.isEmpty ? "-A" : "-n \(printable(namespace))"
             lines += terminal.paragraph(
-                "\(tasks) for something else; kubectl get agenttasks \(place) -o wide shows the reason.")
+                "\(tasks) waiting for something other than approval; kubectl get agenttasks \(place) -o wide shows the reason."
+            )
         }
         if !list.context.halted.isEmpty {
             let names = printable(list.context.halted.joined(separator: ", "))
@@ -48,7 +49,7 @@ package struct PendingReport {
 
     private func others(_ objects: [ObjectBrief], showsNamespaces: Bool, _ terminal: Terminal) -> [String] {
         guard !objects.isEmpty else { return [] }
-        return ["", "These also need a person; \(Invocation.command("why")) shows the next step:"]
+        return ["", "These also need attention; \(Invocation.command("why")) shows the next step:"]
             + objects.flatMap { object in
                 [printable(showsNamespaces ? object.address : object.shortName)]
                     + terminal.paragraph(object.attentionText, indent: 2, style: .dim)

@@ -59,7 +59,7 @@ package struct PendingTable {
         if showsNamespaces { columns.append(Column(title: "NAMESPACE") { $0.rank.key.namespace }) }
         columns += [
             Column(title: "OBJECT") { $0.name },
-            Column(title: "ASKED BY", aside: "asked by ") { $0.asker },
+            Column(title: "REQUESTED BY", aside: "requested by ") { $0.asker },
             Column(title: "IMPACT") { $0.rank.impact.rawValue },
             Column(title: "COST/H") { $0.cost },
             Column(title: "NEEDS", aside: "needs ") { item in
@@ -101,11 +101,11 @@ package struct PendingTable {
         let sums = Dictionary(increases.filter { $0.1 > .zero }, uniquingKeysWith: +)
         let amounts = sums.sorted { $0.key < $1.key }.map { "\($0.value.text) \(printable($0.key, limit: 16))" }
         let unpriced = items.count { $0.rank.hourlyDelta == nil }
-        var parts = ["\(items.count.groupedText) \(items.count == 1 ? "change waits" : "changes wait") for approval"]
+        var parts = ["\(items.count.groupedText) \(items.count == 1 ? "change is" : "changes are") pending approval"]
         if unpriced > 0 { parts.append("\(unpriced.groupedText) without a price") }
         if !amounts.isEmpty {
-            let who = unpriced > 0 ? "the rest adds" : items.count == 1 ? "it adds" : "they add"
-            parts.append("\(who) up to \(amounts.joined(separator: " and ")) an hour")
+            let who = unpriced > 0 ? "the others add" : items.count == 1 ? "it adds" : "they add"
+            parts.append("\(who) up to \(amounts.joined(separator: " and ")) per hour")
         }
         return parts.joined(separator: "; ")
     }

@@ -33,7 +33,7 @@ package struct DifferenceReport {
                 terminal.styled("! " + row.map(\.text).joined(), difference.isVerified ? .yellow : .red, .bold)
             }
         }
-        return (rows.isEmpty ? ["no difference"] : rows).map { indent + $0 }
+        return (rows.isEmpty ? ["no changes"] : rows).map { indent + $0 }
     }
 
     private func rows(of line: Line, width: Int) -> [String] {

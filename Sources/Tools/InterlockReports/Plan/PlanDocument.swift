@@ -48,7 +48,7 @@ package enum PlanDocument {
         switch preview.answer {
         case .admitted:
             ("would be admitted" + (preview.approvals?.needed.isEmpty == false ? "" : " without approval"), nil, .green)
-        case .approvalNeeded: ("would wait for approval", nil, .yellow)
+        case .approvalNeeded: ("would require approval", nil, .yellow)
         case .denied(let message):
             preview.temporaryDenial.map { ("would be \($0.beginning)", message, .yellow) } ?? (
                 "would be denied", message, .red

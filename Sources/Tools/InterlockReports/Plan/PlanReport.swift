@@ -80,9 +80,9 @@ package struct PlanReport {
         switch (rule.decision, rule.isEnforced) {
         case (.allow, _): "allows it"
         case (.warn, _): "warns"
-        case (.requireApproval, true): isPast ? "asked" : "asks"
+        case (.requireApproval, true): isPast ? "required approval" : "requires approval"
         case (.deny, true): "denies it"
-        case (.requireApproval, false): "is not enforced, and would ask"
+        case (.requireApproval, false): "is not enforced, and would require approval"
         case (.deny, false): "is not enforced, and would deny it"
         }
     }

@@ -21,20 +21,21 @@ package struct PolicyPlanReport {
     }
 
     package var lines: [String] {
-        let recent = "\(NumberText.count(preview.judgedRecent, "task")) judged again"
+        let recent = "\(NumberText.count(preview.judgedRecent, "task")) re-evaluated"
         return heading
             + section("Stops every change now", preview.blocks.map { [rule($0)] })
-            + section("Out of bounds", outOfBounds, otherwise: "nothing", note: "they keep running, and cannot grow")
+            + section(
+                "Out of bounds", outOfBounds, otherwise: "nothing", note: "they keep running, and cannot scale up")
             + section("Budget", preview.budgets.map { [budget($0)] })
             + section(
-                "Waiting changes", preview.waiting.map(waiting),
+                "Pending changes", preview.waiting.map(waiting),
                 otherwise: preview.judgedWaiting == 0
-                    ? "none" : "no difference to the \(preview.judgedWaiting) that wait")
+                    ? "none" : "no effect on the \(preview.judgedWaiting) pending")
             + section(
-                "Changes of the last \(Age.text(preview.plannedAt - preview.since))", pastChanges,
+                "Changes in the last \(Age.text(preview.plannedAt - preview.since))", pastChanges,
                 otherwise: "it would have stopped none (\(recent))", note: recent)
-            + section("Interlock would do by itself", actions, otherwise: "nothing")
-            + section("Not judged", preview.gaps.map { ["\(title($0.kind, $0.key))  \(printable($0.reason))"] })
+            + section("Automatic actions", actions, otherwise: "none")
+            + section("Not evaluated", preview.gaps.map { ["\(title($0.kind, $0.key))  \(printable($0.reason))"] })
             + [""]
     }
 
@@ -46,7 +47,9 @@ package struct PolicyPlanReport {
         let title = terminal.styled("GuardPolicy \(printable(preview.name))", .bold)
         let first = "\(title)  \(change ?? "new, \(given)"); matches \(pools) and \(agents)"
         guard preview.enforcement != .enforce else { return [first] }
-        return [first, "In \(given) it stops nothing. This is what it would do with enforcement: Enforce."]
+        return [
+            first, "In \(given) mode, the policy blocks nothing. This is what it would do with enforcement: Enforce.",
+        ]
     }
 
     private func section(
@@ -97,7 +100,7 @@ package struct PolicyPlanReport {
         let limit = "\(budget.limit.text) \(budget.currency)"
         guard let left = budget.left else {
             return printable(
-                "\(name): what is left of \(limit) is not known" + (budget.problem.map { ": \($0)" } ?? ""))
+                "\(name): the remaining amount of \(limit) is unknown" + (budget.problem.map { ": \($0)" } ?? ""))
         }
         let parts = [
             budget.spent.map { "\($0.text) spent" }, budget.committed.map { "\($0.text) committed" },
@@ -111,8 +114,8 @@ package struct PolicyPlanReport {
     private func waiting(_ change: PolicyPreview.Change) -> [String] {
         let outcome =
             switch change.outcome {
-            case .admitted: "would be admitted at once"
-            case .approvalNeeded: "would wait for approval"
+            case .admitted: "would be admitted immediately"
+            case .approvalNeeded: "would require approval"
             case .held: "would be held"
             case .denied: "would be denied"
             }
@@ -123,7 +126,7 @@ package struct PolicyPlanReport {
         let outcome =
             switch change.outcome {
             case .admitted: "would have been admitted"
-            case .approvalNeeded: "would have needed approval"
+            case .approvalNeeded: "would have required approval"
             case .held: "would have been held"
             case .denied: "would have been denied"
             }
@@ -142,7 +145,7 @@ package struct PolicyPlanReport {
     }
 
     private func action(_ action: PolicyPreview.Action) -> String {
-        let when = action.isDue ? terminal.styled("at once", .red) + ": " : ""
+        let when = action.isDue ? terminal.styled("immediately", .red) + ": " : ""
         return "\(when)\(title(GPUNodePool.kind.kind, action.pool)) \(printable(action.message))"
     }
 

@@ -8,17 +8,17 @@ extension PolicySummary {
         var items: [String] = []
         if let budget = spec.budget, budget.onExhausted == .scaleToFloor {
             items.append(
-                "nodes above the floor of pools, when the amount of a day or month is spent (budget.onExhausted)")
+                "nodes above the minimum size of pools, when the daily or monthly budget is spent (budget.onExhausted)")
         }
         if spec.budget?.charge == .running {
             items.append(
-                "nodes above the floor of pools that an autoscaler fills, in time for the day or month to end within its amount; these pools reserve only their floor, and open again in the next one (budget.charge)"
+                "nodes above the minimum size of autoscaled pools, early enough to stay within the daily or monthly budget; these pools reserve only their minimum size, and reopen in the next period (budget.charge)"
             )
         }
         if let idleness = spec.idleness, let after = idleness.retireAfter {
-            let below = idleness.below.map { " (use below \($0))" } ?? ""
+            let below = idleness.below.map { " (utilization below \($0))" } ?? ""
             items.append(
-                "nodes above the floor of pools whose GPUs are idle for \(after)\(below) (idleness.retireAfter)")
+                "nodes above the minimum size of pools whose GPUs are idle for \(after)\(below) (idleness.retireAfter)")
         }
         if spec.driftHandling == .correct {
             items.append("changes at the provider that Interlock did not admit (shadowChanges)")
@@ -43,7 +43,7 @@ extension PolicySummary {
 
     var deletions: [String] {
         guard let time = spec.retention?.endedTasks, !spec.matchesByContent else { return [] }
-        return ["tasks \(time) after their end, once nothing needs them (retention.endedTasks)"]
+        return ["tasks \(time) after they finish, once nothing needs them (retention.endedTasks)"]
     }
 
     /// What must hold after each matching task.
@@ -70,7 +70,7 @@ extension PolicySummary {
     /// What agents must report.
     var telemetry: [String] {
         spec.telemetry.map {
-            ["their calls of models and tools" + ($0.isRequired ? ", before a task is admitted" : "")]
+            ["their model and tool calls" + ($0.isRequired ? ", before a task is admitted" : "")]
         } ?? []
     }
 
@@ -90,6 +90,6 @@ extension PolicySummary {
     var alerts: [String] {
         guard let budget = spec.budget, !budget.alertAt.isEmpty else { return [] }
         let shares = budget.alertAt.sorted().map { "\($0) %" }
-        return ["when \(Self.list(shares)) of the budget are used (budget.alertAt)"]
+        return ["when \(Self.list(shares)) of the budget is used (budget.alertAt)"]
     }
 }

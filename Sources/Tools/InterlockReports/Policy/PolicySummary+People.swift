@@ -11,14 +11,14 @@ extension PolicySummary {
                 text = "of \(Self.people(rule.quorum, rule.from))"
             } else {
                 let seats = rule.committee.map { "\(Self.people($0.quorum, $0.from)) (\($0.name))" }
-                text = "of \(Self.list(seats)), each on one seat"
+                text = "of \(Self.list(seats)), with each approver filling one seat"
             }
             if rule.separationOfDuties { text += ", not the requester" }
             if rule.requireJustification { text += ", with a justification" }
             switch rule.secondFactor {
             case .none: break
-            case .securityKey: text += ", signed with a hardware key that is touched"
-            case .securityKeyVerified: text += ", signed with a hardware key that asks for a PIN or fingerprint"
+            case .securityKey: text += ", signed with a hardware key that requires a touch"
+            case .securityKeyVerified: text += ", signed with a hardware key that requires a PIN or fingerprint"
             }
             let changes = rule.when == "true" ? "for every change" : "where \(rule.when)"
             return "\(text), \(changes); an approval is valid for \(rule.validFor) (\(rule.name))"
@@ -28,7 +28,7 @@ extension PolicySummary {
     /// Changes for which the baseline approval applies.
     var baseline: [String] {
         waivers.isEmpty
-            ? ["\(Self.rest): another person than the requester has to approve them"] : []
+            ? ["\(Self.rest): someone other than the requester must approve them"] : []
     }
 
     /// Changes that need no approval, because a rule excludes them.
@@ -63,7 +63,7 @@ extension PolicySummary {
         let who = terms.from.groups.map { "group \($0)" } + terms.from.users.map { "user \($0)" }
         return [
             """
-            \(Self.list(who, "or")) may pass these approvals and freezes, for \(terms.validFor); another person has to \
+            \(Self.list(who, "or")) can bypass these approvals and freezes for \(terms.validFor); another person must \
             review it within \(terms.reviewWithin)
             """
         ]
@@ -75,7 +75,7 @@ extension PolicySummary {
         let place = webhook.url ?? webhook.urlFrom.map { "the address in file \($0.file)" } ?? "no address"
         let delay = escalation.after.milliseconds == 0 ? "" : " for \(escalation.after)"
         return [
-            "\(place) (\(webhook.messageFormat.rawValue)) of denials, of break-glasses, and of changes that wait\(delay)"
+            "\(place) (\(webhook.messageFormat.rawValue)) of denials, break-glass approvals, and changes that are pending\(delay)"
         ]
     }
 

@@ -37,25 +37,25 @@ package struct PolicySummary {
         section("denies", unenforced: "would deny", denials + freezes)
         section("has rules in CEL", unenforced: "would apply rules in CEL", rules)
         section("requires approval", unenforced: "would require approval", approvals)
-        section("leaves to the baseline approval", baseline)
-        section("needs no approval for", waivers)
+        section("applies the baseline approval to", baseline)
+        section("requires no approval for", waivers)
         section("allows as routine", unenforced: "would allow as routine", routine)
         section("grants existing NodePools, whatever it matches and enforces", grants)
         section("makes agents wait", unenforced: "would make agents wait", waits)
-        section("refuses a task without a plan", unenforced: "would refuse a task without a plan", refusals)
+        section("rejects a task before planning", unenforced: "would reject a task before planning", refusals)
         section("checks after each task", checks)
         section("evaluates agents before their first session", evaluations)
         section("counts as one person", people)
         section("counts as two people", strangers)
         section("cannot tell people apart", doubts)
-        section("allows a break-glass", breakGlass)
-        section("removes by itself", removals)
+        section("allows break-glass", breakGlass)
+        section("removes automatically", removals)
         section("deletes", unenforced: "would delete", deletions)
-        section("names as unused", unused)
-        section("admits changes only after the journal has", evidence)
-        section("expects that agents report", telemetry)
+        section("reports as unused", unused)
+        section("admits changes only after the journal records", evidence)
+        section("expects agents to report", telemetry)
         section("notifies", alerts + escalations)
-        section("HAS ENTRIES THAT DO NOTHING", ignoredEntries.map(\.description))
+        section("HAS ENTRIES WITH NO EFFECT", ignoredEntries.map(\.description))
         section("HAS ERRORS and blocks what it matches", unenforced: "HAS ERRORS", problems.map(\.description))
         return sections
     }
@@ -87,7 +87,7 @@ package struct PolicySummary {
         text += " of " + (kinds.isEmpty ? "every guarded object" : Self.list(kinds))
         if !match.namespaces.isEmpty { text += " in namespaces \(Self.list(match.namespaces))" }
         if let selector = match.namespaceSelector { text += " in namespaces with \(Self.labels(selector))" }
-        if let selector = match.objectSelector { text += ", labelled \(Self.labels(selector))" }
+        if let selector = match.objectSelector { text += ", labeled \(Self.labels(selector))" }
         if let agents = match.agents {
             let who = agents.riskClasses.map(\.rawValue) + agents.names
             text += ", requested by an agent" + (who.isEmpty ? "" : " (\(Self.list(who)))")
@@ -113,7 +113,8 @@ package struct PolicySummary {
         spec.freeze.map { window in
             if let schedule = window.schedule {
                 let length = window.duration.map { " for \($0)" } ?? ""
-                return "every change from \(schedule)\(length), \(window.timeZone ?? "UTC") (freeze \(window.name))"
+                return
+                    "every change\(length), starting \(CronText.phrase(schedule)), \(window.timeZone ?? "UTC") (freeze \(window.name))"
             }
             let start = window.start.map { " from \($0)" } ?? ""
             let end = window.end.map { " until \($0)" } ?? ""

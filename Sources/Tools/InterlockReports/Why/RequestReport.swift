@@ -31,12 +31,12 @@ package struct RequestReport {
 
     /// The state, and what to do next.
     package var lines: [String] {
-        let message = printable(object.message ?? "the controller has not answered yet")
+        let message = printable(object.message ?? "the controller has not responded yet")
         let again = Invocation.command("wait \(printable(object.shortName)) -n \(printable(object.metadata.namespace))")
         switch state {
         case .approvalNeeded:
             return [
-                "\(object.title) waits for approval: \(printable(object.summary?.approvals.text ?? message))",
+                "\(object.title) is pending approval: \(printable(object.summary?.approvals.text ?? message))",
                 "To wait for the decision, run: \(again)",
             ]
         case .undecided:
@@ -49,7 +49,7 @@ package struct RequestReport {
             let by = approvers.isEmpty ? "" : ", approved by \(printable(approvers.joined(separator: " and ")))"
             let next =
                 object.task?.isAppliedByRequester == true
-                ? ["Make exactly the requested writes within an hour. Each passes once."] : []
+                ? ["Make exactly the requested writes within an hour. Each write is allowed once."] : []
             return ["\(object.title) is admitted\(by)."] + next
         }
     }

@@ -40,7 +40,8 @@ extension WhyReport {
         if approval.answer == .deny { return reason + facts.lines("", "this denial stops the plan", style: .red) }
         guard object.isWaiting else { return reason }
         let isUsed = object.approvals?.used.contains(UsedApproval.mark(of: approval)) == true
-        let end = isUsed ? "already used: an approval works once" : approval.expires.map { "counts until \($0)" }
+        let end =
+            isUsed ? "already used: an approval can be used only once" : approval.expires.map { "counts until \($0)" }
         return reason + facts.lines("", end, style: .dim)
     }
 

@@ -13,14 +13,14 @@ extension WhyReport {
                 + facts.lines("deadline", object.deadline?.description) + wayBack(for: object)
         case .review?:
             let review = reader.map { proposal("you", "approve \(object.argument) -m \"reviewed\"", $0.approval) }
-            return facts.lines("next", "another approver must review the emergency approval") + (review ?? [])
+            return facts.lines("next", "another approver must review the break-glass approval") + (review ?? [])
         case .promotion?:
             let place = "\(object.metadata.name) -n \(object.metadata.namespace)"
-            return facts.lines("next", "an editor promotes the new revision, or rolls it back") + [
+            return facts.lines("next", "an editor must promote the new revision or roll it back") + [
                 facts.command("", "agent promote \(place)"), facts.command("", "rollback agent/\(place)"),
             ]
         case .stalled?:
-            return facts.lines("next", "remove the cause, and the task continues; or set spec.suspend to stop it")
+            return facts.lines("next", "fix the cause so that the task can continue, or set spec.suspend to stop it")
         case nil:
             return object.state == ConditionReason.denied
                 ? afterDenial(of: object) + wayBack(for: object) : withoutAttention(object)
@@ -43,7 +43,8 @@ extension WhyReport {
     private func missing(of object: GuardedObject) -> String {
         let approvals = object.summary?.approvals
         if object.hasUnknownEditor, approvals?.obstacle != nil || (reader != nil && !proposesApproval(of: object)) {
-            return "undo the write that names nobody, and edit the spec itself: an approver could have made it"
+            return
+                "revert the write that recorded no user, and edit the spec directly, because an approver could have made that write"
         }
         if let obstacle = approvals?.obstacle { return "no approval can count: \(obstacle)" }
         guard let text = approvals?.text, !object.openNeeds.isEmpty else { return "" }
@@ -55,7 +56,7 @@ extension WhyReport {
             return facts.lines("next", "to make the change permanent, commit it to the source of the object")
                 + [facts.command("", "patch \(object.argument)")]
         }
-        return object.isHeldByRule ? facts.lines("next", "the task continues by itself afterwards") : []
+        return object.isHeldByRule ? facts.lines("next", "the task continues automatically afterward") : []
     }
 
     private func afterDenial(of object: GuardedObject) -> [String] {
@@ -67,7 +68,7 @@ extension WhyReport {
         }
         if object.verdict?.decision == .deny { return facts.lines("next", afterRule(object)) }
         if object.kind == AgentTask.kind {
-            return facts.lines("next", "a denied task is over; edit its spec or create a new task")
+            return facts.lines("next", "a denied task does not run; edit its spec or create a new task")
         }
         return object.denials.flatMap { denial in
             reader?.user == denial.by
@@ -103,14 +104,15 @@ extension WhyReport {
         let denying = (object.verdict?.rules ?? []).filter { $0.decision == .deny }.map(\.kind)
         let isTask = object.kind == AgentTask.kind
         if denying.allSatisfy({ $0 == .freeze }), !denying.isEmpty {
-            return isTask ? "create the task again after the freeze" : "the change continues by itself after the freeze"
+            return isTask
+                ? "create the task again after the freeze" : "the change continues automatically after the freeze"
         }
         if denying.allSatisfy({ $0 == .periodBudget }), !denying.isEmpty {
             return isTask
-                ? "ask for less, or create the task again when the budget is renewed"
-                : "ask for less, or wait until the budget is renewed"
+                ? "request a smaller change, or create the task again when the budget resets"
+                : "request a smaller change, or wait until the budget resets"
         }
-        return "change the request or the policy, because approvals cannot change this"
+        return "change the request or the policy, because approvals cannot override this denial"
             + (isTask ? "; then create the task again" : "")
     }
 }

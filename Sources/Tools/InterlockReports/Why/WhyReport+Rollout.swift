@@ -8,7 +8,7 @@ extension WhyReport {
         guard let rollout = object.rollout, !rollout.serving.isEmpty else { return evaluations }
         var serves = rollout.serving + (rollout.since.map { " since \($0)" } ?? "")
         if let next = rollout.announced, let from = next.from {
-            serves += "; sessions that begin at \(from) or later get \(next.summary)"
+            serves += "; sessions that start at \(from) or later get \(next.summary)"
         }
         return facts.lines("serves", serves) + evaluations + rollout.metrics.flatMap(metric)
     }

@@ -78,7 +78,7 @@ package struct WhyReport {
         let sources = object.context.map {
             ([$0.name, $0.uri, $0.digest] as [String?]).compactMap(\.self).joined(separator: " ")
         }
-        return facts.lines("asked by", object.askedBy) + facts.lines("for", object.objective)
+        return facts.lines("requester", object.askedBy) + facts.lines("objective", object.objective)
             + facts.lines("because", object.justification) + facts.lines("from", sources)
             + facts.lines("after", object.afterwards)
     }
@@ -87,8 +87,8 @@ package struct WhyReport {
         guard let admitted = object.admittedBy else { return [] }
         var line = admitted.digest == object.plan?.digest ? "this plan" : "plan \(DigestText.short(admitted.digest))"
         if let at = admitted.at { line += " at \(at)" }
-        if let task = admitted.task { line += ", brought by task \(task)" }
-        if let requester = admitted.requester { line += ", asked by \(requester)" }
+        if let task = admitted.task { line += ", from task \(task)" }
+        if let requester = admitted.requester { line += ", requested by \(requester)" }
         if let source = admitted.source { line += ", commit \(source.text)" }
         return facts.lines("admitted", line)
     }

@@ -8,7 +8,7 @@ struct AgentGroupOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Group whose members are agents, as given to interlock install. Repeatable.",
-            discussion: "The admission policies of the cluster must name exactly these groups.",
+            discussion: "The cluster's admission policies must list exactly these groups.",
             valueName: "group"))
     var agentGroup: [String] = []
 

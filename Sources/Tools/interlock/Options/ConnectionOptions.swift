@@ -8,7 +8,7 @@ import KubeClient
 struct ConnectionOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Path of the kubeconfig file.", discussion: "Default: $KUBECONFIG, then ~/.kube/config.",
+            "Path to the kubeconfig file.", discussion: "Default: $KUBECONFIG, then ~/.kube/config.",
             valueName: "file"))
     var kubeconfig: String?
 
@@ -17,7 +17,7 @@ struct ConnectionOptions: ParsableArguments {
 
     @Option(
         name: [.customShort("n"), .long],
-        help: ArgumentHelp("The namespace. Default: that of the context.", valueName: "name"))
+        help: ArgumentHelp("The namespace. Default: the context's namespace.", valueName: "name"))
     var namespace: String?
 
     /// The environment of this process. Only this module reads it.

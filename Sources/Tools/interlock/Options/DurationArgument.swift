@@ -1,7 +1,7 @@
 import ArgumentParser
 import KubeCore
 
-/// A duration such as 90s, 30m or 2h.
+/// A duration such as 90s, 2h or 1d.
 struct DurationArgument: ExpressibleByArgument, Sendable {
     let duration: Duration
     let defaultValueDescription: String
@@ -13,5 +13,20 @@ struct DurationArgument: ExpressibleByArgument, Sendable {
             length.duration <= .seconds(366 * 86_400)
         else { return nil }
         self.init(length)
+    }
+}
+
+/// A number of seconds, or a duration such as 90s.
+struct SecondsArgument: ExpressibleByArgument, Sendable {
+    let seconds: Double
+
+    var defaultValueDescription: String { Int(exactly: seconds).map(String.init) ?? "\(seconds)" }
+
+    init(_ seconds: Double) { self.seconds = seconds }
+
+    init?(argument: String) {
+        let length = DurationString(parsing: argument).map { Double($0.milliseconds) / 1_000 }
+        guard let seconds = length ?? Double(argument) else { return nil }
+        self.init(seconds)
     }
 }

@@ -16,7 +16,7 @@ struct ObjectArguments: ParsableArguments {
     func address(accepting kinds: [NamedKind] = NamedKind.guarded) throws -> ObjectAddress {
         guard object.count == 1 || (object.count == 2 && NamedKind(word: object[0]) != nil) else {
             throw ValidationError(
-                "\"\(printable(object.joined(separator: " ")))\" is not one object; write \(Self.forms)")
+                "\"\(printable(object.joined(separator: " ")))\" is not a single object; use \(Self.forms)")
         }
         return try ObjectAddress(argument: object.joined(separator: "/"), accepting: kinds)
     }

@@ -12,16 +12,16 @@ struct ScanOptions: ParsableArguments {
     @Option(
         name: .long, parsing: .upToNextOption,
         help: ArgumentHelp(
-            "Files or folders with PriceBooks.",
-            discussion: "Default: the cluster's, or else the built-in list prices.",
+            "Files or directories with PriceBooks.",
+            discussion: "Default: the cluster's PriceBooks, or the built-in list prices if it has none.",
             valueName: "path"))
     var book: [String] = []
 
-    @Option(help: ArgumentHelp("The region of groups and nodes that name none.", valueName: "name"))
+    @Option(help: ArgumentHelp("The region of groups and nodes that do not specify one.", valueName: "name"))
     var region: String?
 
     func validate() throws {
-        if region?.isEmpty == true { throw ValidationError("--region needs a name, such as us-east-1") }
+        if region?.isEmpty == true { throw ValidationError("--region requires a name, such as us-east-1") }
     }
 
     /// Shows its progress on standard error.

@@ -4,7 +4,7 @@ import InterlockReports
 
 extension JournalDamage {
     /// For the help of each command that reads a journal.
-    static let help = "Exit code 4: lines of the journal cannot be read, or are missing or changed."
+    static let help = "Exit code 4 means that journal lines are unreadable, missing or modified."
 
     /// Ends a command after it has printed what it could read.
     ///

@@ -76,7 +76,7 @@ struct AnswerTests {
             }, expected: "is already admitted"),
         AnswerCase(
             testDescription: "a task that an approver denied is over", task: { $0.status.phase = .denied },
-            expected: "was denied, and a denied task is over"),
+            expected: "was denied and will not run"),
     ]
 
     @Test("a plan that cannot be answered any more has a message with the reason", arguments: answerCases)

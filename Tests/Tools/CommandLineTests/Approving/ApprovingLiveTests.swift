@@ -135,7 +135,7 @@ struct ApprovingLiveTests {
                 try await people.alice.answer(.approve, to: task, digest: "77aa00bb77aa", justification: "yes")
             }
             #expect(message.contains("is 3f2a9c013f2a now, not 77aa00bb77aa"))
-            #expect(message.contains("interlock why agenttask/x -n shop"))
+            #expect(message.contains("interlock why task/x -n shop"))
             #expect(try await annotations("x", people)["approvals.interlock.dev/alice"] == nil)
         }
     }
@@ -148,7 +148,7 @@ struct ApprovingLiveTests {
                 AnswerRequest(verb: .approve, object: task, justification: "yes", digest: nil))
             try await set(["status": ["plan": ["digest": .string(ApprovingFixture.otherDigest)]]], of: "x", people)
             let given = try await people.alice.write(draft)
-            #expect(given.outdatedMessage?.contains("changed before your answer was written") == true)
+            #expect(given.outdatedMessage?.contains("changed before your decision was written") == true)
             let text = try await annotations("x", people)["approvals.interlock.dev/alice"] ?? ""
             #expect(text.contains(ApprovingFixture.digest.dropFirst("sha256:".count)))
         }
@@ -169,7 +169,7 @@ struct ApprovingLiveTests {
             #expect(text.contains(ApprovingFixture.otherDigest.dropFirst("sha256:".count)))
             #expect(
                 ApproverEligibility.of(ApprovingFixture.alice, reviewing: ApprovingFixture.emergency(by: "alice"))
-                    == .no("you gave the emergency approval, so another approver must review it"))
+                    == .no("you gave the break-glass approval, so another approver must review it"))
         }
     }
 
@@ -199,6 +199,35 @@ struct ApprovingLiveTests {
             ] {
                 let message = await message { _ = try await session.locate(.guarded(text)) }
                 #expect(message.hasSuffix("; did you mean \(advice)?"), "\(message)")
+            }
+        }
+    }
+
+    @Test("history lists counted decisions with escaped text, and says what it cannot know")
+    func history() async throws {
+        try await withCluster { people in
+            try await submit("more", to: people) {
+                $0.status.approvals?.given = [
+                    ApprovingFixture.approval(by: "alice") { $0.justification = "ok\n\u{1B}[2Jforged" },
+                    ApprovingFixture.approval(by: "eve", counts: false),
+                ]
+            }
+            func output(_ words: String...) async throws -> String {
+                let output = RecordedOutput()
+                try await HistoryCommand.parse(["--since", "2026-01-01"] + words).show(
+                    people.admin, on: output.terminal)
+                return output.text
+            }
+            for text in [try await output(), try await output("-o", "wide")] {
+                #expect(text.contains("2026-01-01 11:50  Approved  alice  more    AwaitingApproval"), "\(text)")
+                #expect(!text.contains("eve ") && !text.contains("\u{1B}") && !text.contains("ok\n"))
+                #expect(text.contains("deleted tasks") && text.contains("interlock journal show"))
+            }
+            #expect(try await output("--by", "alic").contains("There are decisions by alice."))
+            let document = try JSONValue(parsing: try await output("-A", "-o", "json"))
+            #expect(document["items"]?.arrayValue?.compactMap { $0["by"] } == ["alice"] && document["note"] != nil)
+            await #expect(throws: ClientError.self) {
+                try await HistoryCommand.parse([]).show(people.agent, on: RecordedOutput().terminal)
             }
         }
     }
@@ -281,9 +310,11 @@ struct ApprovingLiveTests {
             #expect(try await command.show(people.alice, output.terminal, now: ApprovingFixture.now) == 2)
             #expect(output.text.contains("own"))
             #expect(
-                output.text.contains("2 changes wait for approval; they add up to 786.56 USD an hour."),
+                output.text.contains("2 changes are pending approval; they add up to 786.56 USD per hour."),
                 "\(output.text)")
-            #expect(output.text.contains("1 task waits for something else; kubectl get agenttasks -n shop -o wide"))
+            #expect(
+                output.text.contains(
+                    "1 task is waiting for something other than approval; kubectl get agenttasks -n shop -o wide"))
             command = try PendingCommand.parse(["--mine", "-o", "json"])
             let mine = RecordedOutput()
             #expect(try await command.show(people.alice, mine.terminal) == 1)
@@ -293,7 +324,7 @@ struct ApprovingLiveTests {
             command = try PendingCommand.parse(["--mine"])
             let none = RecordedOutput()
             #expect(try await command.show(people.agent, none.terminal) == 0)
-            #expect(none.text.hasPrefix("Nothing waits for your approval in namespace shop; interlock pending -A"))
+            #expect(none.text.hasPrefix("Nothing is pending your approval in namespace shop; interlock pending -A"))
         }
     }
 

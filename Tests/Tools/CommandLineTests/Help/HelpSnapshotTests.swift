@@ -17,36 +17,36 @@ struct HelpSnapshotTests {
         (
             "pending",
             #"""
-            OVERVIEW: List what waits for a person.
+            OVERVIEW: List changes that are pending approval.
 
-            Lists tasks, and direct edits of pools and agents, the most dangerous first. Paused rollouts,
-            stalled tasks and emergency approvals without a review follow.
+            Lists tasks and direct edits of pools and agents, highest risk first, followed by paused rollouts,
+            stalled tasks and unreviewed break-glass approvals.
 
               interlock pending -A                     # the whole cluster
-              interlock pending -n shop --mine         # what your approval would count for
-              interlock pending -A -w --sort cost      # keeps watching, the highest cost first
-              interlock pending -A -o wide             # with the digests and effects of the plans
+              interlock pending -n shop --mine         # changes that you can approve
+              interlock pending -A -w --sort cost      # watch, highest cost first
+              interlock pending -A -o wide             # include plan digests and effects
 
-            COST/H is the additional cost per hour. EXPIRES is the time until the task's deadline, or until its
-            first approval expires. --mine uses your RBAC rights and the policies. If it is unknown whether
-            your approval would count, the object is listed.
+            COST/H is the additional cost per hour. EXPIRES is the time until the task's deadline or until its
+            first approval expires. --mine checks your RBAC permissions and the policies, and includes an
+            object if it cannot determine whether your approval would count.
 
-            Exit codes: 0, or with --exit-code 2 if an approval is missing.
+            Exit codes: 0, or 2 if you pass --exit-code and a change is pending approval.
 
             USAGE: interlock pending [--all-namespaces] [--mine] [--watch] [--sort <sort>] [--output <output>] [--exit-code] [--kubeconfig <file>] [--context <name>] [--namespace <name>]
 
             OPTIONS:
               -A, --all-namespaces    List all namespaces.
-              --mine                  List only what your approval would count for.
-              -w, --watch             Keep watching for changes.
-              --sort <sort>           What comes first. Default: danger; in JSON and YAML, age. (values: age,
+              --mine                  List only changes that you can approve.
+              -w, --watch             Watch for changes.
+              --sort <sort>           Sort order. Default: danger, or age for JSON and YAML. (values: age,
                                       cost, danger)
               -o, --output <output>   Output format. (values: text, wide, json, yaml; default: text)
-              --exit-code             Exit with 2 if an approval is missing.
-              --kubeconfig <file>     Path of the kubeconfig file.
+              --exit-code             Exit with 2 if a change is pending approval.
+              --kubeconfig <file>     Path to the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.
               --context <name>        The kubeconfig context to use.
-              -n, --namespace <name>  The namespace. Default: that of the context.
+              -n, --namespace <name>  The namespace. Default: the context's namespace.
               --version               Show the version.
               -h, --help              Show help information.
             """#
@@ -54,17 +54,18 @@ struct HelpSnapshotTests {
         (
             "break-glass",
             #"""
-            OVERVIEW: Approve an urgent plan without the missing approvals.
+            OVERVIEW: Admit a change in an emergency, without the required approvals.
 
-            For emergencies. You need the RBAC verb breakglass, and a GuardPolicy that names you in breakGlass.
+            You need the RBAC verb breakglass, and a GuardPolicy must list you in breakGlass.
 
-            This emergency approval replaces missing approvals and overrides freezes. Limits, budgets, rules,
-            halts and denials still apply. Interlock reports it, it expires after some minutes, and another
-            approver must review it with interlock approve.
+            A break-glass approval replaces missing approvals and overrides freezes. Limits, budgets, rules,
+            halts and denials still apply. Interlock reports the approval, it expires after a short time, and
+            another approver must review it with interlock approve.
 
               interlock break-glass triple-h100 -n shop -m "INC-4211: checkout is down, nobody else reachable"
 
-            On a terminal, you confirm with the name of the object. Without a terminal, use --digest and --yes.
+            On a terminal, you confirm by typing the name of the object. Without a terminal, use --digest and
+            --yes.
 
             USAGE: interlock break-glass <object> ... [--message <text>] [--digest <digest>] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]
 
@@ -72,13 +73,13 @@ struct HelpSnapshotTests {
               <object>                NAME, KIND/NAME or KIND/NAMESPACE/NAME of a task, pool or agent.
 
             OPTIONS:
-              -m, --message <text>    The reason, which is kept in the record.
-              --digest <digest>       Decide only if the plan still has this digest (at least 12 hex digits).
+              -m, --message <text>    The reason, which is recorded with the decision.
+              --digest <digest>       Proceed only if the plan still has this digest (at least 12 hex digits).
               -y, --yes               Do not ask for confirmation.
-              --kubeconfig <file>     Path of the kubeconfig file.
+              --kubeconfig <file>     Path to the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.
               --context <name>        The kubeconfig context to use.
-              -n, --namespace <name>  The namespace. Default: that of the context.
+              -n, --namespace <name>  The namespace. Default: the context's namespace.
               -o, --output <output>   Output format. (values: text, json, yaml; default: text)
               --version               Show the version.
               -h, --help              Show help information.
@@ -87,18 +88,19 @@ struct HelpSnapshotTests {
         (
             "halt",
             #"""
-            OVERVIEW: Stop all changes, or those that one policy matches.
+            OVERVIEW: Stop all changes, or the changes that one policy matches.
 
-            Sets spec.halt of a GuardPolicy. Without a name, this is interlock-halt, which matches every
-            change; the command creates it if necessary. A GitOps sync cannot end the halt: for a named policy,
-            a second policy interlock-halt-NAME keeps it until interlock resume.
+            Sets spec.halt on a GuardPolicy. Without a name, the command uses the policy interlock-halt, which
+            matches every change, and creates it if necessary. A GitOps sync cannot end the halt: for a named
+            policy, a second policy, interlock-halt-NAME, keeps the halt in effect until you run interlock
+            resume.
 
-            During a halt, the API server rejects the tasks of agents, even if the controller is down. Their
-            direct writes are rejected only in an installation with --guard-writes. The controller admits no
-            change and starts no step. Nothing is undone, and what was admitted stays in effect: Karpenter
-            still makes nodes up to the admitted number, and leases still end.
+            During a halt, the API server rejects tasks from agents, even if the controller is down. Their
+            direct writes are rejected only if Interlock was installed with --guard-writes. The controller
+            admits no changes and starts no steps. Nothing is rolled back, and admitted changes stay in effect:
+            Karpenter still provisions nodes up to the admitted size, and leases still expire.
 
-            A halt pauses the drains of busy nodes, and those nodes keep costing money.
+            A halt pauses the drains of busy nodes, so those nodes continue to incur cost.
 
               interlock halt -m "INC-4211: agents compete for nodes"
               interlock halt gpu-guard -m "the price book is wrong"
@@ -114,13 +116,13 @@ struct HelpSnapshotTests {
               <policy>                The GuardPolicy to halt. Default: every change.
 
             OPTIONS:
-              -m, --message <reason>  The reason. Users whose changes are held can read it.
+              -m, --message <reason>  The reason, which is shown to users whose changes are held.
               --status                Show which policies are halted, since when, by whom and why.
               -y, --yes               Do not ask for confirmation.
-              --kubeconfig <file>     Path of the kubeconfig file.
+              --kubeconfig <file>     Path to the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.
               --context <name>        The kubeconfig context to use.
-              -n, --namespace <name>  The namespace. Default: that of the context.
+              -n, --namespace <name>  The namespace. Default: the context's namespace.
               -o, --output <output>   Output format. (values: text, json, yaml; default: text)
               --version               Show the version.
               -h, --help              Show help information.
@@ -131,8 +133,8 @@ struct HelpSnapshotTests {
             #"""
             OVERVIEW: End a halt.
 
-            Ends the halt of a GuardPolicy. Without a name, this is interlock-halt. Waiting and admitted
-            changes continue. An approval that expired during the halt must be given again.
+            Ends the halt of a GuardPolicy, by default interlock-halt. Pending and admitted changes continue.
+            An approval that expired during the halt must be given again.
 
               interlock resume
               interlock resume gpu-guard
@@ -146,10 +148,10 @@ struct HelpSnapshotTests {
 
             OPTIONS:
               -y, --yes               Do not ask for confirmation.
-              --kubeconfig <file>     Path of the kubeconfig file.
+              --kubeconfig <file>     Path to the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.
               --context <name>        The kubeconfig context to use.
-              -n, --namespace <name>  The namespace. Default: that of the context.
+              -n, --namespace <name>  The namespace. Default: the context's namespace.
               -o, --output <output>   Output format. (values: text, json, yaml; default: text)
               --version               Show the version.
               -h, --help              Show help information.

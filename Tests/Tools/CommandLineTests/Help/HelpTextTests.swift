@@ -33,12 +33,34 @@ struct HelpTextTests {
         #expect(long == [])
     }
 
+    @Test("the help starts with the ten everyday commands")
+    func everyday() {
+        #expect(
+            Interlock.configuration.groupedSubcommands.first?.subcommands.map { $0._commandName } == [
+                "status", "pending", "why", "approve", "deny", "history", "list", "cost", "plan", "console",
+            ])
+    }
+
+    @Test("other words for history point to it", arguments: ["audit", "log"])
+    func historyHint(word: String) {
+        #expect(Interlock.unknownCommand(in: [word])?.contains("interlock history") == true)
+    }
+
+    @Test("every command that changes a rollout accepts --yes and -n", arguments: ["promote", "retry", "rollback"])
+    func rolloutFlags(name: String) async throws {
+        let help = try await Command.run(
+            try ControllerUnderTest.program(), ["agent", name, "--help"], environment: ["PATH": "/usr/bin:/bin"])
+        #expect(help.output.contains("-y, --yes") && help.output.contains("-n, --namespace"))
+    }
+
     @Test(
         "a mistyped command is named, with the one that is meant",
         arguments: [
             (["aprove", "x", "-n", "y"], "unknown command \"aprove\"; did you mean approve?"),
             (["pendng"], "unknown command \"pendng\"; did you mean pending?"),
             (["apply", "-f", "x"], "unknown command \"apply\"; interlock help lists all commands"),
+            (["agent", "rolback", "x", "-n", "y"], "unknown command \"agent rolback\"; did you mean rollback?"),
+            (["agent", "rollback", "x", "-n", "y"], nil), (["prices", "pool.yaml"], nil),
             (["approve", "x"], nil), (["help"], nil), (["--version"], nil), ([], nil),
         ] as [([String], String?)])
     func unknownCommand(arguments: [String], message: String?) {

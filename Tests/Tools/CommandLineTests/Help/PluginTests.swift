@@ -41,7 +41,7 @@ struct PluginTests {
     @Test("kubectl's completion is offered commands, options and values, and then Cobra's directive")
     func completion() throws {
         let commands = try Self.lines("p")
-        #expect(commands.contains { $0.hasPrefix("pending\tList what waits") })
+        #expect(commands.contains { $0.hasPrefix("pending\tList changes that are pending") })
         #expect(commands.contains { $0.hasPrefix("plan\t") } && commands.last == ":4")
         #expect(!commands.contains { $0.hasPrefix("approve") })
         let options = try Self.lines("approve", "x", "--d")

@@ -88,19 +88,19 @@ struct PricesProcessTests {
     @Test(
         "wrong use exits with 1 and a message",
         arguments: [
-            (["prices", "import", "--currency", "USD"], "either --csv or --opencost"),
+            (["prices", "import", "--currency", "USD"], "exactly one source of prices"),
             (["prices", "import", "--csv", "-", "--currency", "dollars"], "--currency must be an ISO 4217 code"),
             (["prices", "import", "--csv", "/none/such", "--currency", "USD"], "/none/such: cannot be read"),
             (
                 ["prices", "import", "--opencost", "localhost", "--currency", "USD"],
                 "this is not an address of OpenCost"
             ),
-            (["prices", "import", "--csv", "-"], "give the currency"),
+            (["prices", "import", "--csv", "-"], "specify the currency"),
             (["prices", "import", "--built-in", "moon"], "aws, google or azure"),
             (["prices", "import", "--built-in", "aws", "--currency", "EUR"], "does not convert"),
             (["prices", "import", "--built-in", "google", "--attach", "g2-standard-4:l4:1"], "an N1 type"),
             (["prices", "import", "--azure", "/none/such"], "/none/such: cannot be read"),
-            (["prices", "pool/a/b/c", "--book", "/none"], "names no pool"),
+            (["prices", "pool/a/b/c", "--book", "/none"], "is not a valid pool name"),
             (["cost", "--month", "2026-13"], "2026-13"), (["cost", "--by", "colour"], "colour"),
         ])
     func wrongUse(arguments: [String], message: String) throws {

@@ -9,14 +9,14 @@ struct SigningOptionsTests {
     @Test(
         "options that do not fit together have a message with the reason",
         arguments: [
-            (["--sign-with", "k", "--statement", "s", "--signature", "x"], "remove --statement"),
-            (["--statement", "s"], "belong together"), (["--signature", "s"], "belong together"),
-            (["--print"], "--print needs"), (["--as", "alice"], "only as yourself"),
-            (["--valid-for", "1h"], "are for --sign-with"),
+            (["--sign-with", "k", "--statement", "s", "--signature", "x"], "cannot be used with --statement"),
+            (["--statement", "s"], "must be used together"), (["--signature", "s"], "must be used together"),
+            (["--print"], "--print requires"), (["--as", "alice"], "only as yourself"),
+            (["--valid-for", "1h"], "require --sign-with"),
             (["--statement", "s", "--signature", "x", "--as", "alice"], "only as yourself"),
-            (["--sign-with", "k", "--valid-for", "8d"], "write it as"),
-            (["--sign-with", "k", "--valid-for", "169h"], "write it as"),
-            (["--sign-with", "k", "--valid-for", "0s"], "write it as"),
+            (["--sign-with", "k", "--valid-for", "8d"], "from 1s to 7d"),
+            (["--sign-with", "k", "--valid-for", "169h"], "from 1s to 7d"),
+            (["--sign-with", "k", "--valid-for", "0s"], "from 1s to 7d"),
         ])
     func refuses(_ arguments: [String], _ words: String) {
         #expect(throws: (any Error).self) { try ApproveCommand.parse(["x", "-m", "why"] + arguments) }

@@ -50,7 +50,7 @@ struct AnswerCheckTests {
             )
             #expect(!check.isWritten)
         }
-        #expect(Self.check(.breakGlass).reason?.hasPrefix("your emergency approval would not count: ") == true)
+        #expect(Self.check(.breakGlass).reason?.hasPrefix("your break-glass approval would not count: ") == true)
         #expect(Self.check(.breakGlass, policies: Self.withBreakGlass(for: "dan")).reason?.contains("eve") == true)
     }
 
@@ -65,11 +65,11 @@ struct AnswerCheckTests {
         #expect(Self.check(.breakGlass, policies: Self.withBreakGlass(for: "eve")).reason == nil)
     }
 
-    @Test("any user's denial prevents an emergency approval, so it is written, but does not stop the plan")
+    @Test("any user's denial prevents a break-glass approval, so it is written, but does not stop the plan")
     func preventsBreakGlass() {
         let check = Self.check(.deny, policies: Self.withBreakGlass(for: "dan"))
         #expect(check.isWritten)
-        #expect(check.reason?.hasSuffix("it was written, because it prevents an emergency approval") == true)
+        #expect(check.reason?.hasSuffix("it was written, because it prevents a break-glass approval") == true)
     }
 
     @Test("a user can withdraw their denial without the right to approve, and the result does not say approved")

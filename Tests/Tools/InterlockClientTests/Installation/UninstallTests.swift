@@ -110,7 +110,7 @@ struct UninstallTests {
                 as: ProviderFieldManager.name)
             let removal = try await session.removal(keepingObjects: keepsObjects)
             let preview = removal.lines(Terminal(isColoured: false, isInteractive: false) { _ in })
-            #expect(preview.contains { $0.hasPrefix("  let go    of NodePool team") } == !keepsObjects)
+            #expect(preview.contains { $0.hasPrefix("  release   NodePool team") } == !keepsObjects)
             try await session.uninstall(removal) { _ in }
             let nodePool = try await session.find(.nodePool, namespace: nil, name: "team")
             #expect(nodePool?[path: "spec", "limits", "nvidia.com/gpu"] == (keepsObjects ? "0" : "16"))

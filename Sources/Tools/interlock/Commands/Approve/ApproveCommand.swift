@@ -6,16 +6,18 @@ struct ApproveCommand: AsyncParsableCommand {
         commandName: "approve",
         abstract: "Approve the plan of a task, pool or agent.",
         discussion: """
-            Shows the plan, asks you, and writes your approval to the object. The approval is for this plan only: if the change, \
-            its price or the policies change, it does not count any more. You can only approve as yourself.
+            Shows the plan, asks for confirmation, and writes your approval to the object. The approval applies only \
+            to this plan: it becomes invalid if the change, its price or the policies change. You can approve only as \
+            yourself.
 
-              interlock pending --mine     # what waits for your approval
+              interlock pending --mine     # changes that you can approve
               interlock approve triple-h100 -n shop -m "INC-4211, agreed in the incident channel"
-              interlock approve gpunodepool/h100 -n shop -m "capacity plan Q4"
+              interlock approve pool/h100 -n shop -m "capacity plan Q4"
               interlock approve triple-h100 -n shop -m "reviewed in CI" --digest 3f2a9c01d4e7
               interlock approve triple-h100 -n shop -m "INC-4211" --sign-with ~/.ssh/id_ed25519_sk
 
-            To approve a deletion, you type the name of what it deletes. Without a terminal, name the plan that you have read with --digest.
+            To approve a deletion, you must type the name of the object to be deleted. Without a terminal, use \
+            --digest to identify the plan that you reviewed.
             """)
 
     @OptionGroup var answer: AnswerOptions

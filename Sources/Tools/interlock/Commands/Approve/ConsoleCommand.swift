@@ -8,50 +8,52 @@ import InterlockReports
 struct ConsoleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "console",
-        abstract: "Show and decide in the browser what waits, what it costs, and what runs.",
+        abstract: "Open the web console.",
         discussion: """
-            Serves a page for you alone, with the rights of your kubeconfig. An approval in it is the same as one by interlock \
-            approve.
+            Serves a private console that uses the permissions of your kubeconfig. Approving in the console is \
+            equivalent to running interlock approve.
 
               interlock console
               interlock console --port 8099 --no-open
               interlock console --listen 0.0.0.0:8080 --url https://interlock.example.com
 
-            The command writes a file that signs your browser in, once, and opens it. Ctrl-C ends the console. With --listen, it \
-            runs behind a proxy that signs people in and forwards their Kubernetes tokens; it has no rights of its own.
+            The command writes a single-use sign-in file and opens it in your browser. Press Ctrl-C to stop the \
+            console. With --listen, the console runs behind a proxy that authenticates users and forwards their \
+            Kubernetes tokens, and has no permissions of its own.
             """)
 
-    @Option(help: ArgumentHelp("Port on this machine. Default: a free one.", valueName: "port"))
+    @Option(help: ArgumentHelp("Local port. Default: a free port.", valueName: "port"))
     var port = 0
 
     @Flag(inversion: .prefixedNo, help: "Open the browser.")
     var open = true
 
     @Option(
-        help: ArgumentHelp("Address for a proxy that signs people in. Needs --url.", valueName: "host:port"))
+        help: ArgumentHelp(
+            "Address to listen on behind an authenticating proxy. Requires --url.", valueName: "host:port"))
     var listen: String?
 
-    @Option(help: ArgumentHelp("The address that browsers show, without a path.", valueName: "url"))
+    @Option(help: ArgumentHelp("External URL of the console, without a path.", valueName: "url"))
     var url: String?
 
     @Option(
         help: ArgumentHelp(
-            "Folder with the controller's journal, for the history on all pages. Not with --listen.",
-            valueName: "folder"),
+            "Directory with the controller's journal, which adds history to all pages. Cannot be used with --listen.",
+            valueName: "directory"),
         completion: .directory)
     var journal: String?
 
     @Option(
-        help: ArgumentHelp("The name of the cluster on each page. Default: that of the context.", valueName: "name"))
+        help: ArgumentHelp("Cluster name to show on each page. Default: the name of the context.", valueName: "name"))
     var clusterName: String?
 
     @OptionGroup var connection: ConnectionOptions
 
     func validate() throws {
-        guard (listen == nil) == (url == nil) else { throw ValidationError("--listen and --url need each other") }
+        guard (listen == nil) == (url == nil) else { throw ValidationError("--listen and --url must be used together") }
         guard listen == nil || journal == nil else {
             throw ValidationError(
-                "--journal would show everybody what only readers of its folder may see; use it without --listen")
+                "--journal cannot be used with --listen, because every user of the console could then read the journal")
         }
     }
 
@@ -61,7 +63,7 @@ struct ConsoleCommand: AsyncParsableCommand {
             let console = try await RunningConsole(
                 behind: url, host: host, port: port, connection: try connection.clientConfiguration(),
                 cluster: try clusterName ?? connection.contextName())
-            Terminal.writeError("interlock: listens at \(console.address) for \(console.origin)")
+            Terminal.writeError("interlock: listening on \(console.address) for \(console.origin)")
             await InterruptSignal.wait()
             return await console.stop()
         }

@@ -6,11 +6,11 @@ struct DenyCommand: AsyncParsableCommand {
         commandName: "deny",
         abstract: "Deny the plan of a task, pool or agent.",
         discussion: """
-            One denial stops the plan, even if others approved it. Only approvers can deny; for other users, the command names \
-            the approvers and exits with 1.
+            A single denial stops the plan, even if others approved it. Only approvers can deny a plan. For other \
+            users, the command lists the approvers and exits with 1.
 
-            A denied task is over: edit its spec or create a new task. A denied edit of a pool or agent waits until it changes, \
-            or until you approve it.
+            A denied task does not run: edit its spec or create a new task. A denied edit of a pool or agent stays \
+            blocked until the edit changes or you approve it.
 
               interlock deny triple-h100 -n shop -m "the incident is over"
             """)

@@ -6,24 +6,25 @@ import InterlockReports
 struct MCPCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mcp",
-        abstract: "Let an agent ask for changes over the Model Context Protocol.",
+        abstract: "Run a Model Context Protocol server through which agents request changes.",
         discussion: """
-            The agent sees objects, prices, budgets and rules, learns what a change would cost and whether it would pass, asks for \
-            it, waits for the answer, and can withdraw or renew its own tasks. It uses the credentials of the kubeconfig, and can do nothing that they do not allow.
+            An agent can read objects, prices, budgets and rules, check the cost and verdict of a change, request it, \
+            wait for the decision, and withdraw or renew its own tasks. The server uses the credentials of the \
+            kubeconfig and has no other permissions.
 
               interlock mcp --kubeconfig agent.kubeconfig --agent slo-keeper -n checkout
               interlock mcp --listen 127.0.0.1:8090
 
-            With --listen, each client sends its own Kubernetes token as Authorization: Bearer TOKEN, and names its \
-            namespace in the address: /mcp?namespace=checkout.
+            With --listen, each client sends its own Kubernetes token as Authorization: Bearer TOKEN, and specifies \
+            its namespace in the URL: /mcp?namespace=checkout.
             """)
 
-    @Option(help: ArgumentHelp("The AgentConfig of the agent. Otherwise, each request names it.", valueName: "name"))
+    @Option(help: ArgumentHelp("The agent's AgentConfig. If omitted, each request must specify it.", valueName: "name"))
     var agent: String?
 
     @Option(
         help: ArgumentHelp(
-            "Address for clients over HTTP, at the path /mcp. Default: standard input and output.",
+            "Address on which to serve HTTP, at the path /mcp. Default: standard input and output.",
             valueName: "host:port"))
     var listen: String?
 
@@ -31,7 +32,7 @@ struct MCPCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Which tools to list. Clients can call all of them in either case.",
             discussion:
-                "all adds prices, budgets, leases, checks and the schemas of results. Over HTTP, a client can ask with ?tools=all."
+                "all adds prices, budgets, leases, checks and result schemas. Over HTTP, a client can select it with ?tools=all."
         ))
     var tools: ToolSet = .small
 
@@ -44,7 +45,7 @@ struct MCPCommand: AsyncParsableCommand {
                 let server = MCPEndpoint(connection: try connection.clientConfiguration(), agent: agent, toolSet: tools)
                     .server(host: host, port: port)
                 let address = try await server.start()
-                Terminal.writeError("interlock: listens at http://\(address.host):\(address.port)/mcp")
+                Terminal.writeError("interlock: listening on http://\(address.host):\(address.port)/mcp")
                 await InterruptSignal.wait()
                 await server.shutdown()
             } else {

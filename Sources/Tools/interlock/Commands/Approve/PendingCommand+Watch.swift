@@ -62,6 +62,8 @@ extension PendingCommand {
                 now: now)
             table.lines(items, on: terminal).dropFirst(isFirst ? 0 : 1).forEach { terminal.line($0) }
         }
-        for change in changes where change.item == nil { terminal.line("\(printable(change.name)) no longer waits") }
+        for change in changes where change.item == nil {
+            terminal.line("\(printable(change.name)) is no longer pending")
+        }
     }
 }

@@ -9,39 +9,39 @@ import KubeRuntime
 struct PendingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pending",
-        abstract: "List what waits for a person.",
+        abstract: "List changes that are pending approval.",
         discussion: """
-            Lists tasks, and direct edits of pools and agents, the most dangerous first. Paused rollouts, stalled tasks and emergency \
-            approvals without a review follow.
+            Lists tasks and direct edits of pools and agents, highest risk first, followed by paused rollouts, \
+            stalled tasks and unreviewed break-glass approvals.
 
               interlock pending -A                     # the whole cluster
-              interlock pending -n shop --mine         # what your approval would count for
-              interlock pending -A -w --sort cost      # keeps watching, the highest cost first
-              interlock pending -A -o wide             # with the digests and effects of the plans
+              interlock pending -n shop --mine         # changes that you can approve
+              interlock pending -A -w --sort cost      # watch, highest cost first
+              interlock pending -A -o wide             # include plan digests and effects
 
-            COST/H is the additional cost per hour. EXPIRES is the time until the task's deadline, or until its first approval \
-            expires. --mine uses your RBAC rights and the policies. If it is unknown whether your approval would count, the object \
-            is listed.
+            COST/H is the additional cost per hour. EXPIRES is the time until the task's deadline or until its first \
+            approval expires. --mine checks your RBAC permissions and the policies, and includes an object if it \
+            cannot determine whether your approval would count.
 
-            Exit codes: 0, or with --exit-code 2 if an approval is missing.
+            Exit codes: 0, or 2 if you pass --exit-code and a change is pending approval.
             """)
 
     @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "List all namespaces.")
     var allNamespaces = false
 
-    @Flag(help: "List only what your approval would count for.")
+    @Flag(help: "List only changes that you can approve.")
     var mine = false
 
-    @Flag(name: [.customShort("w"), .long], help: "Keep watching for changes.")
+    @Flag(name: [.customShort("w"), .long], help: "Watch for changes.")
     var watch = false
 
-    @Option(help: "What comes first. Default: danger; in JSON and YAML, age.")
+    @Option(help: "Sort order. Default: danger, or age for JSON and YAML.")
     var sort: PendingOrder?
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = ListFormat.text
 
-    @Flag(help: "Exit with 2 if an approval is missing.")
+    @Flag(help: "Exit with 2 if a change is pending approval.")
     var exitCode = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -94,7 +94,9 @@ struct PendingCommand: AsyncParsableCommand {
     /// Tells the user if it is less than they asked for.
     static func scope(of session: ClusterSession) async throws -> PendingScope {
         let scope = try await PendingScope(of: session)
-        if let place = scope.limit { Terminal.writeError("interlock: note: you may list only what waits \(place)") }
+        if let place = scope.limit {
+            Terminal.writeError("interlock: note: you can list pending approvals only \(place)")
+        }
         return scope
     }
 

@@ -10,51 +10,53 @@ import KubeCore
 struct ProposeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "propose",
-        abstract: "Have a model propose a change that reaches an objective and can pass.",
+        abstract: "Ask an LLM to draft a policy-compliant change.",
         discussion: """
-            The model sees pools, prices, budgets and rules. Interlock judges each of its proposals, and tells it why one cannot \
-            pass. The result is a task that can pass, or the reason why there is none. Nothing is changed without --create.
+            The model receives the pools, prices, budgets and rules. Interlock evaluates each proposal and tells the \
+            model why it would be denied. The result is a task that the policies allow, or the reason why there is \
+            none. The command changes nothing unless you pass --create.
 
               interlock propose "checkout p95 under 800 ms" --agent slo-keeper -n checkout --model-url http://localhost:8000/v1 --model qwen
               interlock propose --task faster-checkout -n checkout    # a task with an objective and no changes
 
-            The key for the model is read from OPENAI_API_KEY, and for Azure also from AZURE_OPENAI_API_KEY. Exit codes: 0 if \
-            the task needs no approval, 2 if it does, 3 if there is none. With --task, 0 also if it needs one, so that a Job is \
-            not repeated.
+            The API key is read from OPENAI_API_KEY, and for Azure also from AZURE_OPENAI_API_KEY. Exit codes: 0 if \
+            the task requires no approval, 2 if it does, 3 if no compliant change was found. With --task, the exit \
+            code is also 0 if the task requires approval, so that a Job is not retried.
             """)
 
-    @Argument(help: "What the change should reach.")
+    @Argument(help: "The objective that the change should achieve.")
     var objective: String?
 
-    @Option(help: ArgumentHelp("The AgentConfig that asks for the change.", valueName: "name"))
+    @Option(help: ArgumentHelp("The AgentConfig that requests the change.", valueName: "name"))
     var agent: String?
 
     @Option(
         help: ArgumentHelp(
-            "A task with an objective and no changes. A task with the proposed changes is created for it.",
+            "A task that has an objective but no changes. The command creates a second task with the proposed changes.",
             valueName: "name"))
     var task: String?
 
     @Option(
         name: .customLong("model-url"),
         help: ArgumentHelp(
-            "An OpenAI-compatible server, as http://localhost:8000/v1. Default: $OPENAI_BASE_URL.", valueName: "url"))
+            "An OpenAI-compatible server, such as http://localhost:8000/v1. Default: $OPENAI_BASE_URL.",
+            valueName: "url"))
     var address: String?
 
     @Option(help: ArgumentHelp("The name of the model. Default: $OPENAI_MODEL.", valueName: "name"))
     var model: String?
 
-    @Option(help: ArgumentHelp("How often the model may be asked.", valueName: "count"))
+    @Option(help: ArgumentHelp("Maximum number of model calls.", valueName: "count"))
     var maxCalls = 8
 
-    @Option(help: ArgumentHelp("How many tokens the model may use in all calls.", valueName: "count"))
+    @Option(help: ArgumentHelp("Maximum number of tokens for all calls.", valueName: "count"))
     var maxTokens = 100_000
 
-    @Option(help: ArgumentHelp("How many tokens one answer may have, with its thoughts.", valueName: "count"))
+    @Option(help: ArgumentHelp("Maximum number of tokens per response, including reasoning.", valueName: "count"))
     var maxAnswerTokens: Int = 8_192
 
     @Option(
-        help: ArgumentHelp("How long all calls may take. Default: 5m.", valueName: "duration"),
+        help: ArgumentHelp("Time limit for all calls. Default: 5m.", valueName: "duration"),
         transform: Self.duration)
     var maxTime: Duration?
 
@@ -66,27 +68,27 @@ struct ProposeCommand: AsyncParsableCommand {
 
     private static func duration(_ text: String) throws -> Duration {
         guard let time = DurationString(parsing: text)?.duration, time >= .seconds(1), time <= .seconds(86_400) else {
-            throw ValidationError("write it as 90s or 10m, from 1s to 24h")
+            throw ValidationError("use a duration from 1s to 24h, such as 90s or 10m")
         }
         return time
     }
 
     func validate() throws {
         guard maxCalls > 0, maxTokens > 0, maxAnswerTokens > 0 else {
-            throw ValidationError("--max-calls, --max-tokens and --max-answer-tokens must be above 0")
+            throw ValidationError("--max-calls, --max-tokens and --max-answer-tokens must be greater than 0")
         }
         if task == nil, objective == nil || agent == nil {
-            throw ValidationError("name an objective and --agent, or a --task that has both")
+            throw ValidationError("specify an objective and --agent, or a --task that has both")
         }
         if task != nil, objective != nil || agent != nil {
-            throw ValidationError("--task has an objective and an agent already; leave out the others")
+            throw ValidationError("--task already provides the objective and the agent; omit the objective and --agent")
         }
     }
 
     func run() async throws {
         let environment = ConnectionOptions.environment
         guard let address = address ?? environment["OPENAI_BASE_URL"], let model = model ?? environment["OPENAI_MODEL"]
-        else { throw CommandExit.error("name the model with --model-url and --model") }
+        else { throw CommandExit.error("specify the model with --model-url and --model") }
         let client = try ModelClient(address: address, model: model, environment: environment)
         try await connection.withSession { session in
             if let task, try await hasProposal(task, session) { return }
@@ -113,7 +115,7 @@ struct ProposeCommand: AsyncParsableCommand {
             return false
         }
         output.messages.line(
-            "\(printable(task)) has a proposal already. \(Invocation.command("why \(printable(name))")) shows its state."
+            "\(printable(task)) already has a proposal. \(Invocation.command("why \(printable(name))")) shows its state."
         )
         return true
     }
@@ -130,14 +132,14 @@ struct ProposeCommand: AsyncParsableCommand {
         switch result {
         case .nothing(let reason):
             throw CommandExit(
-                code: .denied, message: "interlock: there is no change that can pass: \(printable(reason))")
+                code: .denied, message: "interlock: no policy-compliant change was found: \(printable(reason))")
         case .found(let proposal, let change):
             let request = goal.request(proposal)
             output.output == .text
                 ? output.terminal.document(DocumentText.yaml(of: request.json)) : output.write(request.json)
             let approval = change.approvals.needed.map(\.from).joined(separator: ", ")
             output.messages.line(
-                approval.isEmpty ? "It needs no approval." : "It needs the approval of \(printable(approval)).")
+                approval.isEmpty ? "It requires no approval." : "It requires approval from \(printable(approval)).")
             if create || task != nil {
                 let name = try await tools.create(request)
                 output.messages.line(

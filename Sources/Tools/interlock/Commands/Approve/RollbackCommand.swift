@@ -10,19 +10,21 @@ import Text
 struct RollbackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollback",
-        abstract: "Restore what a task changed, or the earlier revision of an agent.",
+        abstract: "Roll back a task's changes or an agent's revision.",
         discussion: """
-            Writes the earlier values of each field that the task changed, the last change first. What somebody changed since \
-            stays. Interlock checks the result like any edit of yours, so it may need an approval.
+            For a task, restores the previous value of each field that the task changed, in reverse order. Anything \
+            that was modified afterward is kept. Interlock checks the result like any other edit of yours, so it may \
+            require approval.
 
               interlock rollback more-gpus -n shop
 
-            The sessions of an agent get its earlier model, prompt, tools and indexes at once. The object keeps its spec, and no \
-            approval is needed:
+            For an agent, sessions immediately get the previous model, prompt, tools and indexes. The object keeps \
+            its spec, and no approval is required:
 
-              interlock rollback agentconfig/checkout-assistant -n shop
+              interlock rollback agent/checkout-assistant -n shop
 
-            On a terminal, the command asks for confirmation. Without a terminal, use --yes. Exit code 1 if a change stays.
+            On a terminal, the command asks for confirmation. Without a terminal, use --yes. The exit code is 1 if a \
+            change cannot be rolled back.
             """)
 
     @OptionGroup var target: ObjectArguments
@@ -33,15 +35,18 @@ struct RollbackCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
+        try await Self.rollBack(try target.address(accepting: [.task, .agent]), yes: yes, connection)
+    }
+
+    static func rollBack(_ address: ObjectAddress, yes: Bool, _ connection: ConnectionOptions) async throws {
         let confirmation = Confirmation.standard()
         guard yes || confirmation.isPossible else {
-            throw CommandExit.error("without a terminal, rollback needs --yes")
+            throw CommandExit.error("without a terminal, rollback requires --yes")
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
-        let address = try target.address(accepting: [.task, .agent])
         try await connection.withObject(yes ? address.withoutGuessing : address) { session, reference in
             guard reference.kind == AgentTask.kind else {
-                return try await rollBack(reference.name, session, confirmation, terminal)
+                return try await rollBack(reference.name, yes: yes, session, confirmation, terminal)
             }
             let key = ObjectKey(namespace: session.namespace, name: reference.name)
             let found = try AgentTask(json: try await session.named(AgentTask.kind, key))
@@ -49,7 +54,7 @@ struct RollbackCommand: AsyncParsableCommand {
             let task = GuardedObject(found)
             let preview = WhyReport(terminal: terminal).preview(
                 of: task, differences: await session.differences(of: task))
-            terminal.lines(preview + ["", "That is what the task did. To take it back:"])
+            terminal.lines(preview + ["", "The task made the changes above. The rollback does the following:"])
             var table = Table("OBJECT", "ROLLBACK")
             for step in steps { table.add([printable(step.title), printable(step.action.text)]) }
             table.lines().forEach { terminal.line($0) }
@@ -68,33 +73,38 @@ struct RollbackCommand: AsyncParsableCommand {
             let kept = steps.filter { if case .keep = $0.action { true } else { false } }.count
             if kept > 0 {
                 throw CommandExit.error(
-                    "\(NumberText.count(kept, "change stays", plural: "changes stay")), as shown above")
+                    "\(NumberText.count(kept, "change")) cannot be rolled back, as shown above")
             }
         }
     }
 
-    private func rollBack(
-        _ agent: String, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
+    private static func rollBack(
+        _ agent: String, yes: Bool, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
     ) async throws {
         if let warning = await session.retirementWarning(forRollbackOf: agent) {
             terminal.line("Warning: \(printable(warning)).")
         }
-        guard yes || confirmation.agrees(to: "Give all sessions of agent \(printable(agent)) its earlier revision?")
+        guard
+            yes
+                || confirmation.agrees(
+                    to: "Roll back all sessions of agent \(printable(agent)) to its previous revision?")
         else {
             throw CommandExit.error("nothing was written")
         }
         let command = try await session.command(.rollback, agent) { rollout in
-            rollout.phase == .rolledBack ? "was rolled back already" : nil
+            rollout.phase == .rolledBack ? "was already rolled back" : nil
         }
         let why = Invocation.command("why agent/\(printable(agent)) -n \(printable(session.namespace))")
         let revision = printable(command.revision)
         guard let rollout = try await session.rollout(of: agent, after: command) else {
-            return terminal.line("Asked to roll back \(revision); the controller has not done it yet. See \(why)")
+            return terminal.line(
+                "Requested the rollback of \(revision); the controller has not completed it yet. See \(why)")
         }
         guard rollout.phase == .rolledBack else {
             let reason = rollout.revision == command.revision ? rollout.message : nil
             throw CommandExit.error(
-                "AgentConfig \(printable(agent)) \(printable(reason ?? "changed meanwhile; run the command again"))")
+                "AgentConfig \(printable(agent)) \(printable(reason ?? "changed in the meantime; run the command again"))"
+            )
         }
         terminal.line("Rolled back: \(revision). See \(why)")
     }

@@ -14,13 +14,14 @@ struct SignCommand: AsyncParsableCommand {
         commandName: "sign",
         abstract: "Approve changes to pools and agents in a pull request.",
         discussion: """
-            Plans the manifests as check does, shows each plan that needs approval, and adds your SSH signature to its manifest. \
-            Commit the result. After the merge, the controller admits the change if its plan is still the same.
+            Plans the manifests in the same way as check, shows each plan that requires approval, and adds your SSH \
+            signature to its manifest. Commit the result. After the merge, the controller admits the change if its \
+            plan is unchanged.
 
               interlock sign deploy/ --base ../main/deploy/ --policy policies/ --sign-with KEY --principal alice -m "Q4 plan"
               interlock sign deploy/ --context prod --sign-with KEY --principal alice -m "Q4 plan"
 
-            The signature is valid for as long as the approval rules allow. Without a terminal, name each plan with --digest.
+            The signature is valid for as long as the approval rules allow. Without a terminal, identify each plan with --digest.
             """)
 
     @Argument(
@@ -45,15 +46,15 @@ struct SignCommand: AsyncParsableCommand {
 
     @Option(
         name: [.customShort("m"), .long],
-        help: ArgumentHelp("The reason, which is kept in the record.", valueName: "text"))
+        help: ArgumentHelp("The reason, which is recorded with the approval.", valueName: "text"))
     var message: String
 
     @Option(
         help: ArgumentHelp(
-            "Sign only the plan with this review digest, without asking. Repeatable.", valueName: "digest"))
+            "Sign only the plan with this review digest, without confirmation. Repeatable.", valueName: "digest"))
     var digest: [String] = []
 
-    @Flag(name: .customLong("print"), help: "Print the signatures as kustomize patches, and change no file.")
+    @Flag(name: .customLong("print"), help: "Print the signatures as kustomize patches instead of editing files.")
     var prints: Bool = false
 
     @Option(
@@ -70,7 +71,7 @@ struct SignCommand: AsyncParsableCommand {
     func validate() throws {
         guard base.isEmpty == connection.namesCluster else {
             throw ValidationError(
-                "name what exists before the change, either with --base or with --kubeconfig or --context")
+                "specify the current state with either --base, or --kubeconfig or --context")
         }
         if paths.contains("-"), !prints { throw ValidationError("standard input cannot be edited; add --print") }
     }
@@ -91,7 +92,7 @@ struct SignCommand: AsyncParsableCommand {
             terminal.lines(CheckText(terminal: terminal, texts: input.texts).lines(of: report))
             throw CommandExit(code: code, message: "interlock: nothing was signed")
         }
-        guard report.exitCode != nil || !digest.isEmpty else { return terminal.line("No change needs approval.") }
+        guard report.exitCode != nil || !digest.isEmpty else { return terminal.line("No change requires approval.") }
         let chosen = try choose(from: report.changes.compactMap(ManifestApproval.init))
         var edits = ManifestEdits(input.subjects)
         var (patches, results): ([JSONValue], [String]) = ([], [])
@@ -106,7 +107,7 @@ struct SignCommand: AsyncParsableCommand {
         if prints { print(patches.yaml(), terminator: "") } else { try edits.write() }
         let unsigned = report.changes.count { $0.answer == .approvalNeeded } - chosen.count
         if unsigned > 0 {
-            results.append("Not signed: \(NumberText.count(unsigned, "other change")) that will wait for approval.")
+            results.append("Not signed: \(NumberText.count(unsigned, "other change")) that will require approval.")
         }
         terminal.lines(results)
     }
@@ -114,12 +115,12 @@ struct SignCommand: AsyncParsableCommand {
     private func choose(from approvals: [ManifestApproval]) throws -> [ManifestApproval] {
         guard !approvals.isEmpty else {
             throw CommandExit.error(
-                "nothing can be signed: only an edit of a pool or agent can, under an approval rule with signers or allowedSigners"
+                "nothing to sign: only edits of pools and agents can be signed, and only under an approval rule with signers or allowedSigners"
             )
         }
         guard !digest.isEmpty || Confirmation.standard().isPossible else {
             throw CommandExit.error(
-                "without a terminal, name each plan with --digest; \(Invocation.command("check")) prints the review digests"
+                "without a terminal, identify each plan with --digest; \(Invocation.command("check")) prints the review digests"
             )
         }
         for wanted in digest where !approvals.contains(where: { DigestText.begins($0.digest, with: wanted) }) {

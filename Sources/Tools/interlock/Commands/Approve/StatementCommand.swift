@@ -6,24 +6,24 @@ import InterlockReports
 struct StatementCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "statement",
-        abstract: "Print a statement that approves or denies a plan, to sign it elsewhere.",
+        abstract: "Print an approval or denial statement to sign on another machine.",
         discussion: """
-            Prints one line of JSON about the current plan. Sign it where your key is. Any user can then write it to the object, \
-            because only the signature is checked.
+            Prints one line of JSON that describes the current plan. Sign it on the machine that has your key. Any \
+            user can then write it to the object, because only the signature is checked.
 
               interlock statement triple-h100 -n shop -m "INC-4211" --principal alice@example.com > statement.json
               ssh-keygen -Y sign -n plan@interlock.dev -f ~/.ssh/id_ed25519_sk statement.json
               interlock approve triple-h100 -n shop --statement statement.json --signature statement.json.sig
 
-            The signature can include the final line break or not. If your key is on this machine, interlock approve \
-            --sign-with KEY does all three steps.
+            The signature may or may not cover the final line break. If your key is on this machine, interlock \
+            approve --sign-with KEY performs all three steps.
             """)
 
     @OptionGroup var target: ObjectArguments
 
     @Option(
         name: [.customShort("m"), .customLong("message")],
-        help: ArgumentHelp("The reason, which is kept in the record.", valueName: "text"))
+        help: ArgumentHelp("The reason, which is recorded with the decision.", valueName: "text"))
     var justification: String
 
     @Flag(help: "Print a denial instead of an approval.")

@@ -10,21 +10,24 @@ struct WhyCommand: AsyncParsableCommand {
         commandName: "why",
         abstract: "Explain the state of a task, pool or agent.",
         discussion: """
-            Shows the next step, who asked for the change, the plan, the rules, and every approval with its proof. Approvals \
-            that do not count have a reason. For a pool or an agent, the task that changed it follows.
+            Shows the next step, the requester, the plan, the rules, and every approval with its proof of identity. \
+            If an approval does not count, the output explains why. For a pool or an agent, it also shows the task \
+            that changed it.
 
               interlock why pool/checkout-prod/h100-inference
               interlock why restore-checkout-latency -A                    # in any namespace
-              interlock why restore-checkout-latency --journal ./journal   # also after it was deleted
+              interlock why restore-checkout-latency --journal ./journal   # even after it was deleted
 
-            Exit codes: 2 if the object waits for approval, 3 if it was denied, otherwise 4 if the journal is not whole, or 0.
+            Exit codes: 2 if the object is pending approval, 3 if it was denied, otherwise 4 if the journal is \
+            damaged, or 0.
             """)
 
     @OptionGroup var target: ObjectArguments
 
     @Option(
         help: ArgumentHelp(
-            "Folder with the controller's journal, for deleted objects and the calls of agents.", valueName: "folder"),
+            "Directory with the controller's journal, for deleted objects and the calls that agents reported.",
+            valueName: "directory"),
         completion: .directory)
     var journal: String?
 
@@ -60,7 +63,7 @@ struct WhyCommand: AsyncParsableCommand {
         while let act = try acts.next() {
             if count == 0, output.output == .text {
                 output.terminal.line(
-                    "\(printable(reference.description)) was deleted. The journal has its audit events:")
+                    "\(printable(reference.description)) was deleted. The journal contains these audit events for it:")
             }
             count += 1
             if output.output == .text {
@@ -72,7 +75,7 @@ struct WhyCommand: AsyncParsableCommand {
         try acts.damage.exitUnlessWhole()
         guard count > 0 else {
             throw CommandExit.error(
-                "neither the cluster nor the journal has \(printable(reference.description))"
+                "neither the cluster nor the journal contains \(printable(reference.description))"
                     + (namespace.map { " in namespace \($0)" } ?? ""))
         }
     }
@@ -81,7 +84,7 @@ struct WhyCommand: AsyncParsableCommand {
         -> JournalDamage
     {
         let (calls, damage) = try folder.calls(of: task)
-        if !calls.isEmpty { terminal.lines(["", "What the agent did, in its own words:"]) }
+        if !calls.isEmpty { terminal.lines(["", "Calls that the agent reported (unverified):"]) }
         for call in calls { terminal.line("  " + JournalText.line(of: call, terminal)) }
         return damage
     }

@@ -7,12 +7,12 @@ import KubeCore
 struct JournalExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write all audit events of one object to a file that others can check.",
+        abstract: "Export the audit events of one object to a file that others can verify.",
         discussion: """
-            The tar file has the audit events of the object, of its plans, and of the policies that decided, with the signatures of the \
-            installation. interlock journal verify checks every file in it, and its README.txt says how to check the events with \
-            ssh-keygen and sha256sum. Other events stay private: only \
-            their digests are included.
+            The tar file contains the audit events of the object, of its plans and of the policies involved, together \
+            with the installation's signatures. interlock journal verify checks every file in the archive, and its \
+            README.txt explains how to verify the events with ssh-keygen and sha256sum. Other events remain private: \
+            only their digests are included.
 
               interlock journal export ./journal triple-h100 -n shop --output triple-h100.tar
 
@@ -22,7 +22,7 @@ struct JournalExportCommand: AsyncParsableCommand {
     @OptionGroup var folder: JournalFolderArgument
 
     @Argument(
-        help: ArgumentHelp("\(ObjectArguments.forms). A name alone is a task's.", valueName: "object"),
+        help: ArgumentHelp("\(ObjectArguments.forms). A name without a kind refers to a task.", valueName: "object"),
         transform: ObjectAddress.guarded)
     var address: ObjectAddress
 
@@ -40,13 +40,13 @@ struct JournalExportCommand: AsyncParsableCommand {
         }
         guard !archive.acts.isEmpty else {
             try archive.damage.exitUnlessWhole()
-            throw CommandExit.error("the journal has no audit events of \(printable(object.description))")
+            throw CommandExit.error("the journal has no audit events for \(printable(object.description))")
         }
         try UserFile.write(archive.tar, to: output)
-        terminal.line("\(archive.acts.count) audit events are in \(printable(output)).")
+        terminal.line("Wrote \(archive.acts.count) audit events to \(printable(output)).")
         if archive.unsigned > 0 {
             terminal.line(
-                "\(archive.unsigned) of them are not signed yet: export again after the next checkpoint or, after a crash, when a controller has started on this folder."
+                "\(archive.unsigned) of them are not signed yet: export again after the next checkpoint or, after a crash, when a controller has started with this directory."
             )
         }
         try archive.damage.exitUnlessWhole()

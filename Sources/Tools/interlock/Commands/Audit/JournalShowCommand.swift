@@ -7,9 +7,9 @@ import KubeCore
 struct JournalShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Print the audit events on record.",
+        abstract: "Print audit events from the journal.",
         discussion: """
-            With -o json, each line is one audit event, as the journal has it.
+            With -o json, each line is one audit event, exactly as the journal stores it.
 
               interlock journal show ./journal --act Approved --by alice --since 30d
               interlock journal show ./journal --policy gpu-production --act Decided
@@ -21,7 +21,8 @@ struct JournalShowCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Only about this object: \(ObjectArguments.forms). A name alone is a task's.", valueName: "object"),
+            "Only audit events for this object: \(ObjectArguments.forms). A name without a kind refers to a task.",
+            valueName: "object"),
         transform: { try ObjectAddress(argument: $0, accepting: NamedKind.allCases) })
     var object: ObjectAddress?
 
@@ -31,13 +32,13 @@ struct JournalShowCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Only audit events with this name, such as Approved or Admitted.", valueName: "name"))
     var act: String?
 
-    @Option(help: ArgumentHelp("Only audit events of this user.", valueName: "user"))
+    @Option(help: ArgumentHelp("Only audit events by this user.", valueName: "user"))
     var by: String?
 
-    @Option(help: ArgumentHelp("Only audit events in which this policy took part.", valueName: "name"))
+    @Option(help: ArgumentHelp("Only audit events that involve this policy.", valueName: "name"))
     var policy: String?
 
-    @Option(help: ArgumentHelp("Only audit events since this time, or this long ago, such as 30d.", valueName: "time"))
+    @Option(help: ArgumentHelp("Only audit events since this time or duration ago, such as 30d.", valueName: "time"))
     var since: SinceArgument?
 
     @Option(help: ArgumentHelp("Only audit events before this time.", valueName: "time"))

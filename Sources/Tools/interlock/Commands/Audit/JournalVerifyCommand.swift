@@ -9,20 +9,22 @@ import SSHSignature
 struct JournalVerifyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Find lines that were changed, left out or added.",
+        abstract: "Detect journal lines that were modified, removed or added.",
         discussion: """
-            Needs the public key of the installation from somewhere else than the journal. The signatures cannot show that the \
-            newest lines were cut off, or that this is an older copy. For that, compare with another place: --cluster reads what \
-            the controller wrote into the cluster, and --remember keeps the state of this check for the next one.
+            Requires the installation's public key from a source other than the journal. Signatures cannot reveal \
+            that the newest lines were truncated or that this is an older copy. To detect that, compare with another \
+            record: --cluster reads the record that the controller keeps in the cluster, and --remember saves the \
+            state of this check for the next one.
 
               interlock journal verify ./journal --key journal.pub --remember journal.state
               interlock journal verify ./journal --key journal.pub --cluster
 
-            With the file of interlock journal export instead of a directory, it verifies every file in that archive.
+            If you pass an archive from interlock journal export instead of a directory, the command verifies every \
+            file in it.
 
               interlock journal verify triple-h100.tar --key journal.pub
 
-            Exit codes: 1 if somebody changed the journal or the export.
+            Exit codes: 1 if the journal or the export was modified.
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -31,11 +33,12 @@ struct JournalVerifyCommand: AsyncParsableCommand {
     var key: String
 
     @Option(
-        help: ArgumentHelp("File that keeps the ends of all files for the next check.", valueName: "file"),
+        help: ArgumentHelp(
+            "File that stores the last position of each journal file for the next check.", valueName: "file"),
         completion: .file())
     var remember: String?
 
-    @Flag(help: "Compare with the ends that the controller wrote into the cluster.")
+    @Flag(help: "Compare with the last positions that the controller recorded in the cluster.")
     var cluster = false
 
     @Option(help: ArgumentHelp("Files from before this time may be missing.", valueName: "time"))
@@ -69,7 +72,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         terminal.line("Lines: \(result.lines)\(unsigned). Files: \(result.files). Checkpoints: \(result.checkpoints).")
         guard result.isIntact else {
             if result.findings.allSatisfy({ $0.level == .note || $0.isConversion }) {
-                throw CommandExit.error("files of the journal were converted like text, so they cannot be verified")
+                throw CommandExit.error("the journal's files were converted as text, so they cannot be verified")
             }
             let isOnlyShort = cluster && result.findings.allSatisfy { $0.level == .note || $0.isMissingEnd }
             let other = isOnlyShort ? ", or this copy is older than the cluster's record; copy it again to tell" : ""
@@ -78,9 +81,9 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         guard result.checkpoints > 0 else {
             throw CommandExit.error("no line is signed yet; the controller signs once a minute")
         }
-        terminal.line(terminal.styled("The journal is as \(key.fingerprint) signed it.", .green))
+        terminal.line(terminal.styled("The journal matches what \(key.fingerprint) signed.", .green))
         if !cluster, known.isEmpty {
-            terminal.line("Whether its end was cut off is not known: use --cluster or --remember.")
+            terminal.line("This check cannot detect a truncated journal; use --cluster or --remember.")
         }
         try memory?.write(result.heads)
     }
@@ -99,9 +102,9 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         show(result.findings, on: terminal)
         terminal.line("Audit events: \(result.events). Files: \(result.files).")
-        guard result.isIntact else { throw CommandExit.error("the export has files that cannot be trusted") }
+        guard result.isIntact else { throw CommandExit.error("the export contains files that cannot be trusted") }
         terminal.line(terminal.styled("Every file matches what \(key.fingerprint) signed.", .green))
-        terminal.line("An export cannot show that no event was left out.")
+        terminal.line("An export cannot show that no event was omitted.")
     }
 
     private func show(_ findings: [JournalFinding], on terminal: Terminal) {

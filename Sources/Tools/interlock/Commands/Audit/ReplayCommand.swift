@@ -6,14 +6,15 @@ import InterlockReports
 struct ReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Show what other policies would have decided about past changes.",
+        abstract: "Evaluate past changes against different policies.",
         discussion: """
-            Judges each change of a controller's journal twice: with the policies of that time, and with the ones in the files, \
-            which replace policies of the same name. Prices and pools are those of that time. Monthly budgets begin empty.
+            Evaluates each change in the journal twice: with the policies that applied at the time, and with the \
+            policies in the files, which replace those of the same name. Both evaluations use the prices and pools of \
+            that time. Monthly spend starts at zero.
 
               interlock replay ./journal --policy new-policy.yaml --since 30d
 
-            The same journal has the same result on every machine.
+            The same journal produces the same result on every machine.
 
             \(JournalDamage.help)
             """)
@@ -21,11 +22,11 @@ struct ReplayCommand: AsyncParsableCommand {
     @OptionGroup var folder: JournalFolderArgument
 
     @Option(
-        help: ArgumentHelp("File with GuardPolicies. You can repeat the option.", valueName: "file"),
+        help: ArgumentHelp("File with GuardPolicies. Repeatable.", valueName: "file"),
         completion: .file())
     var policy: [String]
 
-    @Option(help: ArgumentHelp("Only changes since this time, or this long ago, such as 30d.", valueName: "time"))
+    @Option(help: ArgumentHelp("Only changes since this time or duration ago, such as 30d.", valueName: "time"))
     var since: SinceArgument?
 
     @OptionGroup var output: OutputOptions

@@ -9,9 +9,9 @@ import KubeRuntime
 struct ReportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
-        abstract: "Show how the changes of a month went: approvals, failures, recovery and cost.",
+        abstract: "Report a month's approvals, failures, recovery times and cost.",
         discussion: """
-            Reads the controller's journal, and the costs from the cluster.
+            Reads changes from the controller's journal and costs from the cluster.
 
               interlock report ./journal --month 2026-12
               interlock report ./journal --by owner -o html > december.html
@@ -25,10 +25,10 @@ struct ReportCommand: AsyncParsableCommand {
 
     @OptionGroup var folder: JournalFolderArgument
 
-    @Option(help: ArgumentHelp("The month, as 2026-11. Default: this month in UTC.", valueName: "month"))
+    @Option(help: ArgumentHelp("The month, such as 2026-11. Default: the current month in UTC.", valueName: "month"))
     var month: CostMonth?
 
-    @Option(help: "Group by agent, or by the owner of the agents.")
+    @Option(help: "Group by agent or by agent owner.")
     var by = MonthFigures.Grouping.agent
 
     @Flag(help: "Do not read the costs from the cluster.")

@@ -7,10 +7,11 @@ import KubeRuntime
 struct CheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Check manifests and Terraform plans against policies, in CI or before a commit.",
+        abstract: "Check manifests and Terraform plans against policies.",
         discussion: """
-            Judges by the same rules as the controller, and names the rules and approvers. Without a cluster or --base, every object \
-            counts as new. The command writes nothing.
+            Applies the same rules as the controller, in CI or before a commit, and lists the matching rules and \
+            required approvers. Without a cluster or --base, every object is treated as new. The command changes \
+            nothing.
 
               interlock check deploy/ --policy policies/
               interlock check deploy/ --base ../main/deploy/ --policy policies/ -o markdown
@@ -20,33 +21,34 @@ struct CheckCommand: AsyncParsableCommand {
               interlock check --terraform plan.json --source . --policy policies/ -o sarif > interlock.sarif
               interlock check -f deploy/ --kubeconfig ~/.kube/config -o sarif > interlock.sarif
 
-            GuardPolicies, PriceBooks and Namespaces count in every file. A NodePool of Karpenter counts with the worst way to \
-            fill its limits. A workload of a kind that a policy names is judged as a task that applies it. Other objects are skipped. \
-            If a rule needs an unknown value, the change is denied; with --allow-unknown, this is a warning. Examples are a value \
-            that Terraform knows only after apply, and a target that is in no file.
+            GuardPolicies, PriceBooks and Namespaces take effect in whichever file they appear. A Karpenter NodePool \
+            is evaluated at the worst case that its limits allow. A workload of a kind that a policy lists is \
+            evaluated as a task that applies it. Other objects are skipped. If a rule needs an unknown value, such as \
+            a value that Terraform knows only after apply or a target that is not in any file, the change is denied. \
+            With --allow-unknown, it causes a warning instead.
 
             Exit codes: 0 allowed, 1 invalid input, 2 approval needed, 3 denied. If several apply, the first of 1, 3 and 2.
             """)
 
-    @Argument(help: ArgumentHelp("Files or folders to check, as with -f.", valueName: "path"))
+    @Argument(help: ArgumentHelp("Files or directories to check, as with -f.", valueName: "path"))
     var paths: [String] = []
 
     @Option(
         name: [.customShort("f"), .customLong("filename")],
         help: ArgumentHelp(
-            "A YAML or JSON file, a folder with all its subfolders, or - for standard input.", valueName: "path"))
+            "A YAML or JSON file, a directory (read recursively), or - for standard input.", valueName: "path"))
     var files: [String] = []
 
     @Option(
         name: .long, parsing: .upToNextOption,
-        help: ArgumentHelp("Files or folders with policies, prices and namespaces.", valueName: "path"))
+        help: ArgumentHelp("Files or directories with policies, prices and namespaces.", valueName: "path"))
     var policy: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "The same files before the change, as on the base branch of a pull request. Repeatable.",
+            "The same files before the change, such as on the base branch of a pull request. Repeatable.",
             discussion:
-                "Their objects count as admitted. Only what differs is checked, and what is missing is deleted.",
+                "Their objects are treated as admitted. Only differences are checked, and missing objects are treated as deleted.",
             valueName: "path"))
     var base: [String] = []
 
@@ -57,8 +59,8 @@ struct CheckCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The folder of the plan's root module. Findings then contain the file and line.",
-            valueName: "folder"))
+            "The directory of the plan's root module. Findings then include the file and line.",
+            valueName: "directory"))
     var source: String?
 
     @OptionGroup(title: "Cluster") var connection: ConnectionOptions
@@ -66,17 +68,17 @@ struct CheckCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("namespace-label"),
         help: ArgumentHelp(
-            "A label of the namespace (-n, or default), if it is in no file. Repeatable.",
+            "A label of the namespace (-n, or default), if no file defines the namespace. Repeatable.",
             valueName: "key=value"))
     var namespaceLabels: [LabelArgument] = []
 
-    @Option(help: ArgumentHelp("The region of Karpenter NodePools that name no zone or region.", valueName: "name"))
+    @Option(help: ArgumentHelp("The region of Karpenter NodePools that specify no zone or region.", valueName: "name"))
     var region: String?
 
     @Option(
         name: .customLong("as-user"),
         help: ArgumentHelp(
-            "The user who asks for the change.",
+            "The user who requests the change.",
             discussion: "Without it, policies that select users match every change.",
             valueName: "name"))
     var user: String?
@@ -88,7 +90,7 @@ struct CheckCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The time for freezes, as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
+            "The time at which to evaluate freezes, such as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
     var now: TimeArgument?
 
     @Flag(
@@ -102,7 +104,7 @@ struct CheckCommand: AsyncParsableCommand {
 
     @Flag(
         name: .customLong("fail-on-unread"),
-        help: "Deny resources that may add GPU machines and that no rule can check. Otherwise, this is a warning.")
+        help: "Deny resources that may add GPU nodes but that no rule can check. By default, they cause a warning.")
     var failOnUnread = false
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")
@@ -110,7 +112,8 @@ struct CheckCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The most bytes of -o markdown, or 0 for no limit. The comment says what it leaves out.", valueName: "bytes"
+            "Maximum size of -o markdown in bytes, or 0 for no limit. The comment notes what it omits.",
+            valueName: "bytes"
         ))
     var commentSize = CheckComment.usualBytes
 
@@ -118,17 +121,17 @@ struct CheckCommand: AsyncParsableCommand {
 
     func validate() throws {
         if subjects.isEmpty, policy.isEmpty, terraform.isEmpty {
-            throw ValidationError("there is nothing to check: name files with -f, or a plan with --terraform")
+            throw ValidationError("there is nothing to check: specify files with -f, or a plan with --terraform")
         }
         if source != nil, terraform.isEmpty {
-            throw ValidationError("--source needs the plan in --terraform")
+            throw ValidationError("--source requires --terraform")
         }
-        if region?.isEmpty == true { throw ValidationError("--region needs a name, such as us-east-1") }
+        if region?.isEmpty == true { throw ValidationError("--region requires a name, such as us-east-1") }
         if !base.isEmpty, subjects.isEmpty {
-            throw ValidationError("--base needs the files after the change; name them with -f")
+            throw ValidationError("--base requires the changed files; specify them with -f")
         }
         if !base.isEmpty, connection.namesCluster {
-            throw ValidationError("--base and the cluster both say what exists before the change; use only one of them")
+            throw ValidationError("--base and the cluster both provide the current state; use only one of them")
         }
         guard commentSize == 0 || commentSize >= CheckComment.leastBytes else {
             throw ValidationError("--comment-size must be 0, or at least \(CheckComment.leastBytes)")
@@ -143,7 +146,7 @@ struct CheckCommand: AsyncParsableCommand {
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         if subjects.isEmpty, terraform.isEmpty, policy.count > 1 {
             Terminal.writeError(
-                "interlock: warning: --policy takes every path after it, so no change is checked; name those files with -f"
+                "interlock: warning: --policy takes every path after it, so no change is checked; specify the changed files with -f"
             )
         }
         let report = try await connection.report(on: input, settings: settings)

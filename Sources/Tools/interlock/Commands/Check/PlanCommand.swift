@@ -12,31 +12,32 @@ struct PlanCommand: AsyncParsableCommand {
         commandName: "plan",
         abstract: "Show what a manifest would change and cost, and who must approve it.",
         discussion: """
-            The API server works out the result by a dry run. The verdict is the same as the controller's. The command writes \
-            nothing.
+            The API server computes the result in a dry run, and the verdict is the same as the controller's. The \
+            command changes nothing.
 
               interlock plan -f examples/story/09-task-triple-h100.yaml --as-user agent-bot --as-group ai-agents
 
-            Workloads of the kinds that a policy names, such as the output of helm template, are planned as a task that applies \
-            them would be.
+            Workloads of the kinds that a policy lists, such as the output of helm template, are planned as a task \
+            that applies them.
 
             You need the ClusterRoles interlock-viewer and interlock-editor in the namespace, and interlock-reader for the cluster. \
-            Agents may not write pools, but can use interlock check --kubeconfig.
+            Agents cannot write pools, but they can use interlock check --kubeconfig.
 
-            For files with GuardPolicies and no tasks, pools or agents, it shows what these policies would stop with \
-            enforcement: Enforce: pools and agents that are out of bounds, waiting and recent changes, and what Interlock would \
-            do by itself. This needs the three roles for the whole cluster.
+            If the files contain GuardPolicies but no tasks, pools or agents, the command shows the effect of these \
+            policies with enforcement: Enforce: the pools and agents that are out of bounds, the pending and recent \
+            changes that they would stop, and the actions that Interlock would take automatically. This requires all \
+            three roles cluster-wide.
 
               interlock plan -f interlock/policy.yaml --since 30d
 
-            Exit codes: 0 admitted without approval, 1 error, 2 approval needed, 3 denied or held. For several objects, the \
-            highest. For an enforced policy: 2 if a waiting change would need its approval, 3 if it would deny one, finds \
-            something out of bounds, or would act at once.
+            Exit codes: 0 admitted without approval, 1 error, 2 approval needed, 3 denied or held. For several \
+            objects, the highest code applies. For an enforced policy: 2 if it would require approval for a pending \
+            change, and 3 if it would deny one, finds an object out of bounds, or would take action immediately.
             """)
 
     @Option(
         name: [.customShort("f"), .customLong("filename")],
-        help: ArgumentHelp("YAML or JSON files, folders, or - for standard input.", valueName: "path"))
+        help: ArgumentHelp("YAML or JSON files, directories, or - for standard input.", valueName: "path"))
     var named: [String] = []
 
     @Argument(help: ArgumentHelp("The same as -f.", valueName: "path"), completion: .file())
@@ -47,7 +48,7 @@ struct PlanCommand: AsyncParsableCommand {
     @Option(
         name: .customLong("as-user"),
         help: ArgumentHelp(
-            "Plan as if this user asked, such as the user of an agent. Default: you.", valueName: "name"))
+            "Plan as if this user requested the change, such as an agent's user. Default: you.", valueName: "name"))
     var user: String?
 
     @Option(
@@ -57,7 +58,7 @@ struct PlanCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "For policies: judge the changes since this time, or this long ago. Default: 7d.", valueName: "time"))
+            "For policies: evaluate the changes since this time or duration ago. Default: 7d.", valueName: "time"))
     var since: SinceArgument?
 
     @OptionGroup var agents: AgentGroupOptions
@@ -65,7 +66,7 @@ struct PlanCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
-        if files.isEmpty { throw ValidationError("there is nothing to plan: name a file or folder") }
+        if files.isEmpty { throw ValidationError("there is nothing to plan: specify a file or directory") }
     }
 
     func run() async throws {
@@ -103,7 +104,7 @@ struct PlanCommand: AsyncParsableCommand {
 
     private func planPolicies(of input: PlanFiles, messages: Terminal) async throws {
         guard user == nil, groups.isEmpty else {
-            throw CommandExit.error("--as-user and --as-group have no meaning for policies; leave them out")
+            throw CommandExit.error("--as-user and --as-group do not apply to policies; omit them")
         }
         try await connection.withSession { session in
             defer { messages.clearProgress() }

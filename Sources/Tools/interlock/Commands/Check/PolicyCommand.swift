@@ -3,6 +3,6 @@ import ArgumentParser
 struct PolicyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
-        abstract: "Test policies, and explain them in words.",
+        abstract: "Test and explain policies.",
         subcommands: [PolicyTestCommand.self, PolicyExplainCommand.self])
 }

@@ -9,7 +9,7 @@ import KubeCore
 struct PolicyExplainCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "explain",
-        abstract: "Explain in words what policies forbid, and who must approve.",
+        abstract: "Describe what policies deny and which approvals they require.",
         discussion: """
               interlock policy explain examples/story/03-policies.yaml
               interlock policy explain gpu-guard     # from the cluster
@@ -19,7 +19,7 @@ struct PolicyExplainCommand: AsyncParsableCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "A file or folder, - for standard input, or a policy of the cluster. Default: all of the cluster.",
+            "A file, a directory, - for standard input, or the name of a policy in the cluster. Default: all policies in the cluster.",
             valueName: "path"))
     var sources: [String] = []
 

@@ -9,7 +9,7 @@ struct PolicyTestCommand: AsyncParsableCommand {
         commandName: "test",
         abstract: "Run test cases for policies.",
         discussion: """
-            A test file names the policies, and contains cases. Each case has a change and the expected verdict:
+            A test file lists the policies and the test cases. Each case has a change and the expected verdict:
 
               policy: no-a100.yaml                  # a file or a list, relative to this file
               with: [prices.yaml]                   # prices and namespaces for the cases
@@ -24,15 +24,16 @@ struct PolicyTestCommand: AsyncParsableCommand {
                     spec: {gpuClass: nvidia-a100-40gb, region: eu-west-1, replicas: 1, provider: {none: {}}}
                 expect: {decision: Deny, rule: no-a100/gpuClasses, message: nvidia-a100}
 
-            oldObject is the admitted object; without object, it is deleted. others are other admitted objects. A case can also \
-            contain requester, groups, agent and now. In a folder, the command runs every *.test.yaml.
+            oldObject is the currently admitted object; a case without object tests its deletion. others lists other \
+            admitted objects. A case can also set requester, groups, agent and now. For a directory, the command runs \
+            every *.test.yaml file.
 
               interlock policy test examples/policies
 
             Exit codes: 0 if all cases passed, otherwise 1.
             """)
 
-    @Argument(help: ArgumentHelp("Test files, or folders with *.test.yaml.", valueName: "path"))
+    @Argument(help: ArgumentHelp("Test files, or directories with *.test.yaml files.", valueName: "path"))
     var paths: [String]
 
     @OptionGroup var output: OutputOptions

@@ -8,31 +8,35 @@ import KubeRuntime
 struct CostCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cost",
-        abstract: "Show what a month costs, until now and until its end.",
+        abstract: "Show month-to-date spend and forecast.",
         discussion: """
-            Reads the SpendLedgers. The controller writes them from the nodes that ran.
+            Reads the SpendLedgers, in which the controller records the cost of the nodes that ran.
 
               interlock cost                                # this month by namespace
               interlock cost --by agent --month 2026-11     # an earlier month by agent
-              interlock cost --by policy -o json            # budgets, and what is left of them
+              interlock cost --by policy -o json            # budgets and remaining amounts
               interlock cost --by pool -n shop              # one namespace
               interlock cost --by pool -o csv > costs.csv
 
-            COMMITTED is the future cost of the current nodes, until the month or their lease ends, or a budget closes their \
-            pool. FORECAST is SPENT plus COMMITTED. The row (ungoverned) has the GPU nodes that no pool governs. BUDGET is budget.maxMonthly of a policy. If several budgets apply to a namespace or agent, the one with the \
-            least money left is shown. The table rounds to hundredths, and has - for what is unknown; json and csv contain the exact amounts.
+            COMMITTED is the future cost of the current nodes until the month ends, their lease ends, or a budget \
+            closes their pool. FORECAST is SPENT plus COMMITTED. The (ungoverned) row covers the GPU nodes that no \
+            pool governs. BUDGET is a policy's budget.maxMonthly; if several budgets apply to a namespace or agent, \
+            the one with the smallest remaining amount is shown. The table rounds to two decimal places and shows - \
+            for unknown values. JSON and CSV output contain the exact amounts.
             """)
 
     @Option(help: "Group by namespace, agent, pool or policy.")
     var by = CostStatement.Grouping.namespace
 
-    @Option(help: ArgumentHelp("The month, as 2026-11. Default: this month in UTC.", valueName: "month"))
+    @Option(help: ArgumentHelp("The month, such as 2026-11. Default: the current month in UTC.", valueName: "month"))
     var month: CostMonth?
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = CostFormat.table
 
-    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Count all namespaces, as without -n.")
+    @Flag(
+        name: [.customShort("A"), .customLong("all-namespaces")],
+        help: "Include all namespaces. This is the default without -n.")
     var allNamespaces = false
 
     @OptionGroup var connection: ConnectionOptions

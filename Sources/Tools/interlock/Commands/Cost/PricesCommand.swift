@@ -3,7 +3,7 @@ import ArgumentParser
 struct PricesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prices",
-        abstract: "Show what a pool costs, and import price lists.",
+        abstract: "Show pool prices and import price lists.",
         subcommands: [PricesShowCommand.self, PricesImportCommand.self],
         defaultSubcommand: PricesShowCommand.self)
 }

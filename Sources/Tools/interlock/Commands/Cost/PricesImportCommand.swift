@@ -11,21 +11,24 @@ import Machines
 struct PricesImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Make a PriceBook from built-in list prices, a cloud's price list, a table or OpenCost.",
+        abstract: "Generate a PriceBook from built-in list prices, a cloud price list, a CSV file or OpenCost.",
         discussion: """
-            Prints a PriceBook and writes nothing. Read it before you apply it, because prices decide what Interlock admits.
+            Prints a PriceBook and changes nothing. Review it before you apply it, because prices determine what \
+            Interlock admits.
 
               interlock prices import --built-in aws --region us-east-1 > prices.yaml
               interlock prices import --aws index.json > prices.yaml
               interlock prices import --csv prices.csv --currency USD > prices.yaml
               interlock prices import --opencost http://localhost:9003 --currency USD --name opencost > prices.yaml
 
-            From a cloud's list, it takes the machines with accelerators, for Linux on demand. If a file or region has a fault, it \
-            names the fault, prints the other prices, and exits with 1.
+            From a cloud price list, the command imports the Linux on-demand prices of instance types with \
+            accelerators. If a file or region has an error, it reports the error, prints the other prices, and exits \
+            with 1.
 
-            The first line of a table names its columns: instanceType, gpuClass, gpus, gpuName, region, capacityType, hourly, \
-            from and until. hourly is required. instanceType sets the price of a node, gpuClass the price of a GPU. A line with \
-            instanceType, gpuClass and gpus also defines the GPUs of the instance type.
+            The first line of a CSV file lists its columns: instanceType, gpuClass, gpus, gpuName, region, \
+            capacityType, hourly, from and until. hourly is required. A row with instanceType sets the price of a \
+            node, and a row with gpuClass sets the price of a GPU. A row with instanceType, gpuClass and gpus also \
+            defines the GPUs of the instance type.
 
               instanceType,gpuClass,gpus,region,capacityType,hourly,from
               p5.48xlarge,nvidia-h100-80gb,8,us-east-1,OnDemand,55.04,2026-01-01
@@ -33,7 +36,7 @@ struct PricesImportCommand: AsyncParsableCommand {
             From OpenCost, each instance type with GPUs gets the highest hourly cost of its nodes within --window.
             """)
 
-    @Option(help: ArgumentHelp("The list prices that this program carries: aws, google or azure.", valueName: "cloud"))
+    @Option(help: ArgumentHelp("Use the built-in list prices of aws, google or azure.", valueName: "cloud"))
     var builtIn: String?
 
     @Option(
@@ -50,10 +53,10 @@ struct PricesImportCommand: AsyncParsableCommand {
         help: ArgumentHelp("Pages of Compute Engine's SKUs from the Cloud Billing Catalog API.", valueName: "file"))
     var google: [String] = []
 
-    @Option(help: ArgumentHelp("A table of prices in CSV. Any file can be - for standard input.", valueName: "file"))
+    @Option(help: ArgumentHelp("A CSV file with prices. Any file can be - for standard input.", valueName: "file"))
     var csv: String?
 
-    @Option(help: ArgumentHelp("The address of OpenCost, as in http://localhost:9003.", valueName: "url"))
+    @Option(help: ArgumentHelp("The URL of OpenCost, such as http://localhost:9003.", valueName: "url"))
     var opencost: String?
 
     @Option(help: ArgumentHelp("The period for --opencost: 7d, 24h or yesterday.", valueName: "window"))
@@ -61,19 +64,22 @@ struct PricesImportCommand: AsyncParsableCommand {
 
     @Option(
         parsing: .upToNextOption,
-        help: ArgumentHelp("Regions to take from a cloud's list. Default: all.", valueName: "region"))
+        help: ArgumentHelp("Regions to import from a cloud price list. Default: all.", valueName: "region"))
     var region: [String] = []
 
     @Option(
         parsing: .upToNextOption,
         help: ArgumentHelp(
-            "Google's N1 machines with their GPUs, as in n1-standard-8:nvidia-tesla-t4:1.", valueName: "node"))
+            "Google N1 instance types with attached GPUs, such as n1-standard-8:nvidia-tesla-t4:1.", valueName: "node"))
     var attach: [String] = []
 
-    @Option(help: ArgumentHelp("The currency of the prices, as in USD. A cloud's list has its own.", valueName: "code"))
+    @Option(
+        help: ArgumentHelp(
+            "The currency of the prices, such as USD. Cloud price lists specify their own.", valueName: "code"))
     var currency: String?
 
-    @Option(help: ArgumentHelp("The day on which a file's prices were current, as in 2026-07-20.", valueName: "day"))
+    @Option(
+        help: ArgumentHelp("The date on which the file's prices were current, such as 2026-07-20.", valueName: "day"))
     var date: String?
 
     @Option(help: ArgumentHelp("The name of the PriceBook.", valueName: "name"))
@@ -88,34 +94,36 @@ struct PricesImportCommand: AsyncParsableCommand {
     func validate() throws {
         guard [builtIn, csv, opencost].compactMap(\.self).count + files.count == 1 else {
             throw ValidationError(
-                "give the prices with either --csv or --opencost, or a cloud's with one of --built-in, --aws, --azure and --google"
+                "specify exactly one source of prices: --csv, --opencost, --built-in, --aws, --azure or --google"
             )
         }
         if builtIn != nil, cloud == nil { throw ValidationError("--built-in must be aws, google or azure") }
         if cloud == nil, currency == nil {
-            throw ValidationError("give the currency of the prices, as in --currency USD")
+            throw ValidationError("specify the currency of the prices, such as --currency USD")
         }
-        if cloud == nil, !region.isEmpty { throw ValidationError("--region is only for a cloud's list") }
-        if cloud != .google, !attach.isEmpty { throw ValidationError("--attach is only for Google's list") }
+        if cloud == nil, !region.isEmpty { throw ValidationError("--region applies only to cloud price lists") }
+        if cloud != .google, !attach.isEmpty { throw ValidationError("--attach applies only to Google's price list") }
         guard attach.allSatisfy({ ListPrices.N1Node(parsing: $0) != nil }) else {
             throw ValidationError(
-                "--attach must be an N1 type, a GPU and a number, as in n1-standard-8:nvidia-tesla-t4:1")
+                "--attach must be an N1 type, a GPU and a number, such as n1-standard-8:nvidia-tesla-t4:1")
         }
         if let date {
-            guard builtIn == nil, opencost == nil else { throw ValidationError("--date is only for files") }
+            guard builtIn == nil, opencost == nil else { throw ValidationError("--date applies only to files") }
             guard PriceSource.start(ofDay: date) != nil else {
-                throw ValidationError("--date must be a day, as in 2026-07-20")
+                throw ValidationError("--date must be a date, such as 2026-07-20")
             }
         }
         if let currency, currency.utf8.count != 3 || !currency.utf8.allSatisfy({ (0x41...0x5A).contains($0) }) {
-            throw ValidationError("--currency must be an ISO 4217 code, as in USD")
+            throw ValidationError("--currency must be an ISO 4217 code, such as USD")
         }
         let isName = name.utf8.allSatisfy { byte in
             (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte) || byte == 0x2D || byte == 0x2E
         }
         guard isName, (1...253).contains(name.utf8.count), let first = name.first, let last = name.last,
             !"-.".contains(first), !"-.".contains(last)
-        else { throw ValidationError("--name must be an object's name, of lower-case letters, digits, - and .") }
+        else {
+            throw ValidationError("--name must be a valid object name, with only lowercase letters, digits, - and .")
+        }
     }
 
     func run() async throws {

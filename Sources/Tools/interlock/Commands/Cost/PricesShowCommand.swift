@@ -13,9 +13,9 @@ struct PricesShowCommand: AsyncParsableCommand {
         commandName: "show",
         abstract: "Show what a pool costs per hour, day and month, and which price applies.",
         discussion: """
-              interlock prices                                  # all prices of the cluster
-              interlock prices pool.yaml                        # the pools of a file
-              interlock prices pool/shop/h100                   # a pool of the cluster, with its current spec
+              interlock prices                                  # all prices in the cluster
+              interlock prices pool.yaml                        # the pools in a file
+              interlock prices pool/shop/h100                   # a pool in the cluster, with its current spec
               interlock prices pool.yaml --book prices.yaml     # without a cluster
 
             Exit codes: 0 if all pools have a price, otherwise 1.
@@ -26,10 +26,12 @@ struct PricesShowCommand: AsyncParsableCommand {
 
     @Option(
         name: .long, parsing: .upToNextOption,
-        help: ArgumentHelp("Files or folders with PriceBooks, instead of the cluster's.", valueName: "path"))
+        help: ArgumentHelp("Files or directories with PriceBooks to use instead of the cluster's.", valueName: "path"))
     var book: [String] = []
 
-    @Option(help: ArgumentHelp("The time of the prices, as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "Show the prices at this time, such as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
     var at: TimeArgument?
 
     @OptionGroup var connection: ConnectionOptions

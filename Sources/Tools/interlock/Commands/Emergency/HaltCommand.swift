@@ -9,18 +9,18 @@ import Text
 struct HaltCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "halt",
-        abstract: "Stop all changes, or those that one policy matches.",
+        abstract: "Stop all changes, or the changes that one policy matches.",
         discussion: """
-            Sets spec.halt of a GuardPolicy. Without a name, this is interlock-halt, which matches every change; the command \
-            creates it if necessary. A GitOps sync cannot end the halt: for a named policy, a second policy interlock-halt-NAME \
-            keeps it until interlock resume.
+            Sets spec.halt on a GuardPolicy. Without a name, the command uses the policy interlock-halt, which \
+            matches every change, and creates it if necessary. A GitOps sync cannot end the halt: for a named policy, \
+            a second policy, interlock-halt-NAME, keeps the halt in effect until you run interlock resume.
 
-            During a halt, the API server rejects the tasks of agents, even if the controller is down. Their direct writes are \
-            rejected only in an installation with --guard-writes. The controller admits no \
-            change and starts no step. Nothing is undone, and what was admitted stays in effect: Karpenter still makes \
-            nodes up to the admitted number, and leases still end.
+            During a halt, the API server rejects tasks from agents, even if the controller is down. Their direct \
+            writes are rejected only if Interlock was installed with --guard-writes. The controller admits no changes \
+            and starts no steps. Nothing is rolled back, and admitted changes stay in effect: Karpenter still \
+            provisions nodes up to the admitted size, and leases still expire.
 
-            A halt pauses the drains of busy nodes, and those nodes keep costing money.
+            A halt pauses the drains of busy nodes, so those nodes continue to incur cost.
 
               interlock halt -m "INC-4211: agents compete for nodes"
               interlock halt gpu-guard -m "the price book is wrong"
@@ -38,7 +38,7 @@ struct HaltCommand: AsyncParsableCommand {
 
     @Option(
         name: [.customShort("m"), .customLong("message")],
-        help: ArgumentHelp("The reason. Users whose changes are held can read it.", valueName: "reason"))
+        help: ArgumentHelp("The reason, which is shown to users whose changes are held.", valueName: "reason"))
     var reason: String?
 
     @Flag(help: "Show which policies are halted, since when, by whom and why.")
@@ -67,8 +67,8 @@ struct HaltCommand: AsyncParsableCommand {
         if policy == nil, let found = situation.policy, found.spec.match != PolicyMatch() {
             throw CommandExit.error(
                 """
-                GuardPolicy \(HaltState.defaultPolicy) does not match every change, so nothing was written; delete it, or \
-                name the policy to halt
+                GuardPolicy \(HaltState.defaultPolicy) does not match every change, so nothing was written; delete \
+                it, or specify the policy to halt
                 """)
         }
         let title = situation.policy?.metadata.name ?? HaltState.defaultPolicy
@@ -79,7 +79,7 @@ struct HaltCommand: AsyncParsableCommand {
             true, situation, name: policy, reason: reason ?? missingReason(confirmation))
         if situation.needsKeeper, !halt.isKept {
             Terminal.writeError(
-                "interlock: warning: a sync can end this halt, because the GuardPolicy that keeps it could not be created"
+                "interlock: warning: a sync can end this halt, because the GuardPolicy that preserves it could not be created"
             )
         }
         switch output.output {
@@ -93,10 +93,10 @@ struct HaltCommand: AsyncParsableCommand {
 
     /// A halt never fails for lack of a reason: it is for emergencies.
     private func missingReason(_ confirmation: Confirmation) -> String? {
-        let typed = yes ? nil : confirmation.ask?("The reason, for those whose changes are held: ")?.withoutOuterSpace
+        let typed = yes ? nil : confirmation.ask?("Reason (shown to users whose changes are held): ")?.withoutOuterSpace
         if let typed, !typed.isEmpty { return typed }
         Terminal.writeError(
-            "interlock: warning: this halt has no reason; give one with -m, for those whose changes are held")
+            "interlock: warning: this halt has no reason; use -m to give one to users whose changes are held")
         return nil
     }
 

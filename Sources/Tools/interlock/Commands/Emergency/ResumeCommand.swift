@@ -9,8 +9,8 @@ struct ResumeCommand: AsyncParsableCommand {
         commandName: "resume",
         abstract: "End a halt.",
         discussion: """
-            Ends the halt of a GuardPolicy. Without a name, this is interlock-halt. Waiting and admitted changes \
-            continue. An approval that expired during the halt must be given again.
+            Ends the halt of a GuardPolicy, by default interlock-halt. Pending and admitted changes continue. An \
+            approval that expired during the halt must be given again.
 
               interlock resume
               interlock resume gpu-guard
@@ -32,7 +32,7 @@ struct ResumeCommand: AsyncParsableCommand {
     func run() async throws {
         let confirmation = Confirmation.standard()
         guard yes || confirmation.isPossible else {
-            throw CommandExit.error("without a terminal, resume needs --yes")
+            throw CommandExit.error("without a terminal, resume requires --yes")
         }
         try await connection.withSession { session in
             let situation = try await session.haltSituation(policy)

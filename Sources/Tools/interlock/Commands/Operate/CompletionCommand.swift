@@ -3,9 +3,9 @@ import ArgumentParser
 struct CompletionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "completion",
-        abstract: "Print the script that completes commands and names in your shell.",
+        abstract: "Print a shell completion script.",
         discussion: """
-            The packages install these scripts. Otherwise:
+            The packages install these scripts. To install one manually:
 
               source <(interlock completion bash)
               interlock completion zsh > "${fpath[1]}/_interlock"

@@ -16,8 +16,8 @@ struct ControllerCommand: AsyncParsableCommand {
             Reconciles AgentTasks, GPUNodePools, AgentConfigs, GuardPolicies and PriceBooks. All state is in the API server, so \
             you can kill and restart the process at any time. SIGTERM and SIGINT stop it gracefully.
 
-            Approvals count only while the API server enforces Interlock's admission policies, which prove who approved. \
-            Otherwise, /readyz, events and the waiting objects show the reason.
+            Approvals count only while the API server enforces Interlock's admission policies, which prove who \
+            approved. If it does not, /readyz, events and the pending objects report the reason.
 
             Serves /healthz, /readyz and /metrics. For high availability, run two or three processes: one leads, and another \
             takes over when it stops (--leader-elect).
@@ -26,14 +26,14 @@ struct ControllerCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "Address for health and metrics. Port 0 selects a free port.",
-            discussion: "Default: port 8080, of all addresses in a pod and of localhost elsewhere.",
+            discussion: "Default: port 8080, on all addresses in a pod and on localhost elsewhere.",
             valueName: "host:port"))
     var listen: String?
 
     @Option(
         help: ArgumentHelp(
-            "Number of objects of each kind to reconcile at the same time.",
-            discussion: "Half as many again are kept for namespaces and agents that have nothing in work.",
+            "Number of objects of each kind to reconcile concurrently.",
+            discussion: "Another 50% are reserved for namespaces and agents that have no work in progress.",
             valueName: "count"))
     var workers = 4
 
@@ -41,17 +41,17 @@ struct ControllerCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Accept approvals without proof of their author.",
             discussion: """
-                For experiments only: any user who can write an annotation can then approve. Each of these approvals has the \
-                method Unverified.
+                For experiments only: any user who can write an annotation can then approve. These approvals are \
+                recorded with the method Unverified.
                 """))
     var trustUnverifiedApprovals = false
 
     @Option(
         help: ArgumentHelp(
             "How long the admission policies must be in force before new approvals count.",
-            discussion: "At least 1 second. API servers enforce a policy some time after it was written.",
+            discussion: "At least 1 second. API servers start to enforce a policy shortly after it is written.",
             valueName: "seconds"))
-    var admissionGrace = 5.0
+    var admissionGrace = SecondsArgument(5)
 
     @OptionGroup var agents: AgentGroupOptions
     @OptionGroup(title: "Election Options") var election: ElectionOptions
@@ -68,7 +68,7 @@ struct ControllerCommand: AsyncParsableCommand {
         let (host, port) = try ListenAddress.read(
             listen ?? (connection.isInPod ? "0.0.0.0:8080" : "127.0.0.1:8080"), of: "--listen")
         guard (1...64).contains(workers) else { throw CommandExit.error("--workers must be between 1 and 64") }
-        guard (1...600).contains(admissionGrace) else {
+        guard (1...600).contains(admissionGrace.seconds) else {
             throw CommandExit.error("--admission-grace must be between 1 and 600 seconds")
         }
         let telemetry = telemetryOptions.start(version: InterlockVersion.text)
@@ -130,7 +130,7 @@ struct ControllerCommand: AsyncParsableCommand {
     ) async -> Bool {
         guard let sign = await controller.waitForRestore(seenBy: campaigns) else { return false }
         logger.warning(
-            "etcd was restored to an earlier state; the controller restarts and reads everything again",
+            "etcd was restored to an earlier state; the controller is restarting to reload all objects",
             metadata: ["reason": "\(sign)"])
         await services.triggerGracefulShutdown()
         return true
@@ -167,7 +167,7 @@ struct ControllerCommand: AsyncParsableCommand {
         var controllerConfiguration = InterlockController.Configuration(
             trustsUnverifiedApprovals: trustUnverifiedApprovals, workers: workers, instance: Self.hostName,
             expectedAdmission: try agents.expectedAdmission(in: namespace), namespace: namespace,
-            admissionGrace: .seconds(admissionGrace))
+            admissionGrace: .seconds(admissionGrace.seconds))
         controllerConfiguration.escalations = escalation.configuration(namespace: namespace)
         controllerConfiguration.provisioningTimeout = try providers.timeout()
         controllerConfiguration.prometheus = try prometheus.access()
@@ -177,7 +177,7 @@ struct ControllerCommand: AsyncParsableCommand {
         let shards = try election.shardMap()
         if let deprecation = election.deprecation { logger.warning("\(deprecation)") }
         guard election.leaderElect else {
-            logger.warning("there is no leader election; run no other controller for this cluster")
+            logger.warning("leader election is disabled; do not run another controller for this cluster")
             let controller = InterlockController(
                 client: client, configuration: controllerConfiguration, logger: logger, metrics: registry)
             return (controller, [])

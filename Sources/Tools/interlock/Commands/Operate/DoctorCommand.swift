@@ -6,13 +6,15 @@ import JSON
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "Check an installation, and say how to fix what is wrong.",
+        abstract: "Diagnose an installation and suggest fixes.",
         discussion: """
-            Checks versions, the controller and its leader, stuck tasks, pools and approvals, the admission policies, the webhook, \
-            roles, who is an agent, policies, prices, providers, the journal and storage. It writes nothing. What you may not read \
-            is reported as unknown; a cluster admin sees everything.
+            Checks versions, the controller and its leader, stuck tasks, pools and approvals, the admission policies, \
+            the webhook, roles, agent groups, policies, prices, providers, the journal and storage. The command \
+            changes nothing. A check that you lack the permissions for is reported as unknown; a cluster admin can \
+            run all checks.
 
-            Exit codes: 0 if nothing is broken, also with warnings; 1 if something is, or is unknown.
+            Exit codes: 0 if there are no problems, even with warnings; 1 if there is a problem or a result is \
+            unknown.
             """)
 
     @OptionGroup var connection: ConnectionOptions

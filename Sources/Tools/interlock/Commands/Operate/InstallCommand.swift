@@ -6,26 +6,28 @@ import InterlockReports
 struct InstallCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "install",
-        abstract: "Print the manifests of Interlock, or apply them.",
+        abstract: "Print or apply Interlock's manifests.",
         discussion: """
-            Prints YAML for kubectl or a Git repository: CustomResourceDefinitions, roles, admission policies and the controller's \
-            Deployment. With the admission policies, the API server proves who requested, changed and approved something.
+            Prints YAML for kubectl or a Git repository: CustomResourceDefinitions, roles, admission policies and the \
+            controller's Deployment. The admission policies make the API server prove who requested, edited and \
+            approved each change.
 
-            --apply uses server-side apply, after a dry run. It waits until the API server serves the definitions and enforces the policies. \
-            Before Kubernetes 1.36, it installs a webhook in place of the mutating policy. Printed manifests are those for 1.36; \
-            for earlier versions, print them --without-mutation, and add the --webhook.
+            --apply uses server-side apply after a dry run, and waits until the API server serves the CRDs and \
+            enforces the policies. Before Kubernetes 1.36, it installs a webhook instead of the mutating policy. \
+            Printed manifests target 1.36; for earlier versions, print them with --without-mutation and add the \
+            output of --webhook.
 
               interlock install | kubectl apply --server-side -f -
               interlock install --apply --agent-group ai-agents --agent-group system:serviceaccounts:agents
               interlock install --crds > manifests/crds/interlock.dev.yaml
             """)
 
-    @Flag(help: "Only the CustomResourceDefinitions.")
+    @Flag(help: "Include only the CustomResourceDefinitions.")
     var crds = false
 
     @Flag(
         help: ArgumentHelp(
-            "Only the mutating webhook, for clusters without MutatingAdmissionPolicy.",
+            "Include only the mutating webhook, for clusters without MutatingAdmissionPolicy.",
             discussion: "The controller generates and renews its certificate."))
     var webhook = false
 
@@ -36,7 +38,7 @@ struct InstallCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Group whose members are agents. Repeatable.",
             discussion: """
-                Agents can create AgentTasks, but not write the objects that these change. Default: \
+                Agents can create AgentTasks, but cannot write the objects that tasks change. Default: \
                 \(AdmissionManifests.agentGroup).
                 """,
             valueName: "group"))
@@ -44,20 +46,21 @@ struct InstallCommand: AsyncParsableCommand {
 
     @Flag(
         help: ArgumentHelp(
-            "Neither the MutatingAdmissionPolicy nor the webhook.",
+            "Omit both the MutatingAdmissionPolicy and the webhook.",
             discussion: """
-                Users of kubectl must then write their own name into an annotation. The API server rejects a wrong name, and its \
-                message contains the right annotation. Interlock's commands write it themselves.
+                kubectl users must then write their own name into an annotation. The API server rejects a wrong name \
+                with a message that contains the correct annotation. Interlock's commands set the annotation \
+                automatically.
                 """))
     var withoutMutation = false
 
     @Flag(
         inversion: .prefixedNo,
         help: ArgumentHelp(
-            "Judge the writes that agents make themselves, with kubectl, Helm or any other client.",
+            "Check the direct writes that agents make with kubectl, Helm or any other client.",
             discussion: """
-                Installs a validating webhook for the agent groups. Agents can then write only while the controller runs. \
-                With --apply, the default is what is installed.
+                Installs a validating webhook for the agent groups. Agents can then write only while the controller \
+                is running. With --apply, the default is the installed setting.
                 """))
     var guardWrites: Bool?
 
@@ -65,7 +68,7 @@ struct InstallCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Namespace of the controller.",
             discussion: """
-                Another namespace than \(Manifests.defaultNamespace) must exist. With --apply, the default is the namespace of \
+                A namespace other than \(Manifests.defaultNamespace) must already exist. With --apply, the default is the namespace of \
                 the installed controller.
                 """,
             valueName: "name"))
@@ -73,7 +76,7 @@ struct InstallCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Image of the controller.", discussion: "With --apply, the default is the image that the Deployment has.",
+            "Image of the controller.", discussion: "With --apply, the default is the Deployment's current image.",
             valueName: "name"))
     var image: String?
 
@@ -98,7 +101,7 @@ struct InstallCommand: AsyncParsableCommand {
         }
         if webhook, crds || withoutMutation {
             throw ValidationError(
-                "--webhook selects other manifests than --crds and --without-mutation; use one of them")
+                "--webhook cannot be used with --crds or --without-mutation")
         }
     }
 

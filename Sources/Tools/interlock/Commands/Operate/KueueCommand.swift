@@ -10,17 +10,18 @@ import ServiceLifecycle
 struct KueueCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "kueue",
-        abstract: "Get nodes for the workloads that Kueue queues.",
+        abstract: "Run the admission check controller that provisions nodes for Kueue workloads.",
         discussion: """
-            Answers the AdmissionChecks of Kueue with controllerName interlock.dev/nodes. A workload starts when policies, budgets \
-            and people have let it have its nodes, and holds no quota while people decide. Runs beside the controller.
+            Handles Kueue AdmissionChecks with the controllerName interlock.dev/nodes. A workload starts once \
+            policies, budgets and approvers allow its nodes, and it reserves no quota while approval is pending. Run \
+            this command alongside the controller.
 
-            docs/guides/nodes/workloads.md has the setup.
+            See docs/guides/nodes/workloads.md for the setup.
             """)
 
     @Option(
         help: ArgumentHelp(
-            "Address for health and metrics. Default: port 8080, of all addresses in a pod and of localhost elsewhere.",
+            "Address for health and metrics. Default: port 8080, on all addresses in a pod and on localhost elsewhere.",
             valueName: "host:port"))
     var listen: String?
 
@@ -45,7 +46,8 @@ struct KueueCommand: AsyncParsableCommand {
         let client = APIClient(configuration: try connection.clientConfiguration())
         do {
             guard let kinds = try await KueueKinds.served(by: client) else {
-                throw CommandExit.error("the cluster has no Kueue; install it from https://kueue.sigs.k8s.io")
+                throw CommandExit.error(
+                    "Kueue is not installed in the cluster; install it from https://kueue.sigs.k8s.io")
             }
             let controller = KueueController(client: client, kinds: kinds, logger: logger)
             let health = HealthServer(host: host, port: port, metrics: telemetry.registry, logger: logger)

@@ -7,20 +7,21 @@ struct RestoreCommand: AsyncParsableCommand {
         commandName: "restore",
         abstract: "Restore admissions, leases, spend and task results from a backup.",
         discussion: """
-            Creates the missing objects, and restores the status of those that Velero or a GitOps tool has created again. \
-            It changes no existing spec, restores no approval, and can be repeated. You need the permission to impersonate \
-            the controller. With --namespace, it restores only the objects of that namespace.
+            Creates missing objects, and restores the status of objects that Velero or a GitOps tool has recreated. \
+            The command does not change existing specs or restore approvals, and is safe to repeat. You need \
+            permission to impersonate the controller. With --namespace, it restores only the objects in that \
+            namespace.
 
               interlock restore interlock.json --dry-run    # shows what it would write
-              interlock restore interlock.json              # shows the same, and asks
+              interlock restore interlock.json              # shows the same, and asks for confirmation
             """)
 
     @Argument(
         help: ArgumentHelp(
-            "A file of interlock backup, or the directory of an unpacked Velero backup.", valueName: "path"))
+            "A file from interlock backup, or the directory of an unpacked Velero backup.", valueName: "path"))
     var path: String
 
-    @Flag(help: "Show what would be restored, and write nothing.")
+    @Flag(help: "Show what would be restored without writing anything.")
     var dryRun = false
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")
@@ -38,12 +39,12 @@ struct RestoreCommand: AsyncParsableCommand {
             guard !dryRun else { return }
             let question = "These admissions take effect without new approvals. Do you trust this backup?"
             guard yes || Confirmation.standard().types("restore", after: question) else {
-                throw CommandExit.error("nothing was restored; --yes restores without a question")
+                throw CommandExit.error("nothing was restored; use --yes to skip the confirmation")
             }
             let failures = try await session.restore(plan)
             terminal.lines(failures)
             guard failures.isEmpty else {
-                throw CommandExit.error("all other objects are restored; fix these errors, and run the restore again")
+                throw CommandExit.error("all other objects were restored; fix these errors, and run the restore again")
             }
             terminal.line("Restored. \(Invocation.command("status")) shows what needs attention.")
         }

@@ -7,7 +7,7 @@ struct UndeleteCommand: AsyncParsableCommand {
         commandName: "undelete",
         abstract: "Revert the deletion of a pool that has not been admitted yet.",
         discussion: """
-            Replaces the pool with a copy that has the same admission, leases and nodes. You need the permission to \
+            Replaces the pool with a copy that has the same admission, leases and nodes. You need permission to \
             impersonate the controller.
 
               interlock undelete pool/l4-shared -n checkout-dev
@@ -18,7 +18,7 @@ struct UndeleteCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Where to save the pool first, for interlock restore. Default: NAMESPACE.NAME.backup.json.",
+            "File in which to back up the pool first, for interlock restore. Default: NAMESPACE.NAME.backup.json.",
             valueName: "file"))
     var backup: String?
 
@@ -33,7 +33,7 @@ struct UndeleteCommand: AsyncParsableCommand {
             _ = try await session.poolToUndelete(pool.name)
             let title = printable("GPUNodePool \(session.namespace)/\(pool.name)")
             guard yes || Confirmation.standard().agrees(to: "Keep \(title) with its nodes?") else {
-                throw CommandExit.error("nothing was changed; --yes reverts the deletion without a question")
+                throw CommandExit.error("nothing was changed; use --yes to skip the confirmation")
             }
             let file = backup ?? "\(session.namespace).\(pool.name).backup.json"
             try await session.undelete(pool: pool.name, savingTo: file)

@@ -5,12 +5,12 @@ import InterlockReports
 struct UninstallCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "uninstall",
-        abstract: "Remove Interlock from a cluster. Machines and agents keep running.",
+        abstract: "Remove Interlock from a cluster. Nodes and agents keep running.",
         discussion: """
-            Deletes the controller, the admission policies, and then all other objects of the installation. The machines stay at \
-            their provider, where nothing limits them any more. Agents keep their ConfigMaps.
+            Deletes the controller, the admission policies, and then all other objects of the installation. Nodes \
+            remain with their provider, and Interlock stops limiting them. Agents keep their ConfigMaps.
 
-              interlock uninstall                   # shows what it deletes and keeps, and asks
+              interlock uninstall                   # shows what it deletes and keeps, and asks for confirmation
               interlock uninstall --keep-objects    # keeps tasks, policies, pools, prices and ledgers
             """)
 
@@ -28,7 +28,7 @@ struct UninstallCommand: AsyncParsableCommand {
             let removal = try await session.removal(keepingObjects: keepObjects)
             removal.lines(terminal).forEach { terminal.line($0) }
             guard yes || Confirmation.standard().types("uninstall", after: "Remove Interlock from this cluster?") else {
-                throw CommandExit.error("nothing was removed; --yes removes Interlock without a question")
+                throw CommandExit.error("nothing was removed; use --yes to skip the confirmation")
             }
             try await session.uninstall(removal) { terminal.line($0) }
             let next =

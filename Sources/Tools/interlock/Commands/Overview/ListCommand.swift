@@ -29,7 +29,7 @@ struct ListCommand: AsyncParsableCommand {
     private static func kind(_ word: String) throws -> NamedKind {
         if let kind = NamedKind(word: word) { return kind }
         let similar = Spelling.closest(to: word, among: NamedKind.allCases.map(\.plural))
-        throw ValidationError(similar.map { "did you mean \($0)?" } ?? "write tasks, pools, agents or policies")
+        throw ValidationError(similar.map { "did you mean \($0)?" } ?? "use tasks, pools, agents or policies")
     }
 
     func run() async throws {
@@ -44,7 +44,7 @@ struct ListCommand: AsyncParsableCommand {
 
     private func listObjects(_ session: ClusterSession) async throws {
         let scope = try await PendingScope(of: session)
-        if let place = scope.limit { Terminal.writeError("interlock: note: you may list only what is \(place)") }
+        if let place = scope.limit { Terminal.writeError("interlock: note: you can list objects only \(place)") }
         var objects: [ObjectBrief] = []
         for kind in kind.map({ [$0] }) ?? NamedKind.guarded {
             objects += try await output.whileShowing("Reading \(kind.plural)…") {

@@ -7,15 +7,16 @@ import KubeRuntime
 struct StatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show on one screen what works, waits, runs and costs.",
+        abstract: "Show an overview of health, pending approvals, running tasks and cost.",
         discussion: """
-            Covers all namespaces that you may read, or the one of -n. What you may not read is shown as unknown.
+            Covers all namespaces that you can read, or the namespace in -n. Anything that you lack permission to \
+            read is shown as unknown.
 
               interlock status
               interlock status -n shop -o json
             """)
 
-    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Show all namespaces, also with -n.")
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Show all namespaces, even with -n.")
     var allNamespaces = false
 
     @OptionGroup var connection: ConnectionOptions

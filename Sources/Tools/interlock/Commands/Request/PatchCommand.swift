@@ -7,9 +7,9 @@ import KubeCore
 struct PatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "patch",
-        abstract: "Print the change of a task as a patch for Git.",
+        abstract: "Print a task's change as a patch for Git.",
         discussion: """
-            A sync reverts a change that is not in Git. This command prints the change as a kustomize patch, or writes it into \
+            A GitOps sync reverts a change that is not in Git. This command prints the change as a kustomize patch, or writes it into \
             your manifests. It works for a task in any phase, including a denied one, and changes nothing in the cluster.
 
               interlock patch slow-down -n shop > overlays/prod/slow-down.yaml
@@ -20,13 +20,13 @@ struct PatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Edit the manifests in this file or directory, and keep their comments. Repeatable.", valueName: "path"))
+            "Edit the manifests in this file or directory, preserving their comments. Repeatable.", valueName: "path"))
     var write: [String] = []
 
     @OptionGroup var connection: ConnectionOptions
 
     func validate() throws {
-        if write.contains("-") { throw ValidationError("--write needs a file or a directory") }
+        if write.contains("-") { throw ValidationError("--write requires a file or a directory") }
     }
 
     func run() async throws {
@@ -36,7 +36,7 @@ struct PatchCommand: AsyncParsableCommand {
             let patches = try TaskPatch.all(of: task, in: object.metadata.namespace)
             guard !write.isEmpty else { return print(patches.map(\.yaml).joined(separator: "---\n"), terminator: "") }
             var edits = ManifestEdits(try InputFiles.texts(of: write))
-            let lines = try patches.map { "\($0.title): \(printable(try $0.apply(to: &edits))) has the change." }
+            let lines = try patches.map { "\($0.title): \(printable(try $0.apply(to: &edits))) contains the change." }
             try edits.write()
             Terminal.standardOutput(environment: ConnectionOptions.environment).lines(lines)
         }

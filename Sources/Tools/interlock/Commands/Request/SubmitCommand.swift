@@ -12,9 +12,10 @@ struct SubmitCommand: AsyncParsableCommand {
         commandName: "submit",
         abstract: "Request one approval for a set of manifests.",
         discussion: """
-            Finds out with dry runs what applying the manifests would change, and creates one AgentTask for all of it. After \
-            the admission, apply the same manifests with your own tool within an hour. Each write then passes once, so a Helm \
-            upgrade does not stop halfway. The exit codes are those of interlock wait.
+            Uses dry runs to determine what applying the manifests would change, and creates one AgentTask for all of \
+            the changes. After the task is admitted, apply the same manifests with your own tool within an hour. Each \
+            write is then allowed once, so a Helm upgrade does not stop halfway. The exit codes are the same as for \
+            interlock wait.
 
               helm template chat ./chart -f values.yaml | interlock submit -f - -n shop -m "Release 2.1" --wait 30m
               helm upgrade chat ./chart -f values.yaml -n shop
@@ -23,7 +24,7 @@ struct SubmitCommand: AsyncParsableCommand {
 
     @Option(
         name: [.customShort("f"), .customLong("filename")],
-        help: ArgumentHelp("File or folder with manifests, or - for standard input. Repeatable.", valueName: "path"),
+        help: ArgumentHelp("File or directory with manifests, or - for standard input. Repeatable.", valueName: "path"),
         completion: .file())
     var files: [String] = []
 
@@ -34,12 +35,15 @@ struct SubmitCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The manifests that were applied last, as helm get manifest prints them.",
-            discussion: "Objects and fields that only they contain are planned as removed.", valueName: "path"),
+            "The previously applied manifests, such as the output of helm get manifest.",
+            discussion: "Objects and fields that appear only in these manifests are planned for removal.",
+            valueName: "path"),
         completion: .file())
     var previous: String?
 
-    @Option(help: ArgumentHelp("The AgentConfig of the agent. Default: the one that lists you.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "The agent's AgentConfig. Default: the AgentConfig that lists you as a user.", valueName: "name"))
     var agent: String?
 
     @Option(
@@ -51,31 +55,33 @@ struct SubmitCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"))
     var wait: DurationArgument?
 
-    @Flag(help: "After the admission, apply the manifests with server-side apply, as you.")
+    @Flag(help: "After admission, apply the manifests with server-side apply, using your credentials.")
     var apply: Bool = false
 
     @Flag(
         help: ArgumentHelp(
-            "Let the controller apply the manifests, for agents that may not write the objects.",
-            discussion: "It writes only spec, or the data of a ConfigMap: no labels and no annotations."))
+            "Have the controller apply the manifests, for agents that lack permission to write the objects.",
+            discussion:
+                "The controller writes only the spec, or the data of a ConfigMap. It does not write labels or annotations."
+        ))
     var viaController: Bool = false
 
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
-        if files.isEmpty { throw ValidationError("name the manifests with -f") }
+        if files.isEmpty { throw ValidationError("specify the manifests with -f") }
         if message.isEmpty || message.count > 1_024 {
             throw ValidationError("--message must have 1 to 1024 characters")
         }
         if viaController, apply || previous != nil {
-            throw ValidationError("--via-controller takes neither --apply nor --previous")
+            throw ValidationError("--via-controller cannot be used with --apply or --previous")
         }
     }
 
     func run() async throws {
         let (manifests, earlier) = (try Self.read(files), try Self.read(previous.map { [$0] } ?? []))
-        guard !manifests.objects.isEmpty else { throw CommandExit.error("the files contain no object") }
+        guard !manifests.objects.isEmpty else { throw CommandExit.error("the files contain no objects") }
         let manager = fieldManager ?? (manifests.isFromHelm ? "helm" : "kubectl")
         try await connection.withSession { session in
             var spec = AgentTaskSpec()
@@ -88,7 +94,7 @@ struct SubmitCommand: AsyncParsableCommand {
             let writes = try await predict(manifests, after: earlier, as: manager, in: session)
             guard !writes.isEmpty else {
                 return output.output == .text
-                    ? output.terminal.line("Nothing changes.") : output.write(["state": "Unchanged"])
+                    ? output.terminal.line("No changes.") : output.write(["state": "Unchanged"])
             }
             try await follow(try await session.submit(writes, as: spec), in: session)
             if apply { try await session.apply(writes, from: manifests, as: manager) { output.messages.line($0) } }

@@ -8,8 +8,8 @@ struct WaitCommand: AsyncParsableCommand {
         commandName: "wait",
         abstract: "Wait until a request is admitted or denied.",
         discussion: """
-            Exit codes: 0 if the request is admitted, 2 if it still needs approval at the timeout, 3 if it is denied, and 1 if \
-            it has failed or has no verdict.
+            Exit codes: 0 if the request is admitted, 2 if it is still pending approval at the timeout, 3 if it is \
+            denied, and 1 if it failed or has no verdict.
 
               interlock wait update-chat-1f0c9a2e -n shop
               interlock wait more-gpus -n shop --until-done --timeout 1h
@@ -20,7 +20,7 @@ struct WaitCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("How long to wait, such as 90s or 2h.", valueName: "duration"))
     var timeout: DurationArgument = DurationArgument(.minutes(10))
 
-    @Flag(help: "After the admission, also wait until the changes are made and checked.")
+    @Flag(help: "After admission, also wait until the changes are applied and verified.")
     var untilDone: Bool = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -35,7 +35,7 @@ struct WaitCommand: AsyncParsableCommand {
             }
             try output.finish(with: RequestReport(object))
             if untilDone, RequestState(object) == .admitted {
-                throw CommandExit.error("it is not done within the timeout")
+                throw CommandExit.error("timed out waiting for the request to complete")
             }
         }
     }

@@ -7,34 +7,36 @@ import InterlockScan
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Write the first pools, prices, roles and policy for the cluster that you have.",
+        abstract: "Generate starter pools, prices, roles and a policy for an existing cluster.",
         discussion: """
-            It scans the cluster and writes files for Git: a GPUNodePool for each NodePool, node group and MachineDeployment \
-            with accelerators, their prices, an AgentConfig, roles, and a GuardPolicy in Audit with its tests. The command only \
-            reads the cluster, and applying the files changes no node.
+            Scans the cluster and writes files for Git: a GPUNodePool for each NodePool, node group and \
+            MachineDeployment with accelerators, their prices, an AgentConfig, roles, and a GuardPolicy in Audit mode \
+            with tests. The command only reads the cluster, and applying the files does not change any nodes.
 
               interlock init guard -n ml --agent-user system:serviceaccount:agents:agent-bot --approver-group platform
 
-            The pools of NodePools are in the namespace of -n. The others are in the namespace of their object.
+            Pools for Karpenter NodePools use the namespace in -n. Other pools use the namespace of their node group \
+            or MachineDeployment.
 
             Exit codes: 0 if it wrote pools or no group needs one, otherwise 1.
             """)
 
-    @Argument(help: ArgumentHelp("The folder for the files.", valueName: "folder"), completion: .directory)
+    @Argument(help: ArgumentHelp("The output directory.", valueName: "directory"), completion: .directory)
     var folder: String = "interlock"
 
-    @Flag(help: "Replace files that exist.")
+    @Flag(help: "Overwrite existing files.")
     var force: Bool = false
 
     @Option(help: "Name of the policy. The names of its PriceBooks and roles begin with it.")
     var name: String = "starter"
 
-    @Option(help: ArgumentHelp("Only this group, as interlock scan names it. Repeatable.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp("Include only this group, by its name in interlock scan. Repeatable.", valueName: "name"))
     var group: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "The size of a NodePool's pool, such as gpu=16. Default: what its limits allow. Repeatable.",
+            "The size of the pool for a NodePool, such as gpu=16. Default: the size that its limits allow. Repeatable.",
             valueName: "name=size"))
     var size: [SizeArgument] = []
 
@@ -52,18 +54,19 @@ struct InitCommand: AsyncParsableCommand {
     var agentGroup: [String] = []
 
     @Option(
-        help: ArgumentHelp("A user who approves. Default without any approver: you. Repeatable.", valueName: "name"))
+        help: ArgumentHelp(
+            "A user who can approve. Default: you, if no approver is specified. Repeatable.", valueName: "name"))
     var approverUser: [String] = []
 
-    @Option(help: ArgumentHelp("A group that approves. Repeatable.", valueName: "group"))
+    @Option(help: ArgumentHelp("A group whose members can approve. Repeatable.", valueName: "group"))
     var approverGroup: [String] = []
 
-    @Option(help: ArgumentHelp("The budget of a month. Default: about twice what runs.", valueName: "amount"))
+    @Option(help: ArgumentHelp("The monthly budget. Default: about twice the current cost.", valueName: "amount"))
     var monthlyBudget: AmountArgument?
 
     @Option(
         help: ArgumentHelp(
-            "A change that adds more than this per hour needs approval. Default: a tenth of the cheapest pool.",
+            "A change that adds more than this per hour requires approval. Default: a tenth of the cost of the cheapest pool.",
             valueName: "amount"))
     var approvalAbove: AmountArgument?
 
@@ -72,7 +75,9 @@ struct InitCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
-        guard !folder.isEmpty else { throw ValidationError("the folder must not be empty; use . for this one") }
+        guard !folder.isEmpty else {
+            throw ValidationError("the directory must not be empty; use . for the current directory")
+        }
         if (agentUser + agentGroup + approverUser + approverGroup).contains(where: \.isEmpty) {
             throw ValidationError("the name of a user or group must not be empty")
         }

@@ -7,20 +7,20 @@ import InterlockScan
 struct ScanCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scan",
-        abstract: "Show what the GPUs of a cluster cost, who uses them, and who can change them.",
+        abstract: "Show what a cluster's GPUs cost, who uses them, and who can change them.",
         discussion: """
-            Needs no installation, and only reads. It finds all nodes with accelerators in all namespaces, and groups them by \
-            their NodePool, node group or MachineDeployment.
+            The scan is read-only and does not require an installation. It finds all nodes with accelerators and \
+            groups them by NodePool, node group or MachineDeployment.
 
               interlock scan
               interlock scan -o html > gpus.html        # one file with charts
               interlock scan --book prices.yaml -o json
-              interlock scan --policy policies/         # what these policies would say about each group
+              interlock scan --policy policies/         # evaluate each group against these policies
 
-            If a right or a price is missing, a warning names it, and the totals say "at least". With --policy, the pools of \
-            NodePools are in the namespace of -n.
+            If a permission or a price is missing, the scan prints a warning and reports the totals as "at least". \
+            With --policy, pools for Karpenter NodePools use the namespace in -n.
 
-            Exit codes: 0, also with warnings; 1 if the nodes or a file cannot be read.
+            Exit codes: 0, even with warnings; 1 if the nodes or a file cannot be read.
             """)
 
     enum Format: String, ExpressibleByArgument, CaseIterable {
@@ -31,13 +31,14 @@ struct ScanCommand: AsyncParsableCommand {
 
     @Option(
         name: .long, parsing: .upToNextOption,
-        help: ArgumentHelp("Files or folders with GuardPolicies that judge each group.", valueName: "path"))
+        help: ArgumentHelp("Files or directories with GuardPolicies to evaluate each group against.", valueName: "path")
+    )
     var policy: [String] = []
 
     @Option(name: [.customShort("o"), .long], help: "Output format.")
     var output = Format.text
 
-    @Flag(help: "Print the ClusterRole that a scan needs, and do nothing else.")
+    @Flag(help: "Print the ClusterRole that a scan requires, and exit.")
     var printRole = false
 
     @OptionGroup(title: "Cluster") var connection: ConnectionOptions

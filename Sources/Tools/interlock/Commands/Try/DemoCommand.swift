@@ -6,23 +6,23 @@ import InterlockReports
 struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
-        abstract: "Show Interlock on an embedded API server, without a cluster.",
+        abstract: "Run a demo on an embedded API server, without a cluster.",
         discussion: """
-            Starts an API server and the controller, and applies the files of examples/story: a small change that is admitted, \
-            hardware that is denied, a tripled pool that needs two approvals, a budget, an agent with plain kubectl, drift, and \
-            a controller that is killed. Each step is checked against the API server.
+            Starts an API server and the controller, and applies the files in examples/story: a small change that is \
+            admitted, hardware that is denied, a tripled pool that requires two approvals, a budget, an agent that \
+            uses plain kubectl, drift, and a controller that is killed. Each step is verified against the API server.
 
-            Afterwards the API server stays up, so that you can try more with kubectl. Press Ctrl-C to stop it. With --once, the \
-            command ends after the story: with 0 if all checks passed, otherwise with 1.
+            The API server keeps running afterward, so that you can explore with kubectl. Press Ctrl-C to stop it. \
+            With --once, the command exits after the demo, with 0 if all checks passed and 1 otherwise.
 
-            With --console, your browser opens the console of a simulated company instead: a month of history, and changes \
-            that wait for your decision.
+            With --console, your browser instead opens the console of a simulated company, with a month of history \
+            and changes that are pending your approval.
 
               interlock demo --console
               interlock demo --console --no-open --console-port 8099
             """)
 
-    @Flag(help: "End after the story, with 0 if all checks passed.")
+    @Flag(help: "Exit after the demo, with 0 if all checks passed.")
     var once = false
 
     @Option(help: ArgumentHelp("The API server's port on 127.0.0.1. 0 selects a free port.", valueName: "port"))
@@ -34,17 +34,19 @@ struct DemoCommand: AsyncParsableCommand {
     @Flag(inversion: .prefixedNo, help: "With --console: open the browser.")
     var open = true
 
-    @Option(help: ArgumentHelp("With --console: its port on this machine. Default: a free one.", valueName: "port"))
+    @Option(
+        help: ArgumentHelp("With --console: the local port of the console. Default: a free port.", valueName: "port"))
     var consolePort: Int?
 
     @Option(
-        help: ArgumentHelp("With --console: play these files instead of examples/company.", valueName: "folder"),
+        help: ArgumentHelp(
+            "With --console: use the scenario in this directory instead of examples/company.", valueName: "directory"),
         completion: .directory)
     var company: String?
 
     func validate() throws {
         guard console || (open && consolePort == nil && company == nil) else {
-            throw ValidationError("--no-open, --console-port and --company need --console")
+            throw ValidationError("--no-open, --console-port and --company require --console")
         }
         guard [port, consolePort ?? 0].allSatisfy((0...65_535).contains) else {
             throw ValidationError("a port must be between 0 and 65535")

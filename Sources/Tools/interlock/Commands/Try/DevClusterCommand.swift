@@ -8,18 +8,18 @@ import KubeClient
 struct DevClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "dev-cluster",
-        abstract: "Run a small Kubernetes API server to try things.",
+        abstract: "Run a lightweight Kubernetes API server for experiments.",
         discussion: """
             Starts an API server in this process, with Interlock's resources, roles and admission policies. kubectl works with it. \
-            The users admin, alice and bob (approvers), agent-bot and the controller have a kubeconfig each.
+            Each of the users admin, alice and bob (approvers), agent-bot and the controller has its own kubeconfig.
 
             Limits:
             """ + "\n" + DevCluster.limits.map { "  - \($0)" }.joined(separator: "\n"))
 
     @Option(
         help: ArgumentHelp(
-            "Folder for state, keys and kubeconfigs. Default: a temporary folder, deleted at the end.",
-            valueName: "folder"))
+            "Directory for state, keys and kubeconfigs. Default: a temporary directory that is deleted on exit.",
+            valueName: "directory"))
     var dataDir: String?
 
     @Option(help: ArgumentHelp("The port on 127.0.0.1. 0 selects the previous port, or a free one.", valueName: "port"))
@@ -35,7 +35,7 @@ struct DevClusterCommand: AsyncParsableCommand {
     var webhookPort: Int = 9_443
 
     func validate() throws {
-        if bare, guardWrites { throw ValidationError("--guard-writes needs Interlock's resources; remove --bare") }
+        if bare, guardWrites { throw ValidationError("--guard-writes requires Interlock's resources; remove --bare") }
         guard (1...65_535).contains(webhookPort) else {
             throw ValidationError("--webhook-port must be between 1 and 65535")
         }
@@ -55,14 +55,14 @@ struct DevClusterCommand: AsyncParsableCommand {
             try cluster.becomeReady()
             terminal.line("API server  \(endpoint.url)")
             terminal.line(
-                "Data        \(folder)" + (dataDir == nil ? "  (deleted at the end; keep it with --data-dir)" : ""))
+                "Data        \(folder)" + (dataDir == nil ? "  (deleted on exit; keep it with --data-dir)" : ""))
             terminal.line(
                 "Users       \(endpoint.tokens.keys.sorted().joined(separator: ", ")): \(folder)/kubeconfig-<user>")
             terminal.line()
             terminal.line("export KUBECONFIG=\(folder)/kubeconfig")
             terminal.line()
             if !bare {
-                terminal.line("Nothing is decided until a controller runs. In another terminal:")
+                terminal.line("Changes are not processed until a controller is running. In another terminal, run:")
                 let listen = webhookPort == 9_443 ? "" : " --webhook-listen 127.0.0.1:\(webhookPort)"
                 let webhook = guardWrites ? " --webhook-dir \(folder)/webhook\(listen)" : ""
                 terminal.line(

@@ -12,12 +12,12 @@ struct AnswerOptions: ParsableArguments {
 
     @Option(
         name: [.customShort("m"), .customLong("message")],
-        help: ArgumentHelp("The reason, which is kept in the record.", valueName: "text"))
+        help: ArgumentHelp("The reason, which is recorded with the decision.", valueName: "text"))
     var justification: String?
 
     @Option(
         help: ArgumentHelp(
-            "Decide only if the plan still has this digest (at least 12 hex digits).", valueName: "digest"))
+            "Proceed only if the plan still has this digest (at least 12 hex digits).", valueName: "digest"))
     var digest: String?
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")
@@ -28,13 +28,13 @@ struct AnswerOptions: ParsableArguments {
 
     func validate() throws {
         if let justification, justification.allSatisfy(\.isWhitespace) {
-            throw ValidationError("--message is empty; give a reason for the record")
+            throw ValidationError("--message is empty; give a reason for your decision")
         }
     }
 
     /// A statement that was signed elsewhere contains its own message, so the option is not always required.
     func message() throws -> String {
-        guard let justification else { throw CommandExit.error("give a reason for the record with --message") }
+        guard let justification else { throw CommandExit.error("give a reason for your decision with --message") }
         return justification
     }
 

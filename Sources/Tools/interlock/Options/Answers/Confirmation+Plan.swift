@@ -28,6 +28,6 @@ extension Confirmation {
         let names = differences.filter { !$0.isVerified }.map(\.change)
         guard !names.isEmpty else { return nil }
         return printable(
-            "change \(names.joined(separator: ", ")) could not be shown whole and checked against the plan")
+            "change \(names.joined(separator: ", ")) could not be shown in full and checked against the plan")
     }
 }

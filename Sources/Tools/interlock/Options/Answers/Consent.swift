@@ -17,10 +17,10 @@ enum Consent: Sendable, Hashable {
         case .approve:
             return .refused(
                 """
-                without a terminal, name the plan with --digest; \(Invocation.command("why")) and \
+                without a terminal, identify the plan with --digest; \(Invocation.command("why")) and \
                 \(Invocation.command("pending -o wide")) show the digest
                 """)
-        case .breakGlass: return .refused("without a terminal, break-glass needs --digest and --yes")
+        case .breakGlass: return .refused("without a terminal, break-glass requires --digest and --yes")
         }
     }
 }

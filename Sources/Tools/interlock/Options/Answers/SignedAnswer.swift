@@ -105,7 +105,7 @@ extension SigningProgram {
         do throws(StatementError) {
             return try SignedStatement(statement: statement, armored: armored)
         } catch {
-            throw CommandExit.error("the signature that ssh-keygen made cannot be used: the statement \(error)")
+            throw CommandExit.error("the signature that ssh-keygen created cannot be used: the statement \(error)")
         }
     }
 }

@@ -10,7 +10,7 @@ struct SigningOptions: ParsableArguments {
     @Option(
         name: .customLong("sign-with"),
         help: ArgumentHelp(
-            "Sign with ssh-keygen and this private key. If ssh-agent has the private key, give the public key.",
+            "Sign with ssh-keygen and this private key. If ssh-agent has the private key, specify the public key.",
             valueName: "key"))
     var key: String?
 
@@ -24,25 +24,25 @@ struct SigningOptions: ParsableArguments {
     @Option(help: ArgumentHelp("File with its signature, from ssh-keygen -Y sign.", valueName: "file"))
     var signature: String?
 
-    @Flag(name: .customLong("print"), help: "Print the annotation for the object's manifest, and write nothing.")
+    @Flag(name: .customLong("print"), help: "Print the annotation for the object's manifest instead of writing it.")
     var prints = false
 
     var isUsed: Bool { key != nil || statement != nil || signature != nil }
 
     func validate() throws {
         if key != nil, statement != nil || signature != nil {
-            throw ValidationError("--sign-with signs here; remove --statement and --signature")
+            throw ValidationError("--sign-with cannot be used with --statement or --signature")
         }
         if (statement == nil) != (signature == nil) {
-            throw ValidationError("--statement and --signature belong together")
+            throw ValidationError("--statement and --signature must be used together")
         }
-        if !isUsed, prints { throw ValidationError("--print needs --sign-with, or --statement and --signature") }
+        if !isUsed, prints { throw ValidationError("--print requires --sign-with, or --statement and --signature") }
         if key == nil, terms.earlier != nil {
             throw ValidationError(
-                "you can answer only as yourself, so there is no --as; choose another login with --context or --kubeconfig"
+                "--as is not supported, because you can approve or deny only as yourself; select another login with --context or --kubeconfig"
             )
         }
-        if key == nil, terms.isUsed { throw ValidationError("--principal and --valid-for are for --sign-with") }
+        if key == nil, terms.isUsed { throw ValidationError("--principal and --valid-for require --sign-with") }
     }
 
     /// The statement that was signed elsewhere. A final line break is ignored, because editors add one.
@@ -51,14 +51,14 @@ struct SigningOptions: ParsableArguments {
         var line = try Self.read(statement)[...]
         if line.last == UInt8(ascii: "\n") { line.removeLast() }
         guard let text = String(validating: line, as: UTF8.self) else {
-            throw CommandExit.error("\(printable(statement)) is not text in UTF-8")
+            throw CommandExit.error("\(printable(statement)) is not UTF-8 text")
         }
         let armor = try Self.read(signature)
         let armored: [UInt8]
         do throws(TextDecodingError) {
             armored = try TextDecoder.utf8(armor)
         } catch {
-            throw CommandExit.error("\(printable(signature)) is not text in UTF-8 or UTF-16")
+            throw CommandExit.error("\(printable(signature)) is not UTF-8 or UTF-16 text")
         }
         do throws(StatementError) {
             return try SignedStatement(
@@ -95,7 +95,7 @@ struct StatementTerms: ParsableArguments {
     @Option(
         name: .customLong("valid-for"),
         help: ArgumentHelp(
-            "How long the approval is valid, at most 7 days. Default: 4h. The policy may allow less.",
+            "How long the approval is valid, at most 7d. Default: 4h. The policy may allow less.",
             valueName: "duration"),
         transform: Self.duration)
     var validFor: DurationString?
@@ -107,7 +107,7 @@ struct StatementTerms: ParsableArguments {
     private static func duration(_ text: String) throws -> DurationString {
         guard let duration = DurationString(parsing: text), duration >= .seconds(1),
             duration.duration <= PlanStatement.maximumLifetime
-        else { throw ValidationError("write it as 30m or 4h, from 1s to 168h") }
+        else { throw ValidationError("use a duration from 1s to 7d, such as 30m or 4h") }
         return duration
     }
 }

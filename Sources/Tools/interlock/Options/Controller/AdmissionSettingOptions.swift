@@ -5,12 +5,13 @@ import InterlockClient
 /// The lists that `install` writes into the admission policies.
 struct AdmissionSettingOptions: ParsableArguments {
     private static let keeping: String =
-        "Repeatable. With --apply, the default is what is installed, and '' removes all."
+        "Repeatable. With --apply, the default is the installed setting, and '' clears it."
 
     @Option(
         help: ArgumentHelp(
             "Service account of a GitOps tool that may write without mutating admission.",
-            discussion: "As system:serviceaccount:NAMESPACE:NAME. kubectl scale is then refused for pools. \(keeping)",
+            discussion:
+                "Use the form system:serviceaccount:NAMESPACE:NAME. kubectl scale is then rejected for pools. \(keeping)",
             valueName: "user"))
     var syncAccount: [String] = []
 

@@ -27,16 +27,17 @@ struct ElectionOptions: ParsableArguments {
         help: ArgumentHelp(
             "How long after the leader's last renewal another process can take over, in whole seconds.",
             valueName: "seconds"))
-    var leaderElectLeaseDuration = 15
+    var leaderElectLeaseDuration = SecondsArgument(15)
 
     @Option(
         help: ArgumentHelp(
             "How long after the start of its last renewal the leader can still write.", valueName: "seconds"))
-    var leaderElectRenewDeadline = 10.0
+    var leaderElectRenewDeadline = SecondsArgument(10)
 
     @Option(
-        help: ArgumentHelp("Time between two renewals, and between two attempts to take over.", valueName: "seconds"))
-    var leaderElectRetryPeriod = 2.0
+        help: ArgumentHelp("Interval between renewals, and between attempts to acquire the lock.", valueName: "seconds")
+    )
+    var leaderElectRetryPeriod = SecondsArgument(2)
 
     @Option(
         help: ArgumentHelp(
@@ -48,8 +49,8 @@ struct ElectionOptions: ParsableArguments {
         help: ArgumentHelp(
             "Deprecated: distribute the namespaces over this many leaders.",
             discussion: """
-                It still works, but it gains little, because one leader plans and admits all changes. Use the same number \
-                in every process, and stop all of them before you change or remove it.
+                Sharding has little benefit, because one leader plans and admits all changes. Use the same number in \
+                every process, and stop all processes before you change or remove it.
                 """,
             valueName: "count"))
     var shards = 1
@@ -61,7 +62,7 @@ extension ElectionOptions {
             throw CommandExit.error("--shards must be between 1 and \(ShardMap.limit)")
         }
         guard leaderElect || shards == 1 else {
-            throw CommandExit.error("--shards needs leader election; remove --no-leader-elect")
+            throw CommandExit.error("--shards requires leader election; remove --no-leader-elect")
         }
         return ShardMap(count: shards)
     }
@@ -69,7 +70,7 @@ extension ElectionOptions {
     /// For the log; nil if no deprecated option is in use.
     var deprecation: String? {
         guard shards > 1 else { return nil }
-        return "--shards is deprecated, because it gains little; stop all replicas, and start them without it"
+        return "--shards is deprecated, because it has little benefit; stop all replicas, and start them without it"
     }
 
     /// - Parameters:
@@ -77,12 +78,16 @@ extension ElectionOptions {
     ///   - host: the name of the pod or machine.
     func configuration(podNamespace: String?, host: String) throws -> LeaderElector.Configuration {
         // Values outside these ranges cannot be stored in a Lease, or waited for.
-        guard (1...86_400).contains(leaderElectLeaseDuration), (0.001...86_400).contains(leaderElectRenewDeadline),
-            (0.001...86_400).contains(leaderElectRetryPeriod)
-        else { throw CommandExit.error("the times of --leader-elect-… must be above 0 and at most 86400 seconds") }
+        let (renewal, retry) = (leaderElectRenewDeadline.seconds, leaderElectRetryPeriod.seconds)
+        guard let lease = Int(exactly: leaderElectLeaseDuration.seconds) else {
+            throw CommandExit.error("--leader-elect-lease-duration must be a whole number of seconds")
+        }
+        guard (1...86_400).contains(lease), (0.001...86_400).contains(renewal), (0.001...86_400).contains(retry)
+        else {
+            throw CommandExit.error("the --leader-elect-… durations must be greater than 0 and at most 86400 seconds")
+        }
         let times = ElectionTimes(
-            leaseDuration: .seconds(leaderElectLeaseDuration), renewDeadline: .seconds(leaderElectRenewDeadline),
-            retryPeriod: .seconds(leaderElectRetryPeriod))
+            leaseDuration: .seconds(lease), renewDeadline: .seconds(renewal), retryPeriod: .seconds(retry))
         if let problem = times.problem { throw CommandExit.error("--leader-elect: \(problem)") }
         let identity = leaderElectIdentity ?? ElectionIdentity.unique(host: host)
         guard !identity.isEmpty else { throw CommandExit.error("--leader-elect-identity must not be empty") }

@@ -6,36 +6,36 @@ import KubeCore
 struct EscalationOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "File with the secrets that sign webhooks, one per line, the newest first.",
+            "File with the secrets that sign webhooks, one per line, newest first.",
             discussion: """
-                A secret is whsec_ and base64 of 24 to 64 random bytes. The file is read for each message. Without it, only \
-                webhooks with the formats Slack and Teams are sent.
+                A secret is whsec_ followed by 24 to 64 random bytes in base64. The file is read for each \
+                notification. Without it, only webhooks in the Slack and Teams formats are sent.
                 """,
             valueName: "file"))
     var escalationSecretFile: String?
 
     @Option(
         help: ArgumentHelp(
-            "Folder with the files that policies name in webhook.urlFrom, read for each message.",
-            valueName: "folder"))
+            "Directory with the files that policies reference in webhook.urlFrom, read for each notification.",
+            valueName: "directory"))
     var escalationDir: String?
 
     @Option(
         help: ArgumentHelp(
-            "PEM file with the CAs of webhook receivers. Default: the CAs of the system.", valueName: "file"))
+            "PEM file with the CAs of webhook receivers. Default: the system CAs.", valueName: "file"))
     var escalationCaFile: String?
 
-    @Flag(help: "Allow webhooks to other machines without TLS. Others on the network can then read them.")
+    @Flag(help: "Allow webhooks to remote hosts without TLS. Others on the network can then read them.")
     var escalationAllowHTTP = false
 
     @Option(
         name: .customLong("console-url"),
-        help: ArgumentHelp("Address at which browsers reach the console. Messages link to it.", valueName: "url"))
+        help: ArgumentHelp("External URL of the console. Notifications link to it.", valueName: "url"))
     var consoleURL: String?
 
     func validate() throws {
         guard consoleURL.map({ ConsoleAddress($0) != nil }) ?? true else {
-            throw ValidationError("--console-url must be an address such as https://interlock.example.com")
+            throw ValidationError("--console-url must be a URL such as https://interlock.example.com")
         }
     }
 

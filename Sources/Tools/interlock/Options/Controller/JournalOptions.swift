@@ -13,9 +13,9 @@ import SSHSignature
 struct JournalOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Folder for the journal: one line for each plan, verdict, approval, admission, step, check and rule change.",
-            discussion: "Needs --journal-key. Read it with interlock journal.",
-            valueName: "folder"),
+            "Directory for the journal: one line for each plan, verdict, approval, admission, step, check and rule change.",
+            discussion: "Requires --journal-key. Read it with interlock journal.",
+            valueName: "directory"),
         completion: .directory)
     var journal: String?
 
@@ -27,10 +27,10 @@ struct JournalOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Bucket that gets a copy of the journal each minute, as s3://BUCKET/PREFIX.",
+            "Bucket to which the journal is copied every minute, in the form s3://BUCKET/PREFIX.",
             discussion: """
-                Keys come from the variables of AWS' tools: AWS_ACCESS_KEY_ID, web identity (IRSA), a credentials file, \
-                or the container's credentials (EKS Pod Identity). Temporary keys are renewed.
+                Credentials come from the standard AWS sources: AWS_ACCESS_KEY_ID, web identity (IRSA), a credentials \
+                file, or container credentials (EKS Pod Identity). Temporary credentials are refreshed automatically.
                 """, valueName: "bucket"))
     var journalBucket: String?
 
@@ -47,8 +47,9 @@ struct JournalOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Remove files of the journal's folder this many days after their last line, such as 400d.",
-            discussion: "With --journal-bucket, only after the bucket has them. Default: all files stay.",
+            "Delete journal files this many days after their last line, such as 400d.",
+            discussion:
+                "With --journal-bucket, files are deleted only after they are uploaded. Default: keep all files.",
             valueName: "days"))
     var journalRetention: String?
 
@@ -59,16 +60,17 @@ struct JournalOptions: ParsableArguments {
 
     func validate() throws {
         guard journalRetention == nil || journal != nil else {
-            throw ValidationError("--journal-retention needs --journal")
+            throw ValidationError("--journal-retention requires --journal")
         }
         guard journalRetention == nil || retentionDays != nil else {
             throw ValidationError("--journal-retention must be a number of days from 1d to 36500d")
         }
         guard journalBucket == nil || journal != nil else {
-            throw ValidationError("--journal-bucket needs --journal: the bucket gets a copy of the folder")
+            throw ValidationError(
+                "--journal-bucket requires --journal, because the bucket receives a copy of that directory")
         }
         guard (journal == nil) == (journalKey == nil) else {
-            throw ValidationError("--journal and --journal-key need each other")
+            throw ValidationError("--journal and --journal-key must be used together")
         }
     }
 
@@ -95,7 +97,7 @@ struct JournalOptions: ParsableArguments {
                 atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         } catch {
             throw CommandExit.error(
-                "the journal's folder \(printable(path)) cannot be created: \(systemReason(of: error))")
+                "the journal directory \(printable(path)) cannot be created: \(systemReason(of: error))")
         }
     }
 

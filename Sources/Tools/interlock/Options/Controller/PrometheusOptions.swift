@@ -7,34 +7,34 @@ import Text
 struct PrometheusOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "URL of Prometheus, or of a server with its API, which measures the GPU use of pools.",
+            "URL of Prometheus or a compatible server that measures the GPU utilization of pools.",
             discussion: """
-                Interlock asks each minute for pools with retireAfterIdle. Give scheme, host, port and the path before \
-                /api/v1. Without it, no pool counts as idle.
+                Interlock queries it every minute for pools with retireAfterIdle. Specify the scheme, host, port and \
+                the path before /api/v1. Without this option, no pool is considered idle.
                 """,
             valueName: "url"))
     var prometheusURL: String?
 
     @Option(
         help: ArgumentHelp(
-            "File with its bearer token, read for each query. The token is sent only over TLS or to this machine.",
+            "File with the bearer token, read for each query. The token is sent only over TLS or to localhost.",
             valueName: "file"))
     var prometheusTokenFile: String?
 
     @Option(
         help: ArgumentHelp(
-            "PEM file with its CAs. Default: the CAs of the system.", valueName: "file"))
+            "PEM file with the server's CAs. Default: the system CAs.", valueName: "file"))
     var prometheusCaFile: String?
 
     @Option(
         help: ArgumentHelp(
-            "Header for each query, such as X-Scope-OrgID=platform. Can be repeated. Not for secrets.",
+            "Header for each query, such as X-Scope-OrgID=platform. Repeatable. Do not use it for secrets.",
             valueName: "name=value"))
     var prometheusHeader: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "Header whose secret value is in a file, read for each query. Can be repeated.", valueName: "name=file"))
+            "Header whose secret value is in a file, read for each query. Repeatable.", valueName: "name=file"))
     var prometheusHeaderFile: [String] = []
 
     @Option(help: ArgumentHelp("User for basic authentication.", valueName: "name"))
@@ -47,7 +47,7 @@ struct PrometheusOptions: ParsableArguments {
         name: .customLong("prometheus-sigv4"),
         help: ArgumentHelp(
             "Sign queries for Amazon Managed Service for Prometheus.",
-            discussion: "Keys come from the same variables as those of --journal-bucket."))
+            discussion: "Credentials come from the same sources as for --journal-bucket."))
     var prometheusSigns = false
 
     @Option(
@@ -55,7 +55,7 @@ struct PrometheusOptions: ParsableArguments {
             "Region of the signature. Default: the one in the URL, or $AWS_REGION.", valueName: "region"))
     var prometheusRegion: String?
 
-    @Flag(help: "Send credentials to another machine without TLS. Others on the network can then read them.")
+    @Flag(help: "Allow credentials to be sent to a remote host without TLS. Others on the network can then read them.")
     var prometheusAllowHTTP = false
 
     /// Nil without --prometheus-url.
@@ -66,7 +66,7 @@ struct PrometheusOptions: ParsableArguments {
         }
         for (name, file) in try Self.pairs(prometheusHeaderFile, of: "--prometheus-header-file", form: "NAME=FILE") {
             guard access.headerFiles.updateValue(file, forKey: name) == nil else {
-                throw CommandExit.error("--prometheus-header-file names a header twice; leave one out")
+                throw CommandExit.error("--prometheus-header-file specifies the same header twice; remove one")
             }
         }
         (access.user, access.passwordFile) = (prometheusUser, prometheusPasswordFile)
@@ -75,10 +75,10 @@ struct PrometheusOptions: ParsableArguments {
         )
         guard let prometheusURL else {
             if access == PrometheusAccess(url: "") { return nil }
-            throw CommandExit.error("the other options for Prometheus need --prometheus-url")
+            throw CommandExit.error("the other Prometheus options require --prometheus-url")
         }
         guard prometheusRegion == nil || prometheusSigns else {
-            throw CommandExit.error("--prometheus-region needs --prometheus-sigv4")
+            throw CommandExit.error("--prometheus-region requires --prometheus-sigv4")
         }
         (access.url, access.environment) = (prometheusURL, ConnectionOptions.environment)
         if let problem = access.problem { throw CommandExit.error("--prometheus-url: \(problem)") }
@@ -86,7 +86,7 @@ struct PrometheusOptions: ParsableArguments {
             throw CommandExit.error(
                 """
                 the header \(header.name) looks like a secret, and every reader of the pod can see arguments; put its \
-                value into a file, and give --prometheus-header-file \(header.name)=FILE
+                value into a file, and use --prometheus-header-file \(header.name)=FILE
                 """)
         }
         return access

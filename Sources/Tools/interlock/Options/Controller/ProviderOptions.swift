@@ -6,7 +6,7 @@ import KubeCore
 struct ProviderOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "How long a provider may take to start a node. Then Interlock scales the pool down to the nodes that it has.",
+            "How long a provider may take to start a node. After this time, Interlock scales the pool down to its current nodes.",
             discussion: "The pool keeps that size until Interlock admits another change.",
             valueName: "duration"))
     var provisioningTimeout = "30m"
@@ -16,7 +16,7 @@ struct ProviderOptions: ParsableArguments {
             value.duration <= .seconds(86_400)
         else {
             throw CommandExit.error(
-                "--provisioning-timeout must be between 1m and 24h, as in 30m, not \(printable(provisioningTimeout))")
+                "--provisioning-timeout must be between 1m and 24h, such as 30m, not \(printable(provisioningTimeout))")
         }
         return value.duration
     }

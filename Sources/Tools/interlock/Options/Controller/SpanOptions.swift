@@ -8,22 +8,23 @@ import Text
 struct SpanOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Address where agents send their OpenTelemetry spans. Their calls of models and tools are counted.",
+            "Address on which to receive OpenTelemetry spans from agents, to count their model and tool calls.",
             discussion: "For example 0.0.0.0:4318. Agents then set OTEL_EXPORTER_OTLP_ENDPOINT.",
             valueName: "host:port"))
     var otlpListen: String?
 
     @Option(
         help: ArgumentHelp(
-            "File with a token for --otlp-listen. Agents send it in OTEL_EXPORTER_OTLP_HEADERS, as in authorization=Bearer%20TOKEN.",
-            discussion: "With one line NAMESPACE/AGENT TOKEN for each agent, no agent can report calls of another.",
+            "File with a token for --otlp-listen. Agents send it in OTEL_EXPORTER_OTLP_HEADERS, such as authorization=Bearer%20TOKEN.",
+            discussion:
+                "If the file has one NAMESPACE/AGENT TOKEN line per agent, an agent cannot report calls for another agent.",
             valueName: "file"),
         completion: .file())
     var otlpTokenFile: String?
 
     func validate() throws {
         guard otlpTokenFile == nil || otlpListen != nil else {
-            throw ValidationError("--otlp-token-file needs --otlp-listen")
+            throw ValidationError("--otlp-token-file requires --otlp-listen")
         }
     }
 
@@ -43,7 +44,7 @@ struct SpanOptions: ParsableArguments {
         for (index, words) in lines.enumerated() where !words.isEmpty {
             guard let agent = Self.agent(in: words), agents.updateValue(agent, forKey: String(words[1])) == nil else {
                 throw CommandExit.error(
-                    "\(printable(file)):\(index + 1) must be NAMESPACE/AGENT TOKEN, with a token that no other line has"
+                    "\(printable(file)):\(index + 1) must be NAMESPACE/AGENT TOKEN, with a unique token"
                 )
             }
         }

@@ -11,7 +11,7 @@ struct TelemetryOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Log level: trace, debug, info, notice, warning, error or critical.",
-            discussion: "Set the level of one logger as in info,interlock.requests=debug.",
+            discussion: "To set the level of one logger, use a value such as info,interlock.requests=debug.",
             valueName: "levels"),
         transform: { try LogLevels(parsing: $0) })
     var logLevel = LogLevels(.info)
@@ -32,12 +32,12 @@ struct TelemetryOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Requests that each controller may send at once. With 0, twice --qps.", valueName: "count"))
+            "Requests that each controller may send in a burst. With 0, the limit is twice --qps.", valueName: "count"))
     var burst = 0.0
 
     @Option(
         help: ArgumentHelp(
-            "OpenTelemetry collector that gets a trace of each task, as http://collector:4318.",
+            "OpenTelemetry collector that receives a trace of each task, such as http://collector:4318.",
             discussion: """
                 Default: $OTEL_EXPORTER_OTLP_TRACES_ENDPOINT or $OTEL_EXPORTER_OTLP_ENDPOINT. Headers, certificates and \
                 the protocol come from OpenTelemetry's other variables.
@@ -49,7 +49,7 @@ struct TelemetryOptions: ParsableArguments {
         guard qps >= 0, burst >= 0, qps.isFinite, burst.isFinite else {
             throw ValidationError("--qps and --burst must be 0 or more")
         }
-        guard qps > 0 || burst == 0 else { throw ValidationError("--burst needs --qps") }
+        guard qps > 0 || burst == 0 else { throw ValidationError("--burst requires --qps") }
     }
 
     static let help = [

@@ -7,8 +7,8 @@ struct WebhookOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Folder with tls.crt and tls.key. Without them, a controller in a pod generates a certificate.",
-            discussion: "Default: \(folderInPod) in a pod, and no webhook elsewhere.", valueName: "folder"),
+            "Directory with tls.crt and tls.key. Without them, a controller in a pod generates a certificate.",
+            discussion: "Default: \(folderInPod) in a pod, and no webhook elsewhere.", valueName: "directory"),
         completion: .directory)
     var webhookDir: String?
 
@@ -16,14 +16,14 @@ struct WebhookOptions: ParsableArguments {
         help: ArgumentHelp(
             "Address of the webhook.",
             discussion:
-                "Default: port $INTERLOCK_WEBHOOK_PORT or 9443, of all addresses in a pod and of localhost elsewhere.",
+                "Default: port $INTERLOCK_WEBHOOK_PORT or 9443, on all addresses in a pod and on localhost elsewhere.",
             valueName: "host:port"))
     var webhookListen: String?
 
     /// Where the webhooks listen, and the folder of their certificate; nil without a folder.
     func settings(isInPod: Bool) throws -> (folder: String, host: String, port: Int)? {
         guard let folder = webhookDir ?? (isInPod ? Self.folderInPod : nil) else {
-            guard webhookListen == nil else { throw CommandExit.error("--webhook-listen needs --webhook-dir") }
+            guard webhookListen == nil else { throw CommandExit.error("--webhook-listen requires --webhook-dir") }
             return nil
         }
         // A variable, because upgrades keep the flags of a Deployment.

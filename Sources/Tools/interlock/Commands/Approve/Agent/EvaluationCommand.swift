@@ -9,9 +9,10 @@ struct EvaluationCommand: AsyncParsableCommand {
         commandName: "evaluation",
         abstract: "Sign the result of an evaluation of an agent's current configuration.",
         discussion: """
-            A policy can require evaluations before the first session of a new revision. CI runs them, and signs the score. The \
-            signature is for this model, prompt, tools and indexes only. Read status.rollout.content before the \
-            evaluation and pass it as --digest, so that the score is not signed for a later edit.
+            A policy can require evaluations before a new revision serves its first session. CI runs the evaluations \
+            and signs the score. The signature covers only the current model, prompt, tools and indexes. Read \
+            status.rollout.content before the evaluation and pass it as --digest, so that the score cannot apply to a \
+            later edit.
 
               interlock agent evaluation checkout-assistant -n shop --suite safety --score 0.93 \\
                   --digest "$content" --principal ci --sign-with ci_key
@@ -22,12 +23,12 @@ struct EvaluationCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Name of the evaluation in the policy.", valueName: "name"))
     var suite: String
 
-    @Option(help: ArgumentHelp("The score, as 0.93.", valueName: "number"))
+    @Option(help: ArgumentHelp("The score, such as 0.93.", valueName: "number"))
     var score: String
 
     @Option(
         help: ArgumentHelp(
-            "The content that was evaluated, from status.rollout.content. Any other content is refused.",
+            "The content that was evaluated, from status.rollout.content. The command fails if the content has changed.",
             valueName: "digest"))
     var digest: String?
 
@@ -42,10 +43,10 @@ struct EvaluationCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let number = FixedDecimal(parsing: score) else {
-            throw CommandExit.error("\"\(printable(score))\" is no score; write it as 0.93")
+            throw CommandExit.error("\"\(printable(score))\" is not a valid score; use a number such as 0.93")
         }
         if let digest, digest.trimmingPrefix("sha256:").count < 12 {
-            throw CommandExit.error("--digest needs at least 12 digits of status.rollout.content")
+            throw CommandExit.error("--digest requires at least 12 digits of status.rollout.content")
         }
         let program = try SigningProgram(environment: ConnectionOptions.environment)
         try await connection.withObject(agent.address) { session, _ in
@@ -63,8 +64,8 @@ struct EvaluationCommand: AsyncParsableCommand {
             if isReleased {
                 Terminal.writeError(
                     """
-                    interlock: warning: this content is released already, so the score has no effect on it; to take it back, run \
-                    \(Invocation.command("rollback agentconfig/\(printable(agent.name))"))
+                    interlock: warning: this content is already released, so the score has no effect on it; to roll it back, run \
+                    \(Invocation.command("rollback agent/\(printable(agent.name))"))
                     """)
             }
         }

@@ -11,8 +11,9 @@ struct OnboardCommand: ParsableCommand {
         commandName: "onboard",
         abstract: "Print the service account, roles, AgentConfig and starter policy for an agent.",
         discussion: """
-            The agent then uses kubectl or Helm in one namespace, and Interlock judges each of its writes. The policy starts in \
-            Audit mode. The command needs no cluster: read the output, and commit it or apply it.
+            The agent can then use kubectl or Helm in one namespace, and Interlock checks each of its writes. The \
+            policy starts in Audit mode. The command does not need a cluster: review the output, then commit or apply \
+            it.
 
               interlock agent onboard sre-bot -n shop --helm > sre-bot.yaml
             """)
@@ -37,16 +38,16 @@ struct OnboardCommand: ParsableCommand {
 
     @Option(
         name: .customLong("max-gpus"),
-        help: ArgumentHelp("Most GPUs in the workloads of the namespace.", valueName: "count"))
+        help: ArgumentHelp("Maximum number of GPUs for the workloads in the namespace.", valueName: "count"))
     var maxGPUs: Int?
 
     @Flag(help: "Enforce the policy from the start, instead of auditing.")
     var enforce: Bool = false
 
-    @Flag(help: "Let the agent use Helm. It can then read the Secrets of the namespace.")
+    @Flag(help: "Allow the agent to use Helm. It can then read the Secrets in the namespace.")
     var helm: Bool = false
 
-    @Flag(help: "Let the agent cordon nodes.")
+    @Flag(help: "Allow the agent to cordon nodes.")
     var cordon: Bool = false
 
     func run() throws {
@@ -60,7 +61,7 @@ struct OnboardCommand: ParsableCommand {
         Terminal.writeError(
             """
             Next:
-              1. Once for the cluster, with any agent groups that you already have:
+              1. Run this once per cluster, and include any agent groups that you already have:
                  \(Invocation.command(install))
               2. Apply these manifests.
               3. \(Invocation.command("agent kubeconfig \(name) -n \(namespace)")) > \(name).kubeconfig
@@ -73,8 +74,8 @@ struct KubeconfigCommand: AsyncParsableCommand {
         commandName: "kubeconfig",
         abstract: "Print a short-lived kubeconfig for an agent.",
         discussion: """
-            Requests a token for the service account in spec.users of the AgentConfig. It refuses if nothing would judge the \
-            writes of that account.
+            Requests a token for the service account in spec.users of the AgentConfig. The command fails if Interlock \
+            does not check the writes of that account.
 
               interlock agent kubeconfig sre-bot -n shop > sre-bot.kubeconfig
             """)
@@ -83,10 +84,10 @@ struct KubeconfigCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long the token lasts, at least 10m. The API server may shorten it.", valueName: "duration"))
+            "How long the token is valid, at least 10m. The API server may shorten it.", valueName: "duration"))
     var duration: DurationArgument = DurationArgument(.hours(1))
 
-    @Flag(help: "Print it although Interlock does not judge the agent's own writes.")
+    @Flag(help: "Print the kubeconfig even if Interlock does not check the agent's direct writes.")
     var unguarded: Bool = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -110,7 +111,7 @@ struct InstructionsCommand: ParsableCommand {
         commandName: "instructions",
         abstract: "Print short instructions for a coding agent that works on a guarded cluster.",
         discussion: """
-            Agents also work without them, because each refusal says what to do.
+            The instructions are optional, because each denial tells the agent what to do.
 
               interlock agent instructions >> AGENTS.md
             """)

@@ -7,10 +7,11 @@ import InterlockReports
 struct PromoteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "promote",
-        abstract: "End the pause of a rollout.",
-        discussion: "The metrics of the rollout still have to be within their limits before the next step.")
+        abstract: "Promote a paused rollout to its next step.",
+        discussion: "The rollout's metrics must still be within their limits before the next step starts.")
 
     @OptionGroup var agent: AgentArgument
+    @OptionGroup var confirmation: UnneededConfirmation
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {

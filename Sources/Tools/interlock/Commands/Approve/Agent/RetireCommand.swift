@@ -8,16 +8,17 @@ import KubeCore
 struct RetireCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "retire",
-        abstract: "Create a task that deletes what serves unused models and indexes.",
+        abstract: "Create a task that deletes the objects that serve unused models and indexes.",
         discussion: """
-            The status of an agent names models and indexes that no session has used for longer than a policy's \
+            An agent's status lists the models and indexes that no session has used for longer than a policy's \
             retireUnusedAfter. This command finds the objects that serve them by the labels interlock.dev/model and \
-            interlock.dev/index, and creates a task in your name that deletes them. Like every task, it may need approvals.
+            interlock.dev/index, and creates a task in your name that deletes them. Like any task, it may require \
+            approval.
 
               interlock agent retire checkout-assistant -n shop
 
-            In label values, a hyphen replaces each character that labels cannot have. An object stays if one of its two labels \
-            names something that is in use.
+            In label values, a hyphen replaces each character that is not allowed in labels. An object is kept if \
+            either label names a model or index that is in use.
             """)
 
     @OptionGroup var agent: AgentArgument
@@ -27,7 +28,7 @@ struct RetireCommand: AsyncParsableCommand {
         help: ArgumentHelp("Kinds of the objects, with their API version.", valueName: "version/kind"))
     var kinds = ["apps/v1/Deployment", "apps/v1/StatefulSet"]
 
-    @Option(help: ArgumentHelp("The agent of the task. Default: the same one.", valueName: "agent"))
+    @Option(help: ArgumentHelp("The agent that requests the task. Default: the same agent.", valueName: "agent"))
     var through: String?
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")
@@ -38,7 +39,7 @@ struct RetireCommand: AsyncParsableCommand {
     func run() async throws {
         let confirmation = Confirmation.standard()
         guard yes || confirmation.isPossible else {
-            throw CommandExit.error("without a terminal, retire needs --yes")
+            throw CommandExit.error("without a terminal, retire requires --yes")
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         try await connection.withObject(agent.address) { session, _ in

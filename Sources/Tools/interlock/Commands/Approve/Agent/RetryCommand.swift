@@ -6,11 +6,13 @@ import InterlockReports
 
 struct RetryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "retry", abstract: "Begin a rollout again that was rolled back.",
-        discussion: "The revision has to pass its evaluations and metrics again. Sign a new result first if one failed."
+        commandName: "retry", abstract: "Retry a rollout that was rolled back.",
+        discussion:
+            "The revision must pass its evaluations and metrics again. If an evaluation failed, sign a new result first."
     )
 
     @OptionGroup var agent: AgentArgument
+    @OptionGroup var confirmation: UnneededConfirmation
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
@@ -19,7 +21,7 @@ struct RetryCommand: AsyncParsableCommand {
                 rollout.phase == .rolledBack ? nil : "was not rolled back"
             }
             Terminal.standardOutput(environment: ConnectionOptions.environment)
-                .line("The rollout of \(printable(command.revision)) begins again.")
+                .line("The rollout of \(printable(command.revision)) is restarting.")
         }
     }
 }

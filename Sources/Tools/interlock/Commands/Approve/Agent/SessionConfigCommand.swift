@@ -16,10 +16,11 @@ struct SessionConfigCommand: AsyncParsableCommand {
 
     @OptionGroup var agent: AgentArgument
 
-    @Option(help: ArgumentHelp("The ID with which the agent's runtime names the session.", valueName: "id"))
+    @Option(help: ArgumentHelp("The session ID that the agent's runtime uses.", valueName: "id"))
     var session: String
 
-    @Option(help: ArgumentHelp("When the session began, as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp("When the session started, such as 2026-12-28T09:00:00Z. Default: now.", valueName: "time"))
     var started: TimeArgument?
 
     @OptionGroup var connection: ConnectionOptions
