@@ -1,7 +1,7 @@
-# The company of `interlock demo --console`. All of it is invented. ../README.md describes the steps.
+# The company of `interlock demo --console`. It is entirely fictional. ../README.md describes the steps.
 - day: -32
   at: "08:00"
-  # Beside admin, the approvers alice and bob, and the controller.
+  # In addition to admin, the approvers alice and bob, and the controller.
   people:
     carol: [platform-approvers]
     dana: [team-leads]

@@ -1,4 +1,4 @@
-# Five namespaces, and what their machines cost.
+# Five namespaces, and the prices of their instance types.
 apiVersion: v1
 kind: Namespace
 metadata: {name: checkout-prod, labels: {env: prod, team: checkout}}

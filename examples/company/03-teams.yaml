@@ -19,6 +19,34 @@ metadata: {name: viewers}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: interlock-viewer}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: platform-approvers}]
 ---
+# Approvers can run `interlock scan`.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: interlock-scan}
+rules:
+- {apiGroups: [""], resources: [nodes, pods], verbs: [list]}
+- {apiGroups: [resource.k8s.io], resources: [resourceslices, resourceclaims], verbs: [list]}
+- {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles, clusterrolebindings, roles, rolebindings], verbs: [list]}
+- {apiGroups: [karpenter.sh], resources: [nodepools, nodeclaims], verbs: [list]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: interlock-scan}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: interlock-scan}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: platform-approvers}]
+---
+# A script that can change NodePools directly, which the scan reports.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: capacity-script}
+rules: [{apiGroups: [karpenter.sh], resources: [nodepools], verbs: [get, list, patch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: capacity-script}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: capacity-script}
+subjects: [{kind: ServiceAccount, namespace: research, name: capacity-script}]
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: interlock-workloads}

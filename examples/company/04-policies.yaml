@@ -1,4 +1,4 @@
-# What the company allows. ../policies/company.test.yaml tries these policies.
+# The company's policies. ../policies/company.test.yaml tests them.
 apiVersion: interlock.dev/v1alpha1
 kind: GuardPolicy
 metadata: {name: production}
@@ -13,14 +13,14 @@ spec:
   budget: {currency: USD, maxHourly: "480", maxDaily: "11500", maxMonthly: "350000", alertAt: [80, 95]}
   approvals:
   - name: risky-or-expensive
-    message: In production, two people approve what is risky or adds more than 50 USD an hour.
+    message: Production changes that are risky or add more than 50 USD per hour need two approvals.
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50.0
     quorum: 2
     from: {groups: [platform-approvers]}
     requireJustification: true
     validFor: 24h
   - name: more-capacity
-    message: In production, one person approves what adds more than 10 USD an hour.
+    message: Production changes that add more than 10 USD per hour need one approval.
     when: plan.impact in ['Low', 'Medium'] && cost.hourlyDelta > 10.0 && cost.hourlyDelta <= 50.0
     from: {groups: [platform-approvers]}
   breakGlass:
@@ -39,7 +39,7 @@ spec:
   budget: {currency: USD, maxHourly: "200", maxDaily: "4800", maxMonthly: "82000", alertAt: [50, 80, 95]}
   approvals:
   - name: large-experiments
-    message: Research spends up to 50 USD an hour more without asking.
+    message: Research changes that add more than 50 USD per hour need approval.
     when: cost.hourlyDelta > 50.0 || plan.impact == 'Destructive'
     from: {groups: [platform-approvers]}
   - {name: nothing-else, when: "false"}
@@ -66,7 +66,7 @@ spec:
     images: {allow: ["registry.example.com/*"]}
   approvals:
   - name: production-workloads
-    message: A person reads each change of what runs in production.
+    message: Every change to a production workload needs a review.
     when: namespaceObject.metadata.labels.env == 'prod'
     from: {groups: [platform-approvers]}
 ---
@@ -81,7 +81,7 @@ spec:
     models: {allow: ["example/*"]}
   approvals:
   - name: talks-to-customers
-    message: These agents talk to customers, so a person reads each change of them.
+    message: These agents talk to customers, so every change to them needs a review.
     when: "true"
     from: {groups: [platform-approvers]}
 ---
@@ -89,7 +89,7 @@ apiVersion: interlock.dev/v1alpha1
 kind: GuardPolicy
 metadata: {name: small-steps}
 spec:
-  # On trial: it records what it would stop, and stops nothing.
+  # In Audit mode, the policy only records what it would deny.
   enforcement: Audit
   match:
     kinds: [GPUNodePool]

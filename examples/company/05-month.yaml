@@ -1,5 +1,5 @@
-# Six pools, and a month of their life. The controller decides each step anew; a step that ends otherwise stops the demo.
-# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
+# Six pools and a month of changes. The controller evaluates every step, and the demo stops if a step has an unexpected result.
+# A step with `takes` gives its changes a long timeout: the simulated clock jumps ahead and could outrun a slow target.
 - by: dana
   create:
     apiVersion: interlock.dev/v1alpha1
@@ -99,7 +99,7 @@
   task: support-prod/assistant-for-returns-wave
   spec:
     agent: capacity-agent
-    objective: Keep the time to answer under 4 seconds
+    objective: Keep the response time under 4 seconds
     justification: Chats about returns are up 45 % after the sale
     changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 3}}]
   answers:
@@ -114,22 +114,22 @@
     changes: [{name: resize, target: {kind: GPUNodePool, name: h100-inference}, spec: {replicas: 4}}]
     lease: 20h
   answers:
-  - {by: alice, after: 4m, says: "Agreed in the planning of the sale"}
-  - {by: bob, after: 11m, says: "Ends by itself, fine"}
+  - {by: alice, after: 4m, says: "Agreed during sale planning"}
+  - {by: bob, after: 11m, says: "Fine, the lease expires automatically"}
 - day: -25
   at: "13:02"
   task: checkout-dev/batch-back-to-three
   spec:
     agent: capacity-agent
-    objective: Give back two idle nodes
-    justification: Utilisation was under 20 % for two days
+    objective: Release two idle nodes
+    justification: Utilization was under 20 % for two days
     changes: [{name: resize, target: {kind: GPUNodePool, name: l4-batch}, spec: {replicas: 3}}]
 - day: -24
   at: "07:55"
   task: research/third-training-node
   spec:
     agent: training-agent
-    objective: Shorten the queue of experiments
+    objective: Shorten the experiment queue
     justification: Experiments waited 19 hours on average last week
     changes: [{name: resize, target: {kind: GPUNodePool, name: a100-training}, spec: {replicas: 3}}]
 - day: -23
@@ -144,7 +144,7 @@
     verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", timeout: 2m}]
     onFailure: Rollback
   answers:
-  - {by: carol, after: 14m, says: "Release notes read"}
+  - {by: carol, after: 14m, says: "Reviewed the release notes"}
   takes: 8m
 - day: -22
   at: "16:28"
@@ -171,7 +171,7 @@
   spec:
     agent: training-agent
     objective: Pretrain the query encoder on A100
-    justification: H100 are not allowed in research
+    justification: H100s are not allowed in research
     changes: [{name: resize, target: {kind: GPUNodePool, name: a100-training}, spec: {replicas: 5}}]
     lease: 44h
   answers:
@@ -181,7 +181,7 @@
   task: support-prod/assistant-after-returns
   spec:
     agent: capacity-agent
-    objective: Give back the node of the returns wave
+    objective: Release the node added for the wave of returns
     justification: Chats are back at their usual level
     changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 2}}]
 - day: -19
@@ -189,11 +189,11 @@
   task: checkout-prod/double-h100-for-good
   spec:
     agent: capacity-agent
-    objective: Have spare H100 for the next sale
+    objective: Keep spare H100s for the next sale
     justification: The last sale came close to the limit
     changes: [{name: resize, target: {kind: GPUNodePool, name: h100-inference}, spec: {replicas: 4}}]
   answers:
-  - {by: alice, verb: deny, after: 25m, says: "Lease them for each sale instead: this is 80,000 USD a month"}
+  - {by: alice, verb: deny, after: 25m, says: "Lease them for each sale instead: this is 80,000 USD per month"}
   reaches: Denied
 - day: -18
   at: "08:20"
@@ -209,7 +209,7 @@
   spec:
     agent: capacity-agent
     objective: Save two nodes after the first week of visual search
-    justification: Utilisation was 41 % in the last 24 hours
+    justification: Utilization was 41 % in the last 24 hours
     changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 3}}]
     verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
     onFailure: Rollback
@@ -241,7 +241,7 @@
   task: research/distil-ranker
   spec:
     agent: training-agent
-    objective: Distil the ranker into a model for L4
+    objective: Distill the ranker into a model for L4
     justification: It would make the L40S pool unnecessary
     changes: [{name: resize, target: {kind: GPUNodePool, name: a100-training}, spec: {replicas: 4}}]
     lease: 30h
@@ -255,7 +255,7 @@
     changes: [{name: resize, target: {kind: GPUNodePool, name: h100-inference}, spec: {replicas: 3}}]
     lease: 28h
   answers:
-  - {by: carol, after: 7m, says: "As last month"}
+  - {by: carol, after: 7m, says: "Same as last month"}
   - {by: alice, after: 5m, says: "Checked the forecast"}
 - day: -12
   at: "11:33"
@@ -309,7 +309,7 @@
   task: search-prod/embeddings-after-cache
   spec:
     agent: capacity-agent
-    objective: Give back one node
+    objective: Release one node
     justification: The new cache answers 30 % of the queries
     changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 4}}]
     verify: [{name: p95, prometheus: {query: 'max(search_request_seconds{quantile="0.95"})'}, max: "0.3", timeout: 2m}]
@@ -322,7 +322,7 @@
   spec:
     agent: capacity-agent
     objective: Answer the chats about the late parcels
-    justification: A carrier is on strike, and 900 chats wait
+    justification: A carrier is on strike, and 900 chats are queued
     changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 5}}]
     lease: 16h
   answers:
@@ -346,7 +346,7 @@
     changes: [{name: resize, target: {kind: GPUNodePool, name: h100-inference}, spec: {replicas: 4}}]
     lease: 34h
   answers:
-  - {by: alice, after: 13m, says: "In the calendar of the sale"}
+  - {by: alice, after: 13m, says: "On the sale calendar"}
   - {by: carol, after: 6m, says: "Lease ends after the sale"}
 - day: -5
   at: "22:40"
@@ -354,7 +354,7 @@
   spec:
     agent: capacity-agent
     objective: Answer chats from America faster
-    justification: Their time to answer was 5.1 seconds last night
+    justification: Their response time was 5.1 seconds last night
     changes: [{name: resize, timeout: 12h, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 4}}]
     deadline: 2h
   takes: 4h
@@ -365,7 +365,7 @@
   spec:
     agent: training-agent
     objective: Evaluate the distilled ranker on a year of queries
-    justification: The last step before the L40S pool can go
+    justification: The last step before the L40S pool can be deleted
     changes: [{name: resize, target: {kind: GPUNodePool, name: a100-training}, spec: {replicas: 4}}]
     lease: 12h
 - day: -3
@@ -374,7 +374,7 @@
   spec:
     agent: capacity-agent
     objective: Replay a month of orders through fraud-v13
-    justification: The release of fraud-v13 waits for it
+    justification: It blocks the release of fraud-v13
     changes: [{name: resize, target: {kind: GPUNodePool, name: l4-batch}, spec: {replicas: 4}}]
 - day: -3
   at: "11:00"
@@ -388,7 +388,7 @@
       taskTemplate:
         spec:
           agent: capacity-agent
-          objective: Save nodes at night
+          objective: Scale down at night
           justification: Nobody tests after 19:00
           changes: [{name: resize, target: {kind: GPUNodePool, name: l4-batch}, spec: {replicas: 2}}]
 - by: dana

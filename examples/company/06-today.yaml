@@ -1,5 +1,5 @@
-# The last day: what runs now, and what waits for alice.
-# A step with `takes` gives its changes a long timeout: time jumps there, and may pass a simulated target that is slow to answer.
+# The last day: running tasks, and approvals that are pending for alice.
+# A step with `takes` gives its changes a long timeout: the simulated clock jumps ahead and could outrun a slow target.
 - ago: 22h
   task: checkout-dev/larger-feature-cache
   spec:
@@ -16,7 +16,7 @@
   spec:
     agent: capacity-agent
     objective: Run the soak test with six generators
-    justification: Paused until the test data is anonymised
+    justification: Paused until the test data is anonymized
     changes: [{name: replicas, target: {apiVersion: apps/v1, kind: Deployment, name: load-generator}, spec: {replicas: 6}}]
     suspend: true
   reaches: Suspended
@@ -24,12 +24,12 @@
   task: search-prod/search-is-down
   spec:
     agent: capacity-agent
-    objective: Bring search back
-    justification: "INC-4198: 38 % of the searches time out since the crawler of a partner started"
+    objective: Restore the search service
+    justification: "INC-4198: 38 % of the searches time out since a partner's crawler started"
     context: [{name: INC-4198, uri: "https://incidents.example.com/INC-4198"}]
     changes: [{name: resize, target: {kind: GPUNodePool, name: l4-embeddings}, spec: {replicas: 8}}]
   answers:
-  - {by: erin, verb: breakglass, after: 4m, says: "INC-4198: search is down, and no approver answers the page"}
+  - {by: erin, verb: breakglass, after: 4m, says: "INC-4198: search is down, and no approver is answering the page"}
 - ago: 6h30m
   task: support-prod/assistant-large-3
   spec:
@@ -47,7 +47,7 @@
             You answer the questions of our customers about orders, deliveries and returns.
             Be brief, and say when you do not know. Never promise a delivery date.
             If the customer asks twice for a person, hand the chat over.
-  answers: [{by: carol, after: 16m, says: The evaluation is convincing. Stop at a quarter.}]
+  answers: [{by: carol, after: 16m, says: The evaluation is convincing. Pause at 25 %.}]
   reaches: Applying
 - observe: {kind: AgentConfig, metadata: {name: support-assistant, namespace: support-prod}}
   takes: 24m
@@ -64,18 +64,18 @@
   task: search-prod/retire-l40s-ranker
   spec:
     agent: capacity-agent
-    objective: Give back the L40S nodes after the move to the distilled ranker
-    justification: "CHG-902: the pool has had 8 % utilisation for three days"
+    objective: Release the L40S nodes after the move to the distilled ranker
+    justification: "CHG-902: the pool has had 8 % utilization for three days"
     context:
     - {name: CHG-902, uri: "https://changes.example.com/CHG-902"}
-    - {name: utilisation, uri: "https://grafana.example.com/d/gpu-pools?var-pool=l40s-ranker"}
+    - {name: utilization, uri: "https://grafana.example.com/d/gpu-pools?var-pool=l40s-ranker"}
     changes: [{name: delete, target: {kind: GPUNodePool, name: l40s-ranker}, operation: Delete}]
   reaches: AwaitingApproval
 - ago: 2h20m
   task: support-prod/faster-refunds
   spec:
     agent: release-agent
-    objective: Resolve more refunds without a person
+    objective: Resolve more refunds without a human
     justification: 62 % of the refund requests wait for more than a day
     context: [{name: pull-request, uri: "https://git.example.com/support/agents/pull/418"}]
     changes:
@@ -123,7 +123,7 @@
   spec:
     agent: release-agent
     objective: Switch to the fraud model v13
-    justification: In the replay it blocked 12 % fewer honest orders
+    justification: In the replay it blocked 12 % fewer legitimate orders
     changes:
     - name: rules
       target: {apiVersion: v1, kind: ConfigMap, name: fraud-rules}
@@ -143,7 +143,7 @@
   spec:
     agent: release-agent
     objective: Release checkout-api 4.19.1
-    justification: It mends the slow query for which 4.19.0 was rolled back
+    justification: It fixes the slow query that caused the rollback of 4.19.0
     context: [{name: pull-request, uri: "https://git.example.com/checkout/api/pull/2207"}]
     changes:
     - name: image
@@ -156,8 +156,8 @@
   task: search-prod/settle-after-incident
   spec:
     agent: capacity-agent
-    objective: Give back two nodes of the incident, and keep search fast
-    justification: The crawler is throttled, and utilisation fell to 44 %
+    objective: Release two of the nodes added during the incident and keep search fast
+    justification: The crawler is throttled, and utilization fell to 44 %
     context: [{name: INC-4198, uri: "https://incidents.example.com/INC-4198"}]
     changes:
     - name: more-api-pods
@@ -177,7 +177,7 @@
   spec:
     agent: training-agent
     objective: Train ranker v8 before tomorrow's review
-    justification: On four nodes it would end five hours too late
+    justification: On four nodes it would finish five hours too late
     changes: [{name: resize, target: {kind: GPUNodePool, name: a100-training}, spec: {replicas: 6}}]
     lease: 12h
     deadline: 8h
@@ -186,7 +186,7 @@
   task: support-prod/assistant-for-hotline
   spec:
     agent: capacity-agent
-    objective: Answer all calls of the hotline with the assistant
+    objective: Answer all hotline calls with the assistant
     justification: The pilot ends, and calls will triple
     changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 5}}]
   reaches: AwaitingApproval
@@ -194,7 +194,7 @@
   task: support-prod/room-for-larger-model
   spec:
     agent: release-agent
-    objective: Have room for the larger model in all sessions
+    objective: Make room for the larger model in all sessions
     justification: It needs a third more GPU memory
     changes: [{name: resize, target: {kind: GPUNodePool, name: l40s-assistant}, spec: {replicas: 4}}]
   reaches: AwaitingApproval
@@ -216,7 +216,7 @@
   spec:
     agent: capacity-agent
     objective: Double the load on the test shop
-    justification: The next release has to hold it for two hours
+    justification: The next release has to sustain it for two hours
     changes: [{name: replicas, target: {apiVersion: apps/v1, kind: Deployment, name: load-generator}, spec: {replicas: 2}}]
     verify: [{name: p95, prometheus: {query: 'max(checkout_request_seconds{quantile="0.95"})'}, max: "0.8", for: 2h}]
   reaches: Verifying

@@ -7,7 +7,7 @@ extension ClusterSession {
     func awaitAdmissionRecord() async throws {
         let label = "interlock.dev/admission-record"
         if try await awaitObject(.configMap, in: Manifests.defaultNamespace, labelled: label) { return }
-        throw ClientError(.conflict, "the controller did not find the admission policies; its log says why")
+        throw ClientError(.conflict, "the controller did not find the admission policies; see its log for the reason")
     }
 
     /// Watches until a namespace has an object with the label. Returns `false` at the time limit.

@@ -31,8 +31,8 @@ package struct CompanyDemo {
         try FileManager.default.createDirectory(
             at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         terminal.line(terminal.styled("Interlock demo", .bold) + "  \(InterlockVersion.text)")
-        terminal.line("The company, its cluster, its metrics and its people are simulated. The controller is real:")
-        terminal.line("it lives through the company's last month now, which takes some seconds.")
+        terminal.line("The company, its cluster, its metrics and its users are simulated. The controller is real.")
+        terminal.line("It first replays the company's last month, which takes a few seconds.")
         terminal.progress("installing Interlock")
         let log = folder.appending(path: "controller.log").path
         let stage = try await CompanyStage(script, folder: folder, port: port, logger: try Self.logger(to: log))
@@ -43,7 +43,7 @@ package struct CompanyDemo {
             }
         } catch {
             terminal.clearProgress()
-            terminal.line("The controller's log: \(log)")
+            terminal.line("Controller log: \(log)")
             await stage.stop()
             throw ClientError(error)
         }
@@ -66,13 +66,13 @@ package struct CompanyDemo {
         for (index, entry) in script.entries.enumerated() {
             let day = (entry.time ?? stage.time.now).description.prefix(10)
             terminal.progress("\(day)  \(index * 100 / script.entries.count) %  \(printable(entry.step.task ?? ""))")
-            stage.logger.info("plays a step", metadata: ["step": "\(entry.place)"])
+            stage.logger.info("playing a step", metadata: ["step": "\(entry.place)"])
             try await player.play(entry)
         }
         try await stage.arrive()
         terminal.clearProgress()
         let seconds = (ContinuousClock.now - started).components.seconds
-        terminal.line("All \(script.entries.count) steps reached their state in \(seconds) s.")
+        terminal.line("All \(script.entries.count) steps reached their expected state in \(seconds) s.")
     }
 
     private func serve(_ stage: CompanyStage, in folder: URL, port: Int, visit: (RunningConsole) async -> Void)
@@ -81,17 +81,24 @@ package struct CompanyDemo {
         let colleague = SimulatedColleague(
             name: Self.colleague, session: try stage.session(of: Self.colleague), visitor: Self.visitor,
             logger: stage.logger)
+        let nodes = SimulatedNodes(session: stage.admin, prometheus: stage.prometheus, logger: stage.logger)
+        try await nodes.start()
         let console = try await RunningConsole(
             for: try stage.session(of: Self.visitor), port: port, journal: stage.journal, cluster: "demo (simulated)")
         terminal.line()
-        terminal.line("You are the approver \(Self.visitor), and your decisions take effect. Where two must approve,")
-        terminal.line("a simulated \(Self.colleague) agrees some seconds after you. For the same in another terminal:")
-        for command in ["export KUBECONFIG=\(folder.path)/kubeconfig-\(Self.visitor)", "interlock pending -A"] {
+        terminal.line(
+            "You are the approver \(Self.visitor), and your decisions take effect. If a change needs two approvals,")
+        terminal.line(
+            "a simulated \(Self.colleague) approves a few seconds after you. To use the CLI, run in another terminal:")
+        for command in [
+            "export KUBECONFIG=\(folder.path)/kubeconfig-\(Self.visitor)", "interlock pending -A", "interlock scan",
+        ] {
             terminal.line("  " + terminal.styled(command, .cyan))
         }
         terminal.line()
         await withDiscardingTaskGroup { group in
             group.addTask { await colleague.run() }
+            group.addTask { await nodes.run() }
             await visit(console)
             group.cancelAll()
         }

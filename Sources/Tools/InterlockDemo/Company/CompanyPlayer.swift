@@ -52,7 +52,8 @@ struct CompanyPlayer {
 
     private func give(_ answer: CompanyAnswer, to subject: Subject) async throws {
         guard let verb = AnswerVerb(rawValue: answer.verb) else {
-            throw ClientError(.invalid, "\(printable(answer.verb)) is no answer; write approve, deny or breakglass")
+            throw ClientError(
+                .invalid, "\(printable(answer.verb)) is not a valid verb; use approve, deny or breakglass")
         }
         if let after = answer.after {
             try await stage.travel(to: stage.time.now + after.duration)
@@ -62,7 +63,7 @@ struct CompanyPlayer {
             verb, to: GuardedReference(kind: subject.kind, name: subject.key.name), digest: nil,
             justification: answer.says)
         // An answer has the time at which the controller saw it.
-        try await stage.wait(until: "\(subject.title) has the answer of \(printable(answer.by))") {
+        try await stage.wait(until: "\(subject.title) has recorded the decision of \(printable(answer.by))") {
             let object = try await read(subject)
             let given = object[path: "status", "approvals", "given"]?.arrayValue ?? []
             return given.contains { $0["by"] == .string(answer.by) }
@@ -87,7 +88,8 @@ struct CompanyPlayer {
         if try await stage.holds(within: CompanyStage.patience, hasReached) { return }
         throw ClientError(
             .failed,
-            "\(subject.title) did not reach \(printable(state)); it is \(printable(facts.summary(of: subject.kind)))")
+            "\(subject.title) did not reach \(printable(state)); its state is \(printable(facts.summary(of: subject.kind)))"
+        )
     }
 
     private func read(_ subject: Subject) async throws -> JSONValue {

@@ -70,7 +70,7 @@ struct CompanyScript: Sendable {
             throw ClientError(.invalid, "\(printable(folder)) cannot be read: \(systemReason(of: error))")
         }
         guard !names.isEmpty else {
-            throw ClientError(.invalid, "\(printable(folder)) has no YAML files; begin with a copy of \(Self.folder)")
+            throw ClientError(.invalid, "\(printable(folder)) has no YAML files; start from a copy of \(Self.folder)")
         }
         return try names.sorted().map { ("\(folder)/\($0)", try UserFile.text(of: "\(folder)/\($0)")) }
     }

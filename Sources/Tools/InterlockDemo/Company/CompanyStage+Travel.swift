@@ -26,7 +26,7 @@ extension CompanyStage {
             time.jump(to: next.time)
             if next.kind == ScheduledTask.kind { try await countSpend() }
             controller.reconcile(next.kind, next.key)
-            try await wait(until: "\(next.kind.kind) \(next.key) has done what was due at \(next.time)") {
+            try await wait(until: "\(next.kind.kind) \(next.key) has processed the event due at \(next.time)") {
                 let object = try await admin.named(next.kind, next.key)
                 return object[path: "status", "active"] == nil
                     && Self.times(of: object).allSatisfy { $0 > next.time }
@@ -81,7 +81,7 @@ extension CompanyStage {
 
     func wait(until claim: String, _ condition: () async throws -> Bool) async throws {
         if try await holds(within: Self.patience, condition) { return }
-        throw ClientError(.failed, "the demo waited in vain until \(claim)")
+        throw ClientError(.failed, "the demo timed out waiting until \(claim)")
     }
 
     /// Asks again and again, because most waits are shorter than the handshake of a watch.

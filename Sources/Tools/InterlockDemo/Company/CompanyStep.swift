@@ -29,7 +29,7 @@ struct CompanyStep: SchemaObject {
         .optional("spec", \.spec, "The spec of the task."),
         .optional("create", \.create, "Creates this object."),
         .optional("observe", \.observe, "Kind and metadata of an object that exists."),
-        .collection("answers", \.answers, "What people answer when the object waits."),
+        .collection("answers", \.answers, "The approvers' decisions when the object is awaiting approval."),
         .optional("takes", \.takes, "About how long the object needs to reach its state."),
         .optional("reaches", \.reaches, "A phase, or a reason of the condition Ready. Default: Succeeded or Ready."),
     ]
@@ -68,7 +68,7 @@ struct CompanyAnswer: SchemaObject {
     static let fields: [Field<Self>] = [
         .required("by", \.by, "The user who answers."),
         .observed("verb", \.verb, "approve, deny or breakglass."),
-        .optional("after", \.after, "Time since the request, or the answer before."),
+        .optional("after", \.after, "Time since the request or the previous decision."),
         .observed("says", \.says, "The justification."),
     ]
 }

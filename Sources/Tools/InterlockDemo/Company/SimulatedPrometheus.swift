@@ -15,11 +15,14 @@ final class SimulatedPrometheus: Sendable {
         }
     }
 
+    /// The value that the steps set last for exactly this name.
+    func setting(for name: String) -> Double? { values.withLock { $0[name] } }
+
     func answer(_ request: HTTPServer.Request) -> HTTPServer.Response {
         let target = "/?" + String(decoding: request.body, as: UTF8.self)
         guard let form = try? HTTPServer.Request(method: "GET", target: target), let query = form.query("query"),
             let time = form.query("time").flatMap({ Int64($0) })
-        else { return .text(400, "A query and a time are necessary.\n") }
+        else { return .text(400, "The query and time parameters are required.\n") }
         let samples: [JSONValue] = [value(of: query, at: time)].compactMap(\.self).map {
             ["metric": [:], "value": [.integer(time), .string("\($0)")]]
         }

@@ -18,7 +18,7 @@ package enum Demo {
             try await story.open()
             try await story.run()
             story.report.summary(after: ContinuousClock.now - started)
-            if !story.report.failed.isEmpty { terminal.line("The controller's log: \(stage.controllerLog.path)") }
+            if !story.report.failed.isEmpty { terminal.line("Controller log: \(stage.controllerLog.path)") }
             if staysUp { try story.printNextSteps() }
         } catch {
             await stage.stop()

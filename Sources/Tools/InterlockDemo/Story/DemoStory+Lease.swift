@@ -16,8 +16,8 @@ extension DemoStory {
     }
 
     mutating func leased() async throws {
-        report.scene("A lease ends, and its nodes go although they are busy")
-        report.explain("A simulated Karpenter makes the nodes of this pool. Its pods never end.")
+        report.scene("A lease expires, and its nodes are removed even though they are busy")
+        report.explain("A simulated Karpenter provisions this pool's nodes. Their pods never finish.")
         let client = stage.admin.client
         let quiet = Logger(label: "demo") { _ in SwiftLogNoOpLogHandler() }
         let karpenter = SimulatedKarpenter(
@@ -25,7 +25,7 @@ extension DemoStory {
         try await karpenter.serving {
             try await apply("pool", in: "lease", as: .admin)
             try await expectReady(
-                GPUNodePool.kind, "h100-burst", in: Self.dev, "pool h100-burst is ready, without nodes")
+                GPUNodePool.kind, "h100-burst", in: Self.dev, "pool h100-burst is ready and has no nodes")
             try await apply("task", in: "lease", as: .agent)
             try await expectPool("h100-burst", in: Self.dev, nodes: 2)
             try await show(GuardedReference(kind: AgentTask.kind, name: "try-the-new-model"), in: Self.dev)
@@ -34,16 +34,16 @@ extension DemoStory {
     }
 
     private mutating func expectNoMachines(in pool: String) async throws {
-        report.progress("waiting: the lease ends")
+        report.progress("waiting for the lease to expire")
         let found = try await stage.admin.wait(for: GPUNodePool.kind, namespace: Self.dev, name: pool) { object in
             object?[path: "status", "nodes"] == 0 && object?[path: "status", "hourlyCost"] == Money.zero.json
         }
         report.check(
-            "the lease has ended, and pool \(pool) costs nothing", found.isSatisfied,
+            "the lease has expired, and pool \(pool) costs nothing", found.isSatisfied,
             found: found.object.map { GuardedFacts($0).summary(of: GPUNodePool.kind) } ?? "no such pool")
         report.command("kubectl get nodeclaims,nodes", as: "admin")
         var left = 0
         for kind in [ResourceKind.nodeClaim, .node] { left += try await stage.admin.client.list(kind).items.count }
-        report.check("Interlock deleted both NodeClaims, and no node is left", left == 0, found: "\(left) objects")
+        report.check("Interlock deleted both NodeClaims, and no nodes remain", left == 0, found: "\(left) objects")
     }
 }

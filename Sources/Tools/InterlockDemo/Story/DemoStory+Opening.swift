@@ -9,7 +9,7 @@ extension DemoStory {
         let terminal = report.terminal
         terminal.line(terminal.styled("Interlock demo", .bold) + "  \(InterlockVersion.text)")
         terminal.line("API server (in this process)  \(stage.endpoint.url)")
-        terminal.line("Controller's log              \(stage.controllerLog.path)")
+        terminal.line("Controller log                \(stage.controllerLog.path)")
         report.progress("installing Interlock")
         try await stage.admin.installEmbedded()
         try await installKarpenterDefinitions()
@@ -27,7 +27,7 @@ extension DemoStory {
         let task = stage.folder.appending(path: "retire-h100.yaml").path
         try UserFile.write(Array(try EmbeddedFiles.text(of: "examples/story/11-task-delete-pool.yaml").utf8), to: task)
         terminal.line()
-        terminal.line("The API server stays up. In another terminal:")
+        terminal.line("The API server is still running. Try these commands in another terminal:")
         terminal.line("  export KUBECONFIG=\(stage.folder.path)/kubeconfig")
         for command in [
             "kubectl get agenttasks,gpunodepools,agentconfigs,guardpolicies -A",
@@ -36,10 +36,10 @@ extension DemoStory {
             "KUBECONFIG=$KUBECONFIG-agent-bot kubectl create -f \(task)   # needs two approvals",
             "interlock why agenttask/retire-h100 -n checkout-prod",
             "KUBECONFIG=$KUBECONFIG-alice interlock approve agenttask/retire-h100 -n checkout-prod -m \"CHG-902\"",
-            #"kubectl -n checkout-prod patch gpool h100-inference --type merge -p '{"spec":{"replicas":7}}'   # waits, too"#,
+            #"kubectl -n checkout-prod patch gpool h100-inference --type merge -p '{"spec":{"replicas":7}}'   # also needs approval"#,
         ] { terminal.line("  " + terminal.styled(command, .cyan)) }
-        terminal.line("To decide in a browser, at a company with a month of history: interlock demo --console")
+        terminal.line("To try the web console with a month of simulated history, run: interlock demo --console")
         terminal.line(
-            "The same folder has kubeconfigs for alice, bob, agent-bot and the controller. Press Ctrl-C to stop.")
+            "The same directory has kubeconfigs for alice, bob, agent-bot and the controller. Press Ctrl-C to stop.")
     }
 }

@@ -14,19 +14,21 @@ extension DemoStory {
         group: "apps", version: "v1", kind: "Deployment", plural: "deployments")
 
     mutating func unmodifiedAgent() async throws {
-        report.scene("An agent with plain kubectl: routine work passes, and an expensive change waits with its price")
+        report.scene(
+            "An agent uses plain kubectl: a routine operation is allowed, and an expensive change needs approval")
         try await apply("shop", in: "agents", as: .admin)
         try await onboard()
 
         report.command("kubectl -n shop rollout restart deployment/web", as: DemoUser.agent.rawValue)
         let annotations: JSONValue = ["kubectl.kubernetes.io/restartedAt": Timestamp.systemNow().withoutFraction.json]
         let restart = await refusal(of: ["template": ["metadata": ["annotations": annotations]]], to: "web")
-        report.check("the restart is routine, and passes immediately", restart == nil, found: restart ?? "")
+        report.check(
+            "the restart is a routine operation and is allowed immediately", restart == nil, found: restart ?? "")
 
         let held = await scaleChat()
         report.check(
-            "the write is held for approval: +294.96 USD per hour", held?.contains("+294.96") == true,
-            found: held ?? "it passed")
+            "the write requires approval: +294.96 USD per hour", held?.contains("+294.96") == true,
+            found: held ?? "the write was allowed")
         report.detail(
             (held ?? "").split(separator: "\n").map { "  " + report.terminal.styled(printable(String($0)), .yellow) })
         guard let request = try await stage.admin.client.listAll(AgentTask.kind, namespace: Self.shop).objects.first
@@ -34,10 +36,11 @@ extension DemoStory {
         let task = GuardedReference(kind: AgentTask.kind, name: request[path: "metadata", "name"]?.stringValue ?? "")
         try await expectState(task, in: Self.shop, "AwaitingApproval", "approvers see the request like any other task")
         try await answer(.approve, task, in: Self.shop, as: .alice, because: "launch day")
-        try await expectState(task, in: Self.shop, "Applying", "the task is admitted, and waits for the agent")
+        try await expectState(task, in: Self.shop, "Applying", "the task is admitted and waits for the agent to retry")
         let repeated = await scaleChat()
-        report.check("the same command passes now, under the agent's own name", repeated == nil, found: repeated ?? "")
-        try await expectState(task, in: Self.shop, "Succeeded", "the approval is used up")
+        report.check(
+            "the same command now succeeds, under the agent's own identity", repeated == nil, found: repeated ?? "")
+        try await expectState(task, in: Self.shop, "Succeeded", "the approval has been consumed")
     }
 
     private mutating func onboard() async throws {

@@ -28,7 +28,7 @@ struct DemoStory {
     // MARK: Scenes
 
     private mutating func arrive() async throws {
-        report.scene("Policy, prices, an agent and pools arrive")
+        report.scene("An administrator creates policies, prices, an agent and pools")
         for file in ["01-namespaces", "02-prices", "03-policies", "04-agents", "05-pool-l4-batch"] {
             try await apply(file, as: .admin)
         }
@@ -45,7 +45,9 @@ struct DemoStory {
             "Two H100 nodes in production have High impact, so even an admin's change needs two approvals:")
         try await apply("06-pool-h100-inference", as: .admin)
         let pool = GuardedReference(kind: GPUNodePool.kind, name: "h100-inference")
-        try await expectState(pool, in: Self.prod, "AwaitingApproval", "pool h100-inference waits and has no nodes") {
+        try await expectState(
+            pool, in: Self.prod, "AwaitingApproval", "pool h100-inference is awaiting approval and has no nodes"
+        ) {
             GPUNodePoolFacts($0).admittedReplicas == nil
         }
         try await answer(.approve, pool, in: Self.prod, as: .alice, because: "capacity plan Q4")
@@ -76,22 +78,26 @@ struct DemoStory {
     }
 
     private mutating func tripled() async throws {
-        report.scene("Tripling a pool needs two approvals, with its difference and cost")
+        report.scene("Tripling a pool needs two approvals, and approvers see the diff and the cost")
         try await apply("09-task-triple-h100", as: .agent)
         let task = GuardedReference(kind: AgentTask.kind, name: "triple-h100")
-        try await expectState(task, in: Self.prod, "AwaitingApproval", "task triple-h100 waits: +393.28 USD per hour") {
+        try await expectState(
+            task, in: Self.prod, "AwaitingApproval", "task triple-h100 is awaiting approval: +393.28 USD per hour"
+        ) {
             GuardedFacts($0).plan?.cost?.hourlyDelta == Money(millionths: 393_280_000)
         }
         try await show(task, in: Self.prod)
         try await forged(task)
         try await answer(.approve, task, in: Self.prod, as: .alice, because: "INC-4211, agreed in the incident channel")
-        try await expectState(task, in: Self.prod, "AwaitingApproval", "one approval is not enough: it still waits") {
+        try await expectState(
+            task, in: Self.prod, "AwaitingApproval", "one approval is not enough, so the task is still pending"
+        ) {
             GuardedFacts($0).needs.contains { $0.have == 1 && $0.quorum == 2 }
         }
         try await expectPool("h100-inference", in: Self.prod, nodes: 2)
         try await answer(
             .approve, task, in: Self.prod, as: .bob, because: "checked the dashboards, needed until Friday")
-        try await expectState(task, in: Self.prod, "Succeeded", "with the second approval it is applied")
+        try await expectState(task, in: Self.prod, "Succeeded", "the task is applied after the second approval")
         try await expectPool("h100-inference", in: Self.prod, nodes: 6)
     }
 
@@ -119,7 +125,7 @@ struct DemoStory {
     }
 
     private mutating func overBudget() async throws {
-        report.scene("A change over budget is denied, and no approval can change that")
+        report.scene("A change that exceeds the budget is denied, and no approval can override that")
         try await apply("10-task-over-budget", as: .agent)
         let task = GuardedReference(kind: AgentTask.kind, name: "train-overnight")
         try await expectState(
@@ -132,7 +138,7 @@ struct DemoStory {
     }
 
     private mutating func drift() async throws {
-        report.scene("Interlock reverts a manual change of a ConfigMap that it delivered")
+        report.scene("Interlock reverts a manual change to a ConfigMap that it delivered")
         let name = "devops-assistant-agent"
         let before = try await stage.admin.client.get(.configMap, namespace: Self.prod, name: name)
         let patch = #"{"data":{"stable":"my-own-revision"}}"#
@@ -144,7 +150,7 @@ struct DemoStory {
                 && object?[path: "metadata", "resourceVersion"] != before[path: "metadata", "resourceVersion"]
         }
         report.check(
-            "ConfigMap \(name) names the admitted revision again", found.isSatisfied,
+            "ConfigMap \(name) points to the admitted revision again", found.isSatisfied,
             found: found.object?["data"]?.text() ?? "no ConfigMap")
     }
 
@@ -159,14 +165,14 @@ struct DemoStory {
         report.command("kill -9 \(stage.controllerIdentifier)      # the controller", as: "admin")
         await stage.killController()
         try stage.unblockPoolAdmission()
-        report.check("the controller is gone", !stage.isControllerRunning, found: "it still runs")
+        report.check("the controller has stopped", !stage.isControllerRunning, found: "it is still running")
         try await stage.startController()
-        report.explain("A new controller starts and reads its whole state from the API server.")
+        report.explain("A new controller starts and reads all of its state from the API server.")
         try await expectState(task, in: Self.dev, "Succeeded", "task two-more-l4 succeeded")
         try await expectPool("l4-batch", in: Self.dev, nodes: 5)
         let after = try await generation(of: "l4-batch")
         report.check(
-            "the change was made once: the pool's generation increased by one", after == before + 1,
+            "the change was applied exactly once: the pool's generation increased by one", after == before + 1,
             found: "from generation \(before) to \(after)")
     }
 
