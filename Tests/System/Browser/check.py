@@ -6,13 +6,14 @@ Usage: check.py [PART…], such as `deletion` or `agents`; default: all.
 import contextlib
 import itertools
 import json
+import subprocess
 import sys
 
 import agents
 from axe_playwright_python.sync_playwright import Axe
 from company import PAGES, SIZES, THEMES, chromium, company
 from playwright.sync_api import expect, sync_playwright
-from stage import wait
+from stage import INTERLOCK, wait
 from steps import finish, step
 
 SCRIPT = "<img src=x onerror=document.title='taken'>"
@@ -69,7 +70,7 @@ def signing_in(place, browser):
         expect(page.locator("header .who")).to_contain_text("alice")
         stranger = other.new_page()
         stranger.goto(place.sign_in_file)
-        expect(stranger.locator("main")).to_contain_text("used already")
+        expect(stranger.locator("main")).to_contain_text("already been used")
         assert stranger.goto(place.origin).status == 401
     with step("a page of another site cannot send a form"), visit(place, browser, "about:blank") as page:
         page.set_content(f"<form method=post action={place.origin}/halt><button>Go</button></form>")
@@ -79,6 +80,11 @@ def signing_in(place, browser):
 # Only the findings leave the browser: the whole result takes longer to copy than to make.
 FINDINGS = """async () => (await axe.run({resultTypes: ["violations"]})).violations
     .map(rule => `${rule.id}: ${rule.nodes[0].html.slice(0, 200)}`)"""
+
+
+CUT_OFF = """() => [...document.querySelectorAll("body *")]
+    .filter(part => getComputedStyle(part).textOverflow === "ellipsis" && part.scrollWidth > part.clientWidth)
+    .map(part => part.textContent)"""
 
 
 def every_page(place, browser):
@@ -94,6 +100,8 @@ def every_page(place, browser):
                     page.set_viewport_size(SIZES[size])
                     page.emulate_media(color_scheme=theme, reduced_motion="reduce")
                     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"wider than {size} px"
+                    if size == "390":
+                        assert not (cut := page.evaluate(CUT_OFF)), f"cut off at {size} px: {cut}"
                     found = page.evaluate(FINDINGS)
                     assert not found, f"{size} px, {theme}: {found}"
 
@@ -107,8 +115,44 @@ def nothing_hidden(place, browser):
     with step("a list shows news by itself, and an agent's words stay text"), visit(place, browser, "/tasks") as page:
         path = request(place, "news", 4, objective=SCRIPT)
         page.locator(f"a[href^='{path}']").first.click()
-        expect(page.locator("h1")).to_have_text(SCRIPT)
+        expect(page.locator(".heading blockquote")).to_have_text(SCRIPT)
+        expect(page.locator(".heading figcaption")).to_contain_text("capacity-agent")
+        expect(page.locator("h1")).to_contain_text("l40s-assistant")
         assert page.locator("main img").count() == 0
+
+
+def phone(place, browser):
+    with step("a phone shows content before filters"), visit(place, browser, "/tasks", viewport=SIZES["390"]) as page:
+        assert page.locator("tbody tr").first.bounding_box()["y"] < SIZES["390"]["height"] / 3
+        page.get_by_text("Filters").click()
+        page.get_by_label("Text").fill("triple-h100")
+        assert submit(page, "Filter") == 200
+        expect(page.locator("tbody tr")).to_have_count(1)
+        page.get_by_text("More", exact=True).click()
+        page.get_by_role("link", name="Activity").click()
+        expect(page.locator("h1")).to_have_text("Activity")
+
+
+def activity(place, browser):
+    path = "/activity?q=weekend-sale-capacity"
+    with step("a change is one row, which opens to its steps in causal order"), visit(place, browser, path) as page:
+        expect(page.locator(".change")).to_have_count(1)
+        page.locator(".change summary").click()
+        steps = page.locator(".change .timeline strong").all_inner_texts()
+        causes = ["Requested", "Planned", "Decided", "Approved", "Admitted", "Change applied", "Succeeded"]
+        assert [name for name in dict.fromkeys(steps) if name in causes] == causes, steps
+        page.evaluate(Axe().axe_script)
+        assert not (found := page.evaluate(FINDINGS)), found
+
+
+def scan(place, _):
+    with step("a scan finds the company's nodes, limits and pods, without warnings"):
+        command = [INTERLOCK, "scan", "-o", "json", "--kubeconfig", place.config("alice")]
+        result = subprocess.run(command, text=True, capture_output=True, check=True)
+        assert not result.stderr, result.stderr
+        pools = json.loads(place.kubectl("get", "gpunodepools", "-A", "-o", "json"))["items"]
+        sizes = {pool["metadata"]["name"]: pool["status"]["readyReplicas"] for pool in pools}
+        assert {group["name"]: group["nodes"] for group in json.loads(result.stdout)["groups"]} == sizes
 
 
 def changed_plan(place, browser):
@@ -137,7 +181,7 @@ def read_while_changed(place, page, path, has_script):
         # As if the click had come just before the script noticed.
         button.evaluate("button => button.disabled = false")
     assert submit(page, "Approve") == 409
-    page.get_by_role("link", name="Read the page as it is now").click()
+    page.get_by_role("link", name="Back to the current page").click()
     expect(change).to_contain_text("5 nodes")
 
 
@@ -150,7 +194,7 @@ def deletion(place, browser):
             page.goto(path)
         page.get_by_label("To approve, type").fill("l40s-ranker")
         assert submit(page, "Approve deletion", "CHG-902") == 200
-        expect(page.locator("main")).to_contain_text("Approved. 1 of 2.")
+        expect(page.locator("main")).to_contain_text("You approved this plan. Approvals: 1 of 2.")
         reach(place, path, "Succeeded")
         assert page.goto("/gpunodepool/search-prod/l40s-ranker").status == 404
 
@@ -192,7 +236,7 @@ def decisions(place, browser):
             reach(place, PAGES[name], "Succeeded")
     path = PAGES["task-emergency"]
     with step("an emergency is reviewed"), visit(place, browser, path) as page:
-        page.get_by_label("What you found").fill("it was necessary")
+        page.get_by_label("Review notes").fill("it was necessary")
         assert submit(page, "Mark as reviewed") == 200
         wait("the review", lambda: "reviewed" in place.status(path)["breakGlass"][0])
 
@@ -226,7 +270,7 @@ def is_chosen(name):
     return name in sys.argv[1:] or len(sys.argv) == 1
 
 
-PARTS = [signing_in, every_page, nothing_hidden, changed_plan, deletion, decisions, rollout, halt]
+PARTS = [signing_in, scan, every_page, phone, activity, nothing_hidden, changed_plan, deletion, decisions, rollout, halt]
 if chosen := [part for part in PARTS if is_chosen(part.__name__)]:
     with company() as demo, sync_playwright() as playwright, chromium(playwright) as running:
         for part in chosen:

@@ -56,7 +56,7 @@ class Company(Stage):
     def __init__(self, output):
         text = Path(output).read_text()
         super().__init__(os.path.dirname(re.search(r"export KUBECONFIG=(\S+)", text).group(1)))
-        self.origin = re.search(r"The console is at (\S+)", text).group(1)
+        self.origin = re.search(r"http://\S+\.localhost:\d+", text).group()
         self.sign_in_file = re.search(r"file:\S+", text).group()
         # The file signs in once, so later browsers get the cookie of the first.
         self.cookies = Path(self.folder, "browser.json")

@@ -1,4 +1,4 @@
-"""Takes pictures of the console of `interlock demo --console`: each page at 1440 and 390 pixels, light and dark."""
+"""Takes screenshots of the console of `interlock demo --console`: each page at 1440 and 390 pixels, light and dark."""
 
 import argparse
 import contextlib
@@ -23,12 +23,12 @@ CHOSEN = {
 def arguments():
     parser = argparse.ArgumentParser(prog="Scripts/screenshots", description=__doc__)
     parser.add_argument("pages", nargs="*", metavar="PAGE", help=f"a path, or one of {', '.join(PAGES)}; default: all")
-    parser.add_argument("--into", type=Path, default=ROOT / ".build/screenshots", metavar="FOLDER")
+    parser.add_argument("--into", type=Path, default=ROOT / ".build/screenshots", metavar="DIRECTORY")
     parser.add_argument("--size", choices=SIZES, help="only this width")
     parser.add_argument("--theme", choices=THEMES, help="only this theme")
-    parser.add_argument("--docs", action="store_true", help="write the pictures of docs/images instead")
+    parser.add_argument("--docs", action="store_true", help="update the screenshots in docs/images instead")
     parser.add_argument("--demo", metavar="FILE", help="use the running demo whose output is in this file")
-    parser.add_argument("--company", metavar="FOLDER", help="play these files instead of those in the program")
+    parser.add_argument("--company", metavar="DIRECTORY", help="play these files instead of the built-in company")
     parser.add_argument("--working-tree", action="store_true", help="take style and script from the source files")
     options = parser.parse_args()
     for page in options.pages:

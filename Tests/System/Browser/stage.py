@@ -69,7 +69,8 @@ def stage(*options):
         settings = ["--admission-grace", "1", "--listen", "127.0.0.1:0", *options]
         made.controller = run("controller", "--kubeconfig", made.config("controller"), *settings)
         # Who asked for something is proven only while the admission policies are in force.
-        wait("admission policies", lambda: "approvals count" in open(os.path.join(folder, "controller.log")).read())
+        record = ["get", "configmaps", "-A", "-l", "interlock.dev/admission-record", "-o", "name"]
+        wait("admission policies", lambda: made.kubectl(*record))
         for name in ["01-place", "02-policy", "03-pool"]:
             made.kubectl("apply", "-f", os.path.join(EXAMPLE, f"{name}.yaml"))
             # Otherwise the pool's first plan may be without the policy, and get another digest a moment later.

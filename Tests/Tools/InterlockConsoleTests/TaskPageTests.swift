@@ -33,12 +33,13 @@ struct TaskPageTests {
     }
 
     @Test("the title is the computed change, and the requester's text is a quotation with its author")
-    func title() throws {
+    func title() {
         var task = WaitingPlan.task("one", pool: "h100")
         (task.spec.objective, task.spec.justification) = ("<b>Harmless", "Trust me")
         task.metadata.annotations[InterlockKey.requestedBy] = "bot"
-        let (page, sentence) = (text(task), try #require(GuardedObject(task).summary).sentence)
-        #expect(page.contains(#"<h1 data-fact="Change">\#(HTML(sentence).markup)</h1>"#))
+        let page = text(task)
+        let title = page.split(separator: #"<h1 data-fact="Change">"#).dropFirst().first?.prefix { $0 != "<" } ?? ""
+        #expect(title.contains("h100") && title.contains("4 nodes") && !title.contains("Harmless"))
         for (fact, words) in [("Objective", "&lt;b&gt;Harmless"), ("Justification", "Trust me")] {
             #expect(page.contains("\(words)</blockquote><figcaption>\(fact) stated by <strong>bot</strong>"))
         }
