@@ -1,0 +1,13 @@
+# Agents may not change or delete the Deployments in the namespace shop that Flux or Argo CD syncs.
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: gitops-managed}
+spec:
+  match: {namespaces: [shop], kinds: [Deployment.apps]}
+  rules:
+    validations:
+    - name: not-synced
+      expression: >-
+        oldObject == null || !oldObject.metadata.?labels.orValue({}).exists(key,
+        key in ['kustomize.toolkit.fluxcd.io/name', 'argocd.argoproj.io/instance'])
+      message: This Deployment is synced from Git. Open a pull request.

@@ -1,0 +1,9 @@
+# Agents may restart the Deployments in the namespace shop, and scale them between 2 and 10 replicas, without approval.
+apiVersion: interlock.dev/v1alpha1
+kind: GuardPolicy
+metadata: {name: routine-operations}
+spec:
+  match: {namespaces: [shop], kinds: [Deployment.apps]}
+  routine:
+  - {operation: Restart, maxPerHour: 3}
+  - {operation: Scale, minReplicas: 2, maxReplicas: 10}
