@@ -4,8 +4,8 @@ metadata: {name: dev-gpus}
 spec:
   match: {namespaces: [checkout-dev]}
   bounds: {maxNodesPerPool: 16}
-  budget: {currency: USD, maxHourly: "20"}
+  budget: {currency: USD, maxHourly: "250"}
   approvals:
-  - name: risky-or-expensive
-    when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 5.0
+  - name: expensive
+    when: cost.hourlyDelta > 50.0
     from: {groups: [platform-approvers]}

@@ -1,12 +1,9 @@
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask
-metadata: {name: more-l4, namespace: checkout-dev}
+metadata: {name: fine-tune, namespace: checkout-dev}
 spec:
   agent: devops-assistant
-  objective: Finish the embedding job by 09:00
-  justification: The queue doubled overnight
+  objective: Fine-tune the ranking model by 09:00
+  justification: The new training data arrived today
   lease: 6h
-  changes:
-  - name: grow
-    target: {kind: GPUNodePool, name: l4-batch}
-    spec: {replicas: 12}
+  changes: [{name: scale-up, target: {kind: GPUNodePool, name: h100-burst}, spec: {replicas: 2}}]

@@ -11,11 +11,14 @@ cases:
     object: {kind: GPUNodePool, metadata: *pool, spec: {<<: *l4, replicas: 6}}
   expect: {decision: Allow}
 
-- name: twelve nodes need an approval
+- name: two H100 nodes need an approval
   given:
-    oldObject: *before
-    object: {kind: GPUNodePool, metadata: *pool, spec: {<<: *l4, replicas: 12}}
-  expect: {decision: RequireApproval, rule: dev-gpus/risky-or-expensive}
+    oldObject: &empty
+      kind: GPUNodePool
+      metadata: &burst {name: h100-burst, namespace: checkout-dev}
+      spec: &h100 {<<: *l4, gpuClass: nvidia-h100-80gb, instanceType: p5.48xlarge, gpusPerNode: 8, replicas: 0}
+    object: {kind: GPUNodePool, metadata: *burst, spec: {<<: *h100, replicas: 2}}
+  expect: {decision: RequireApproval, rule: dev-gpus/expensive}
 
 - name: seventeen nodes are denied
   given:
@@ -23,10 +26,8 @@ cases:
     object: {kind: GPUNodePool, metadata: *pool, spec: {<<: *l4, replicas: 17}}
   expect: {decision: Deny, rule: dev-gpus/maxNodesPerPool}
 
-- name: one node of H100 is over the budget
+- name: three H100 nodes are over the budget
   given:
-    object:
-      kind: GPUNodePool
-      metadata: {name: h100, namespace: checkout-dev}
-      spec: {<<: *l4, gpuClass: nvidia-h100-80gb, instanceType: p5.48xlarge, gpusPerNode: 8, replicas: 1}
+    oldObject: *empty
+    object: {kind: GPUNodePool, metadata: *burst, spec: {<<: *h100, replicas: 3}}
   expect: {decision: Deny, rule: dev-gpus/budget.maxHourly}
