@@ -10,8 +10,8 @@ import Testing
 @Suite("interlock policy")
 struct PolicyTestTests {
     static let exampleFiles: [String] = {
-        let folder = repositoryRoot.appending(path: "examples/policies").path
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let folder = repositoryRoot.appending(path: "examples").path
+        let names = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
         return names.filter { $0.hasSuffix(".test.yaml") }.sorted().map { "\(folder)/\($0)" }
     }()
 
@@ -37,7 +37,7 @@ struct PolicyTestTests {
             let file = folder.appending(path: name)
             guard try String(contentsOf: file, encoding: .utf8).contains("\nkind: GuardPolicy\n") else { continue }
             count += 1
-            #expect(tested.contains(file.path), "\(name) has a policy that no examples/policies/*.test.yaml tries")
+            #expect(tested.contains(file.path), "\(name) has a policy that no *.test.yaml under examples tries")
         }
         #expect(count > 0)
     }
