@@ -1,4 +1,4 @@
-# The API server enforces who may write what: docs/concepts/threat-model.md.
+# The API server enforces who may write what: docs/reference/trust.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

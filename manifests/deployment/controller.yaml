@@ -54,13 +54,13 @@ spec:
         effect: NoSchedule
       containers:
       - name: controller
-        image: interlock:0.2.0
+        image: interlock:0.3.0
         args:
         - controller
         # All IPv4 and IPv6 addresses, because the kubelet probes the first address of the pod.
         - --listen=[::]:8080
         - --log-format=json
-        # Only `kubectl port-forward` reaches it: docs/guides/operate/monitoring.md.
+        # Only `kubectl port-forward` reaches it: docs/reference/controller.md.
         - --log-level-listen=127.0.0.1:8081
         env:
         # The other replica passes the writes of agents on to the leader, at this address.

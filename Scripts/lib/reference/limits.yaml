@@ -146,7 +146,7 @@ Objects:
   past: refused
 - what: fields in the status of a plan
   source: [FieldSummary.swift, 'maximumFields = ']
-  past: "readers take the rest [from the task](../concepts/plans.md#where-the-lines-come-from)"
+  past: "readers take the rest [from the task](plans.md#how-the-diff-is-verified)"
 - what: value in the status of a plan
   source: [FieldSummary.swift, 'maximumBytes = ']
   unit: bytes

@@ -3,7 +3,7 @@
 #   approver-groups.interlock.dev/<key>   the approver's groups at that time, one per line
 #   approvers.interlock.dev/<key>         the full user name, if it has no plain key
 #   signatures.interlock.dev/<key>        a signed statement; any user may add it, because the signature proves it
-# A plain key is the user name, with _ and two hex digits for each punctuation character: docs/concepts/threat-model.md.
+# A plain key is the user name, with _ and two hex digits for each punctuation character: docs/reference/trust.md.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -55,7 +55,7 @@ struct WorkloadTotal {
                 (old, new) = (0, max(0, new - old))
             }
             increase += new - old
-            // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0039`.
+            // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0023`.
             let wasOwn = scope.counts(
                 namespace: request.namespace, agent: workload.counted?.agent, task: workload.counted?.task)
             let isOwn =

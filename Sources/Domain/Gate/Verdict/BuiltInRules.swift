@@ -35,7 +35,7 @@ enum BuiltInRules {
         }
     }
 
-    /// The baseline approval, for changes that no approval rule covers. See `docs/decisions/0029`.
+    /// The baseline approval, for changes that no approval rule covers. See `docs/decisions/0003`.
     static func baseline(impact: Impact) -> (RuleVerdict, ApprovalRequirement) {
         let message = """
             no matching policy lists approvers, so a change with \(impact.rawValue) impact requires approval from someone other than the requester

@@ -4,7 +4,7 @@ import JSON
 import KubeCore
 import Summaries
 
-/// `check -o json`, as docs/guides/policies/ci.md describes it. Members are only added, and never removed or changed.
+/// `check -o json`, as docs/reference/check.md describes it. Members are only added, and never removed or changed.
 package enum CheckDocument {
     package static func json(_ report: CheckReport) -> JSONValue {
         [

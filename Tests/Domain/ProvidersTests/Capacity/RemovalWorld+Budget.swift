@@ -103,7 +103,7 @@ extension RemovalWorld {
         return status.end(by: closings.all, of: policy, in: Self.key.namespace, at: now)
     }
 
-    /// The bound of "The largest overshoot" in docs/concepts/budgets.md.
+    /// The bound of "The largest overshoot" in docs/reference/budgets.md.
     func checkSpend(_ seed: Comment) {
         let allowed = max(Double(money.limit.millionths) / 1e6, money.spentAtEdit)
         let notice = money.highestHourly * (Self.removalTime / .seconds(3_600))

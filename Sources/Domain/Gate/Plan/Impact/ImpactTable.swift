@@ -4,7 +4,7 @@ import KubeCore
 
 /// How much harm a change can do, from the values before and after it.
 ///
-/// docs/concepts/impact.md has the table, and the highest line that applies counts. Content that cannot be decoded is High,
+/// docs/reference/impact.md has the table, and the highest line that applies counts. Content that cannot be decoded is High,
 /// and is denied, too.
 enum ImpactTable {
     /// Of a task that gets a sandbox.

@@ -61,7 +61,7 @@ struct AdmissionService: Sendable {
     }
 
     /// Whether the cache has exactly the policies that the API server has. Each kind has its own watch, so a change can
-    /// arrive before an earlier creation, edit or deletion of a policy. See `docs/decisions/0037`.
+    /// arrive before an earlier creation, edit or deletion of a policy. See `docs/decisions/0005`.
     func knowsAllPolicies() async throws -> Bool {
         guard context.cluster.hasCompiled(exactly: try await context.client.metadata(of: GuardPolicy.kind)) else {
             return false

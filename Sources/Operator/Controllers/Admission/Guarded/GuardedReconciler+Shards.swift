@@ -3,7 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// With several shards, one process admits changes and the others put them into effect. See `docs/decisions/0018`.
+/// With several shards, one process admits changes and the others put them into effect. See `docs/decisions/0013`.
 extension GuardedReconciler {
     /// The work of the admitting process, which has nothing to do for an admitted spec.
     ///

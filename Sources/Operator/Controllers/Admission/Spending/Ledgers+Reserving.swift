@@ -107,7 +107,7 @@ extension Ledgers {
 
 extension TargetChange {
     /// Whether a budget that charges for running nodes may have to reserve more for the pool although its hourly cost
-    /// is unchanged: a higher minimum size, or different removal or provider settings. See `docs/decisions/0042`.
+    /// is unchanged: a higher minimum size, or different removal or provider settings. See `docs/decisions/0023`.
     fileprivate var mayReserveMore: Bool {
         guard let before, let after else { return false }
         return after["floor"]?.integerValue ?? 0 > before["floor"]?.integerValue ?? 0

@@ -9,7 +9,7 @@ import Logging
 ///
 /// Tasks can be deleted, and workloads have no Interlock status, so the list is stored in a ledger, which only the
 /// controller writes. An entry is written before the admission, with the resource version that the decision was based
-/// on. See `docs/decisions/0039`.
+/// on. See `docs/decisions/0023`.
 extension Ledgers {
     /// Under the admission lock, before the verdict: the ledger that `count` will write; nil if it is missing or not needed.
     func workloadLedger(for request: ChangeRequest) throws -> SpendLedger? {

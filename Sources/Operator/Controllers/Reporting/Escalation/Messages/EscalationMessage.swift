@@ -5,7 +5,7 @@ import KubeCore
 import KubeRuntime
 import Summaries
 
-/// A message to people: the body of a webhook, as docs/guides/approve/notifications.md describes it.
+/// A message to people: the body of a webhook, as docs/reference/notifications.md describes it.
 struct EscalationMessage: Sendable, Hashable {
     /// The same forevery attempt and every process, so that receivers can ignore repetitions.
     var id = ""

@@ -4,7 +4,7 @@ import Logging
 import Providers
 
 /// Returns fields to the managers of their manifests, and keeps a target's managed fields from growing with the number
-/// of tasks. It changes no values. See `docs/decisions/0031`.
+/// of tasks. It changes no values. See `docs/decisions/0005`.
 struct FieldManagerCleanup: Sendable {
     let context: ControllerContext
     let client: any ClusterClient

@@ -5,7 +5,7 @@ import KubeCore
 import Providers
 
 /// The only way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client
-/// that can write. See `docs/decisions/0037`.
+/// that can write. See `docs/decisions/0005`.
 struct WriteGate: Sendable {
     let context: ControllerContext
     let admission: AdmissionService
