@@ -270,7 +270,19 @@ def is_chosen(name):
     return name in sys.argv[1:] or len(sys.argv) == 1
 
 
-PARTS = [signing_in, scan, every_page, phone, activity, nothing_hidden, changed_plan, deletion, decisions, rollout, halt]
+PARTS = [
+    signing_in,
+    scan,
+    every_page,
+    phone,
+    activity,
+    nothing_hidden,
+    changed_plan,
+    deletion,
+    decisions,
+    rollout,
+    halt,
+]
 if chosen := [part for part in PARTS if is_chosen(part.__name__)]:
     with company() as demo, sync_playwright() as playwright, chromium(playwright) as running:
         for part in chosen:
