@@ -22,6 +22,14 @@ struct StuckItemTests {
         _ kind: ResourceKind = GPUNodePool.kind, _ status: String, spec: String = limit, isDeleted: Bool = false,
         isTerminating: Bool = false, after seconds: Int
     ) throws -> [StuckReason] {
+        try items(kind, status, spec: spec, isDeleted: isDeleted, isTerminating: isTerminating, after: seconds)
+            .map(\.reason)
+    }
+
+    private func items(
+        _ kind: ResourceKind, _ status: String, spec: String = limit, isDeleted: Bool = false,
+        isTerminating: Bool = false, after seconds: Int
+    ) throws -> [StuckItem] {
         let spec = "{gpuClass: nvidia-l4, instanceType: g6.xlarge, region: r, replicas: 2, \(spec)}"
         let deletion = isDeleted ? ", deletionTimestamp: \(Self.time)" : ""
         let text = """
@@ -35,7 +43,6 @@ struct StuckItemTests {
         if kind == GPUNodePool.kind { _ = try GPUNodePool(json: json) }
         return StuckItem.all(of: PackedJSON(json), kind: kind, at: Self.start + .seconds(seconds)) { _ in isTerminating
         }
-        .map(\.reason)
     }
 
     private let pool = GPUNodePool.kind
@@ -48,6 +55,14 @@ struct StuckItemTests {
         #expect(try stuck(pool, "\(written), \(state("Stalled", "ProviderRefused"))", after: 0) == [.limitNotLowered])
         #expect(try stuck(pool, "\(written), \(state(nil, "Ready"))", after: 89) == [])
         #expect(try stuck(pool, "\(written), \(state(nil, "Ready"))", after: 90) == [.limitNotLowered])
+    }
+
+    @Test("nodes that a restored pool keeps need a decision, not the repair of a write")
+    func kept() throws {
+        let kept = try items(pool, "\(written), \(state("Stalled", "NodesKept"))", after: 0)
+        #expect(kept.map(\.reason) == [.limitNotLowered] && kept.first?.remedy.contains("interlock restore") == true)
+        let refused = try items(pool, "\(written), \(state("Stalled", "ProviderRefused"))", after: 0)
+        #expect(refused.first?.remedy.contains("NodePool gpu") == true)
     }
 
     @Test("an expired lease is reported although no controller has written the status since")

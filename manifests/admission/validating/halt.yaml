@@ -132,7 +132,7 @@ spec:
       (variables.isOnlyHalt && variables.opensNothing)
       || !authorizer.group('interlock.dev').resource('guardpolicies').check('halt').allowed()
       || authorizer.group('interlock.dev').resource('guardpolicies').name(variables.versions[0].metadata.name).check('update').allowed()
-    message: the role interlock-halter can only start and end halts; other changes need the verb update on guardpolicies
+    message: the role interlock-halter can only manage the halts of interlock halt; editing another policy, including its spec.halt, requires the verb update on guardpolicies
     reason: Forbidden
   - expression: "variables.opensNothing || !('interlock.dev/halt-of' in object.metadata.?annotations.orValue({}))"
     message: this policy is the halt of another policy; end it with interlock resume, or delete it

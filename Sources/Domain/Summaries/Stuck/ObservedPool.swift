@@ -58,15 +58,18 @@ struct ObservedPool {
         }
         if !admitted.isKarpenterLimit, awaitsDrain { return nil }
         let cause = (fault?.message ?? status.message).map { ": \($0)" } ?? ""
+        // After a restore, the controller keeps the limit on purpose, and does not retry anything.
+        let remedy =
+            fault?.reason == ConditionReason.nodesKept
+            ? "run interlock restore, or set spec.replicas to the size that you want"
+            : "fix whatever blocks the controller's write to \(provider.kind) \(provider.name); the controller keeps retrying"
         return object.item(
             .limitNotLowered, since: fall(below: written), after: fault == nil ? StuckAfter.limit : .zero,
             """
             \(provider.kind) \(provider.name) still allows \(admitted.sizeText(written)), but the pool admits \
             \(admitted.desiredReplicas)\(cause)
             """,
-            remedy:
-                "fix whatever blocks the controller's write to \(provider.kind) \(provider.name); the controller keeps retrying"
-        )
+            remedy: remedy)
     }
 
     var surplus: StuckItem? {

@@ -73,11 +73,18 @@ extension ClusterSession {
     /// Both writes are for the versions that were shown.
     private func end(_ situation: HaltSituation) async throws(APIError) -> [JSONValue] {
         var policy = situation.policy?.json
-        if let shown = situation.policy, shown.spec.halt || situation.keeper == nil {
-            policy = try await write(
-                HaltPatch.patch(
-                    halt: false, reason: nil, by: situation.caller, at: .systemNow(),
-                    version: shown.metadata.resourceVersion), to: shown)
+        if let shown = situation.policy {
+            // A sync that resets spec.halt leaves the annotations, which would name the author of the next halt.
+            let isNeeded = shown.spec.halt || situation.keeper == nil
+            let patch = HaltPatch.patch(
+                halt: false, reason: nil, by: situation.caller, at: .systemNow(),
+                version: shown.metadata.resourceVersion)
+            do {
+                if isNeeded || HaltState(shown).by != nil { policy = try await write(patch, to: shown) }
+            } catch {
+                // The role interlock-halter may not edit the policy, but must be able to end the halt.
+                guard !isNeeded, error.isForbidden else { throw error }
+            }
         }
         guard let keeper = situation.keeper else { return [policy].compactMap(\.self) }
         let ended = try await write(HaltPolicy.ending(keeper), to: keeper)

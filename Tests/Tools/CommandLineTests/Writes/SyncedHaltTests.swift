@@ -61,6 +61,9 @@ struct SyncedHaltTests {
             #expect(try await !Self.agentIsHalted(shop))
             #expect(
                 try await shop.admin.guardPolicies().map(\.metadata.name).sorted() == [name, "shop-helper"].sorted())
+            try await Self.sync(name, halt: true, shop)
+            let committed = try #require(try await shop.admin.haltStates().first(where: \.isHalted))
+            #expect(committed.by == nil && committed.reason == nil)
         }
     }
 
