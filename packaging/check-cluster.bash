@@ -143,7 +143,7 @@ agents_stay() {
     kubectl patch --namespace interlock-system deployment/interlock --type=json --patch \
         '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--agent-group=nobody"}]'
     if by_install 2>"$work/error"; then return 1; fi
-    grep 'name the right groups with --agent-group' "$work/error"
+    grep 'specify the correct groups with --agent-group' "$work/error"
     if by_helm 2>"$work/error"; then return 1; fi
     grep 'set agentGroups' "$work/error"
     "$INTERLOCK" install --apply --agent-group ai-agents

@@ -23,7 +23,7 @@ USER = f"system:serviceaccount:ai-agents:{NAME}"
 POLICY = f"{SHOP}-{NAME}"
 HELD, DENIED = "Interlock requires approval for this write", "Interlock denied this write"
 WORKERS = [f"worker-{number}" for number in range(20)]
-UNJUDGED = "nothing judges these writes"
+UNJUDGED = "Interlock does not check these writes"
 # A label by which the test chooses the replica that the API server calls.
 ANSWERS = "example.com/answers"
 
@@ -51,7 +51,7 @@ def guard(cluster: Cluster) -> None:
     Path(_agent(cluster).kubeconfig).write_text(cluster.admin.run("interlock", "agent", "kubeconfig", NAME, "-n", SHOP))
     _wait_until_judged(cluster)
     report = cluster.admin.run("interlock", "doctor")
-    expect_text(report, "the controller judges the writes of agents")
+    expect_text(report, "the controller checks the direct writes of agents")
     expect(f"a warning in\n{report}", UNJUDGED in report, False)
 
 
@@ -61,10 +61,12 @@ def audit(cluster: Cluster) -> None:
     expect_text(_passes(cluster, *_scale("chat", 9)), "would be denied", "maxGPUs")
     expect("the replicas", _replicas(cluster, "chat"), 9)
     expect("the tasks", _tasks(cluster), [])
-    sentence = "Your agents made 3 changes in the last 7 days; 1 would have waited, 1 would have been denied."
+    sentence = (
+        "Your agents made 3 changes in the last 7 days; 1 would have required approval, 1 would have been denied."
+    )
     eventually(lambda: expect_text(cluster.alice.run("interlock", "agent", "writes"), sentence, USER))
     with forwarded(cluster, "interlock-console") as port:
-        expect_text(Console(port, cluster.alice).page("/writes"), "3 changes", "1 would have waited")
+        expect_text(Console(port, cluster.alice).page("/writes"), "3 changes", "1 would have required approval")
 
 
 def enforce(cluster: Cluster) -> None:

@@ -151,7 +151,7 @@ def outputs(cluster, tried, taken):
     def export(task):
         name = task["metadata"]["name"]
         path = str(cluster.folder / f"{name}.tar")
-        events = int(cluster.run("journal", "export", cluster.journal, name, "--output", path).split()[0])
+        events = int(cluster.run("journal", "export", cluster.journal, name, "--output", path).split()[1])
         with tarfile.open(path) as archive:
             lines = readers.visible(archive.extractfile("acts.txt").read().decode()).splitlines()
         assert len(lines) == events, f"it has {len(lines)} lines for {events} events"

@@ -8,9 +8,10 @@ import re
 import unicodedata
 from xml.etree import ElementTree
 
-ELEMENTS = """a body button caption circle code dd del details div dl dt em fieldset form g h1 h2 h3 head header html
-    img input ins label legend li line link main mark meta nav ol option p path polygon polyline pre rect script section
-    select span strong style summary svg table tbody td text textarea th thead time title tr ul""".split()
+ELEMENTS = """a blockquote body button caption circle code dd del details div dl dt em fieldset figcaption figure form g
+    h1 h2 h3 head header html img input ins label legend li line link main mark meta nav ol option p path polygon
+    polyline pre q rect script section select span strong style summary svg table tbody td text textarea th thead time
+    title tr ul""".split()
 # The console's own files, with their versions.
 FILES = {"script": r"/console\.js\?v=\w+", "img": r"/icon\.svg\?v=\w+"}
 MARK = r"<U\+([0-9A-F]{4,6})>"

@@ -117,7 +117,8 @@ struct InstallTests {
             #expect(try await deployment(session)["spec"] == edited["spec"])
             #expect(lines.last == "keeping the image registry.example.com/interlock:1; use --image to change it")
             let line = try #require(lines.dropLast().last)
-            #expect(line.hasPrefix("deployments/interlock applied; others set "))
+            #expect(line.hasPrefix("deployments/interlock applied; kept "))
+            #expect(line.hasSuffix(", which other field managers set"))
             #expect(line.contains(".spec.replicas") && line.contains(".resources.limits.memory"))
             let policy = try await session.client.get(
                 try ManifestKind.kind(of: [

@@ -38,7 +38,7 @@ struct ObjectAddressTests {
     @Test(
         "a refusal says what to write",
         arguments: [
-            ("pol/h100", "did you mean pool/h100?"), ("shop/x", "as in task/shop/x"),
+            ("pol/h100", "did you mean pool/h100?"), ("shop/x", "such as task/shop/x"),
             ("policy/x", "does not support policies"),
         ])
     func advice(text: String, expected: String) {

@@ -85,7 +85,7 @@ struct PolicyEntriesTests {
         #expect(!waived.contains(title))
         #expect(
             waived.suffix(2) == [
-                "  needs no approval for",
+                "  requires no approval for",
                 "  - changes of High or Destructive impact that no approval rule covers (nobody-else)",
             ])
     }
@@ -121,7 +121,7 @@ struct PolicyEntriesTests {
         let policy = CheckFixture.approvals.replacing("[platform-approvers]", with: "[platform-approvers, \"ops;sre\"]")
         set.add([CheckFixture.text(policy)], for: .policies)
         let lines = set.policies.compactMap(PolicySummary.init).flatMap(\.lines)
-        #expect(lines.contains("  HAS ENTRIES THAT DO NOTHING"))
+        #expect(lines.contains("  HAS ENTRIES WITH NO EFFECT"))
         #expect(
             lines.last?.hasPrefix("  - spec.approvals[0].from.groups[1]: \"ops;sre\" cannot match anything") == true)
     }

@@ -116,14 +116,14 @@ struct PolicyTestTests {
                 "GuardPolicy no-a100: enforced",
                 "  matches every change of every guarded object in namespaces with env=nonprod",
                 "  denies", "  - pools of GPU class nvidia-a100-* (gpuClasses)",
-                "  leaves to the baseline approval",
-                "  - changes of High or Destructive impact that no approval rule covers: another person than the requester has to approve them",
+                "  applies the baseline approval to",
+                "  - changes of High or Destructive impact that no approval rule covers: someone other than the requester must approve them",
                 "GuardPolicy dear: enforced",
                 "  matches every change of every guarded object in namespaces with env=prod",
                 "  requires approval",
                 "  - of 2 people from group platform-approvers, not the requester, where cost.hourlyDelta > 2.0; an approval is valid for 4h (dear)",
-                "  leaves to the baseline approval",
-                "  - changes of High or Destructive impact that no approval rule covers: another person than the requester has to approve them",
+                "  applies the baseline approval to",
+                "  - changes of High or Destructive impact that no approval rule covers: someone other than the requester must approve them",
             ])
     }
 

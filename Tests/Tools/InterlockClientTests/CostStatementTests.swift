@@ -391,7 +391,7 @@ struct CostStatementTests {
         let statement = try statement(.agent, [whole], pools: nil)
         #expect(
             CostDocument.lines(statement, Terminal(isColoured: false, isInteractive: false) { _ in }) == [
-                "2026-11, counted until 2026-11-11T00:00:00Z",
+                "2026-11, recorded up to 2026-11-11T00:00:00Z",
                 "AGENT            SPENT  COMMITTED  FORECAST  BUDGET  LEFT  CURRENCY",
                 "shop/=cmd|'x',1  10.00          -         -       -     -  USD",
                 "all              10.00      20.00     30.00       -     -  USD",

@@ -65,11 +65,11 @@ struct TaskRollbackTests {
 
     @Test("what somebody changed since stays, and what the task created is deleted")
     func others() throws {
-        #expect(try action(pool { ($0.replicas, $0.ceiling) = (7, 9) }) == .keep("was changed since"))
-        #expect(try action(nil) == .keep("was deleted since"))
+        #expect(try action(pool { ($0.replicas, $0.ceiling) = (7, 9) }) == .keep("has since been changed"))
+        #expect(try action(nil) == .keep("has since been deleted"))
         var another = pool { ($0.replicas, $0.ceiling) = (6, 9) }
         another.metadata.uid = "u2"
-        #expect(try action(another) == .keep("was deleted and created again"))
+        #expect(try action(another) == .keep("was deleted and recreated"))
         #expect(try action(pool { ($0.replicas, $0.ceiling) = (6, 9) }, creates: true) == .delete)
         #expect(try action(nil, creates: true) == .none)
     }

@@ -25,7 +25,8 @@ struct DecisionTests {
         }
         #expect(preview { $0.spec.lease = .hours(6) }.contains("  lasts     for 6h"))
         let permanent = preview { _ in }
-        #expect(permanent.contains("  lasts     permanent") && permanent.contains { $0.contains("287,094.40 a month") })
+        #expect(
+            permanent.contains("  lasts     permanent") && permanent.contains { $0.contains("287,094.40 per month") })
     }
 
     @Test("why has the next step before the plan, and the digest and the missing approvals once")
@@ -74,7 +75,7 @@ struct DecisionTests {
             $0.status.approvals?.given = [ApprovingFixture.approval(by: "alice")]
             $0.status.approvals?.needed[0].have = 1
         }
-        #expect(outcome(first) == "1 of 2: alice approved; 1 more of platform-approvers is missing.")
+        #expect(outcome(first) == "1 of 2: alice approved; 1 more from platform-approvers is still required.")
         #expect(outcome(ApprovingFixture.task("x", Self.admitted)) == "2 of 2, admitted: the change starts now.")
         #expect(outcome(nil).hasPrefix("The controller has not confirmed it yet."))
     }

@@ -52,7 +52,7 @@ struct PlanDocumentTests {
         try await PlanCluster.run { cluster in
             let preview = try await preview(cluster.task(replicas: 4), in: cluster)
             let lines = PlanDocument.lines(preview, plain)
-            #expect(lines.contains("  cost      +20.00 USD an hour, +14,600.00 a month"), "\(lines)")
+            #expect(lines.contains("  cost      +20.00 USD per hour, +14,600.00 per month"), "\(lines)")
             #expect(
                 lines.contains { $0.hasSuffix("dear, per hour: 20.00 → 40.00 of 100.00 USD, 60.00 left") }, "\(lines)")
             #expect(lines.contains { $0.contains("of 25.00 USD") && $0.contains("5.00 left") }, "\(lines)")
@@ -70,7 +70,7 @@ struct PlanDocumentTests {
             let preview = try await preview(cluster.task(replicas: 4) { $0.spec.lease = .hours(6) }, in: cluster)
             let lines = PlanDocument.lines(preview, plain)
             #expect(lines.contains("  lasts     for 6h"), "\(lines)")
-            #expect(!lines.contains { $0.contains("a month") })
+            #expect(!lines.contains { $0.contains("per month") })
             #expect(lines.contains("  approvals 0 of 2 from platform-approvers"), "\(lines)")
         }
     }

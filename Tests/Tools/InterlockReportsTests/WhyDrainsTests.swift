@@ -32,7 +32,7 @@ struct WhyDrainsTests {
         task.status.plan = plan
         task.status.phase = .awaitingApproval
         let waiting: [String] = lines(for: GuardedObject(task))
-        #expect(waiting.contains("  drains    up to 1 busy node of pool h100, with up to 8 GPUs in use"))
+        #expect(waiting.contains("  drains    up to 1 busy node in pool h100, with up to 8 GPUs in use"))
         #expect(waiting.contains("  evicts    ml/train on a: 8 GPUs, running for 10m"))
         task.status.phase = .succeeded
         let ended: [String] = lines(for: GuardedObject(task))
@@ -62,7 +62,7 @@ struct WhyDrainsTests {
             "            pods: ml/train and 2 more",
             "  drain     node b, not scheduled",
             "            the pool has more nodes than are admitted",
-            "            blocked: a halt; the node costs 98.32 USD an hour",
+            "            blocked: a halt; the node costs 98.32 USD per hour",
         ]
         let last: [String] = Array(lines(for: GuardedObject(pool)).suffix(6))
         #expect(last == expected)

@@ -44,7 +44,7 @@ extension ContractSuite {
                 let browser = try Browser(try users.place.sandbox.server.person("alice"))
                 for (path, text) in [
                     ("/", key.name), ("/tasks", key.name), ("/pools", "h100"), ("/agents", users.place.agent),
-                    ("/money", "Money in"), ("/policies", users.place.policyName), ("/halt", "Nothing is halted"),
+                    ("/money", "Cost in"), ("/policies", users.place.policyName), ("/halt", "Nothing is halted"),
                     ("/agenttask/\(key.namespace)/\(key.name)", "Serve the peak"),
                     ("/gpunodepool/\(key.namespace)/h100", key.name), ("/search?q=h100", "h100"),
                     ("/agentconfig/\(key.namespace)/\(users.place.agent)", users.place.agent),
@@ -140,7 +140,7 @@ extension ContractSuite {
                 ] {
                     let page = try await browser.send(path)
                     #expect(page.status == (isRefused ? 403 : 200), "\(path)")
-                    #expect(page.text.contains("You may not read this") == isRefused, "\(path)")
+                    #expect(page.text.contains("Access denied") == isRefused, "\(path)")
                     #expect(!isRefused || page.text.contains(#"name="namespace""#), "\(path)")
                 }
                 #expect(try await browser.send("/?namespace=a%2Fb").status == 400)

@@ -348,8 +348,8 @@ struct ApprovingLiveTests {
             try await submit("second", to: people)
             await wait(for: "second")
             try await set(["status": ["phase": "Succeeded"]], of: "first", people)
-            await wait(for: "AgentTask shop/first no longer waits")
-            let ended = output.text.split(separator: "\n").filter { $0.contains("no longer waits") }
+            await wait(for: "AgentTask shop/first is no longer pending")
+            let ended = output.text.split(separator: "\n").filter { $0.contains("is no longer pending") }
             #expect(ended.count == 1, "the second task still waits")
         }
     }

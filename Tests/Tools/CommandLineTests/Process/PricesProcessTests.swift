@@ -93,7 +93,7 @@ struct PricesProcessTests {
             (["prices", "import", "--csv", "/none/such", "--currency", "USD"], "/none/such: cannot be read"),
             (
                 ["prices", "import", "--opencost", "localhost", "--currency", "USD"],
-                "this is not an address of OpenCost"
+                "this is not a valid OpenCost address"
             ),
             (["prices", "import", "--csv", "-"], "specify the currency"),
             (["prices", "import", "--built-in", "moon"], "aws, google or azure"),

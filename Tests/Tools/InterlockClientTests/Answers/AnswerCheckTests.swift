@@ -46,7 +46,7 @@ struct AnswerCheckTests {
             let check = Self.check(verb)
             #expect(
                 check.reason
-                    == "\(beginning): eve is not an approver for gpu-guard/gpu-class, which needs group platform-approvers; nothing was written"
+                    == "\(beginning): eve is not an approver for gpu-guard/gpu-class, which requires group platform-approvers; nothing was written"
             )
             #expect(!check.isWritten)
         }

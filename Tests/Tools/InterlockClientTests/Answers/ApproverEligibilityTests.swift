@@ -25,7 +25,7 @@ struct ApproverEligibilityTests {
         Case(
             testDescription: "another user does not", caller: Caller(user: "eve", groups: ["dev"]),
             no:
-                "eve is not an approver for gpu-guard/gpu-class, which needs group platform-approvers"),
+                "eve is not an approver for gpu-guard/gpu-class, which requires group platform-approvers"),
         Case(
             testDescription: "without the RBAC verb, no approval counts", permission: .denied,
             no: "alice lacks the RBAC verb approve"),
@@ -35,7 +35,7 @@ struct ApproverEligibilityTests {
         Case(
             testDescription: "the requester's own does not",
             task: { $0.metadata.annotations["interlock.dev/requested-by"] = "alice" },
-            no: "alice asked for the change, and gpu-guard/gpu-class needs another approver"),
+            no: "alice requested the change, and gpu-guard/gpu-class requires a different approver"),
         Case(
             testDescription: "the requester under another name of the same person does not",
             policies: ApprovingFixture.policies().mapValues { spec in
@@ -44,7 +44,7 @@ struct ApproverEligibilityTests {
                 return spec
             },
             task: { $0.metadata.annotations["interlock.dev/requested-by"] = "alice-admin" },
-            no: "alice is alice-admin, who asked for the change, and gpu-guard/gpu-class needs another approver"),
+            no: "alice is alice-admin, who requested the change, and gpu-guard/gpu-class requires a different approver"),
         Case(
             testDescription: "without separation of duties the requester's own does",
             policies: ApprovingFixture.policies { $0.separationOfDuties = false },
@@ -72,14 +72,14 @@ struct ApproverEligibilityTests {
             task: { $0.status.approvals?.needed = [ApprovingFixture.need("baseline/high-impact", quorum: 1)] }),
         Case(
             testDescription: "without the right to read policies, it is unknown", policies: nil,
-            unknown: "you may not read GuardPolicies"),
+            unknown: "you do not have permission to read GuardPolicies"),
         Case(
             testDescription: "a rule that no policy has any more is unknown", policies: [:],
-            unknown: "no policy has the rule gpu-guard/gpu-class any more"),
+            unknown: "rule gpu-guard/gpu-class no longer exists in any policy"),
         Case(
             testDescription: "without a hardware key's signature, an approval does not count if the rule needs one",
             policies: ApprovingFixture.policies { $0.secondFactor = .securityKey },
-            no: "gpu-guard/gpu-class needs a signature by a hardware key"),
+            no: "gpu-guard/gpu-class requires a signature from a hardware key"),
         Case(
             testDescription: "a signature may count if the rule lists keys",
             caller: Caller(user: "eve", groups: ["dev"]),
@@ -106,7 +106,7 @@ struct ApproverEligibilityTests {
                 $0.committee = [seat]
             },
             task: { $0.status.approvals?.needed[0].seat = "security" },
-            no: "alice is not an approver for gpu-guard/gpu-class, which needs user sam"),
+            no: "alice is not an approver for gpu-guard/gpu-class, which requires user sam"),
     ]
 
     @Test("whose approval counts", arguments: cases)

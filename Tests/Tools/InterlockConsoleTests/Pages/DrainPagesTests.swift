@@ -35,7 +35,7 @@ struct DrainPagesTests {
         ]
         let parts: [String] = [
             "Upcoming drains", "node-a", "in 10 min", "ml/&lt;b&gt;train", "the lease ends; extend it",
-            "Blocked: a halt; the node costs 98.32 USD an hour",
+            "Blocked: a halt; the node costs 98.32 USD per hour",
         ]
         for page in pages {
             let words: String = page.words
@@ -57,7 +57,7 @@ struct DrainPagesTests {
         task.status.plan?.changes[0].evictions = evictions
         let markup: String = PageText.plan(of: GuardedObject(task)).html.markup
         let parts: [String] = [
-            "Drains up to 1 busy node of pool h100, with up to 8 GPUs in use.", "&lt;b&gt;train", "running for 10m",
+            "Drains up to 1 busy node in pool h100, with up to 8 GPUs in use.", "&lt;b&gt;train", "running for 10m",
             "and 2 more",
         ]
         for part in parts { #expect(markup.contains(part), "\(markup)") }
