@@ -106,7 +106,13 @@ extension SchemaField {
         wrongTypes + wrongTexts + wrongNumbers + wrongLists(current) + wrongMaps + (isRequired ? [missing] : [])
     }
 
-    private var type: String { schema["type"]?.stringValue ?? "" }
+    private var type: String { Self.type(of: schema) }
+
+    /// Amounts have no `type`, because they accept an integer or a string.
+    private static func type(of schema: JSONValue) -> String {
+        schema["x-kubernetes-int-or-string"] == true ? "amount" : schema["type"]?.stringValue ?? ""
+    }
+
     private func limit(_ name: String) -> Int? { schema[name]?.integerValue.map(Int.init) }
 
     private func wrong(_ value: JSONValue, _ reason: String, inside: String = "") -> WrongValue {
@@ -121,6 +127,7 @@ extension SchemaField {
             // The API server's validation library accepts a list for a string with a format.
             case "string": schema["format"] == nil ? [7, true, ["a"], [:]] : [7, true, [:]]
             case "integer": ["7", 1.5, true, [1]]
+            case "amount": [1.5, true, ["a"], [:]]
             case "boolean": ["true", 1, [:]]
             case "array": ["none", 1, [:]]
             case "object": ["none", 1, [1]]
@@ -130,7 +137,7 @@ extension SchemaField {
     }
 
     private var wrongTexts: [WrongValue] {
-        guard type == "string" else { return [] }
+        guard type == "string" || type == "amount" else { return [] }
         if schema["enum"] != nil {
             return [wrong("none of these", "FieldValueNotSupported"), wrong("", "FieldValueNotSupported")]
         }
@@ -145,7 +152,7 @@ extension SchemaField {
     }
 
     private var wrongNumbers: [WrongValue] {
-        guard type == "integer" else { return [] }
+        guard type == "integer" || type == "amount" else { return [] }
         let below = limit("minimum").map { wrong(.integer(Int64($0 - 1)), "FieldValueInvalid") }
         let above = limit("maximum").map { wrong(.integer(Int64($0 + 1)), "FieldValueInvalid") }
         return [below, above].compactMap { $0 }
@@ -183,8 +190,8 @@ extension SchemaField {
     }
 
     private func sample(_ schema: JSONValue?) -> JSONValue? {
-        switch schema?["type"]?.stringValue {
-        case "string": "1"
+        switch schema.map(Self.type(of:)) {
+        case "string", "amount": "1"
         case "boolean": true
         default: nil
         }
