@@ -88,14 +88,11 @@ extension Doctor {
     private func stamps(_ configuration: JSONValue?, in namespace: String) async throws -> [DoctorFinding] {
         let answer = await AdmissionProbe(client: session.client).stamps()
         if answer == .cannotTell {
-            let message = "you may not create tasks in namespace default, so no dry run can test it"
-            return [
-                DoctorFinding(
-                    state: .unknown, message: message,
-                    remedy:
-                        "you do not have permission to create tasks in namespace default, so the webhook cannot be tested with a dry run"
-                )
-            ]
+            let message = """
+                you do not have permission to create tasks in namespace default, so the webhook cannot be tested with \
+                a dry run
+                """
+            return [DoctorFinding(state: .unknown, message: message, remedy: "run it as a cluster admin")]
         }
         let deployment = try await session.controllerDeployment(in: namespace)
         let writes = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
