@@ -48,7 +48,7 @@ struct CostEstimate: Sendable {
             millionthsBefore += prices.knownMillionths(of: before)
             if let object = change.released {
                 millionthsAfter += prices.knownMillionths(of: before)
-                remarks.append("\(object) continues to incur costs, and Interlock no longer limits it")
+                remarks.append("\(object) goes on costing, and Interlock limits it no longer")
             }
         }
         if millionthsAfter >= Int128(Int64.max) {
@@ -104,7 +104,7 @@ struct CostEstimate: Sendable {
         case .success(let cost):
             millionthsAfter += Int128(cost.millionths)
             if let mix = Self.dearestMix(of: spec, prices) {
-                remarks.append("\(change.title) is most expensive as \(mix)")
+                remarks.append("\(change.title) costs most as \(mix)")
             }
         case .failure(let problem):
             // A change that changes nothing needs no price.
@@ -168,6 +168,7 @@ struct CostEstimate: Sendable {
         cost.hourlyDelta = hourlyDelta
         cost.hourlyOverlap = removal.overlap > 0 ? Money(clamping: removal.overlap) : nil
         cost.worstCase = worstCase(over: window)
+        // The note is part of the plan's digest. Rewording any of its phrases invalidates pending approvals.
         let notes = [removal.note ?? assumption].compactMap(\.self) + remarks.prefix(3)
         cost.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
         return cost

@@ -25,18 +25,18 @@ struct RemovalCost: Sendable {
             guard let time = after.removalTime else {
                 let beginsToWait = before?.waitsForPods == false && after.desiredReplicas > 0
                 if added ?? 0 > 0 || change.replacement != nil || beginsToWait {
-                    unlimited = "\(change.title) keeps nodes until their pods have finished (removal.busyNodes: Wait)"
+                    unlimited = "\(change.title) keeps nodes until their pods have ended (removal.busyNodes: Wait)"
                 }
                 continue
             }
             guard isLease, after.hasMachines, let added = added, added > 0 else { continue }
             afterLease = afterLease + ExactAmount(rate: added, seconds: (time.milliseconds + 999) / 1_000)
             let exception =
-                after.enforcedDrainTime == nil ? "; a pod that cannot be evicted delays the removal of its node" : ""
-            assumptions.append("assuming \(time) to remove the nodes of \(change.title)\(exception)")
+                after.enforcedDrainTime == nil ? "; a pod that cannot be evicted keeps its node longer" : ""
+            assumptions.append("with \(time) to remove the nodes of \(change.title)\(exception)")
         }
     }
 
-    /// What the worst case assumes, or why there is none.
+    /// What the worst case assumes, or why there is none. Its wording is part of the plan's digest.
     var note: String? { unlimited ?? assumptions.first }
 }

@@ -39,6 +39,7 @@ extension PriceTable {
     func hourly(of pod: Accelerators, _ requests: PodRequests, pods: Int, at placement: PodPlacement) -> PodPrice {
         if let problem { return .failure(PriceProblem(message: problem)) }
         var sum = Money.zero
+        // The wording of the assumption is part of the plan's digest.
         var assumption: String?
         let demands: [String?: Int] = pod.units.isEmpty ? [nil: 0] : pod.units
         for (resource, gpuUnits) in demands.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
@@ -62,7 +63,7 @@ extension PriceTable {
                     : "each pod without a GPU is priced as a whole \(costliest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
                 assumption =
-                    "priced as \(costliest.name), the most expensive option in the PriceBooks, because the pods do not select a GPU"
+                    "priced as \(costliest.name), the dearest in the PriceBooks, because the pods select no GPU"
             }
         }
         return .success((sum, assumption))

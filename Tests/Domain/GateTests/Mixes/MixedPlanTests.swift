@@ -54,7 +54,7 @@ struct MixedPlanTests {
         let plan = Mixed.assess(from: nil, to: Mixed.pool(18, ["l4.1", "h100.8"])).plan
         #expect(plan.changes.first?.effect == "governs NodePool gpu with up to 18 GPUs")
         #expect(plan.cost?.hourlyAfter == Money(162))
-        #expect(plan.cost?.note == "GPUNodePool gpu is most expensive as 2 × h100.8 OnDemand and 2 × l4.1 OnDemand")
+        #expect(plan.cost?.note == "GPUNodePool gpu costs most as 2 × h100.8 OnDemand and 2 × l4.1 OnDemand")
     }
 
     @Test("the deletion of a reference saves nothing, and needs an approval")

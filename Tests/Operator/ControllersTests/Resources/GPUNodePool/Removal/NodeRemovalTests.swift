@@ -139,7 +139,7 @@ struct NodeRemovalTests {
             #expect(bounded.status.verdict?.rules.map(\.rule) == ["maxTotal"])
             let task = try await bill.ask("burst", for: ["replicas": 2]) { $0.spec.lease = .minutes(10) }
             let cost = try #require(task.status.plan?.cost)
-            #expect(cost.worstCase == nil && cost.note?.contains("keeps nodes until their pods have finished") == true)
+            #expect(cost.worstCase == nil && cost.note?.contains("keeps nodes until their pods have ended") == true)
             try await bill.expectNodes(2)
             try await bill.cluster.expectPhase(.succeeded, of: task.key)
             let node = try #require(try await bill.machines().first).name
