@@ -62,7 +62,8 @@ final class CompanyStage: Sendable {
         let client = try Self.session(of: "controller", among: sessions).client
         controller = InterlockController(
             access: APIClusterClient(client),
-            sources: APIClientInformers(client, watchTimeout: Self.watchTimeout, logger: logger),
+            sources: InformersWithoutKarpenter(
+                base: APIClientInformers(client, watchTimeout: Self.watchTimeout, logger: logger)),
             events: APIEventSink(client), configuration: configuration, now: { time.now }, logger: logger)
     }
 
