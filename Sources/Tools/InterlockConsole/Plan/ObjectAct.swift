@@ -18,6 +18,8 @@ struct ObjectAct: Sendable, Hashable {
     var decision: Decision?
     /// On the admission of a pool or an agent: the task that changed it.
     var task: String?
+    /// On a step of a rollout: the revision that is rolled out.
+    var revision: String?
     /// False for an approval or a denial that Interlock ignores.
     var counts: Bool = true
 
@@ -47,7 +49,7 @@ extension AgentConfig {
             acts.append(ObjectAct("BreakerClosed", at: breaker.closedAt, "Policy \(breaker.policy)"))
         }
         if let rollout = status.rollout {
-            let names = RevisionNames(self)
+            let (names, first) = (RevisionNames(self), acts.endIndex)
             acts += rollout.shares.map {
                 ObjectAct("SessionsMoved", at: $0.from, "New sessions use \(names.text(of: $0))")
             }
@@ -59,6 +61,7 @@ extension AgentConfig {
             if rollout.phase == .rolledBack {
                 acts.append(ObjectAct("RolloutRolledBack", at: rollout.since, rollout.message))
             }
+            for index in first..<acts.endIndex { acts[index]?.revision = rollout.revision }
         }
         return acts.compactMap(\.self).filter { $0.at <= now }
     }

@@ -65,6 +65,7 @@ enum ObjectTimeline {
             ConditionReason.halted:
             .danger
         case ActName.changeStarted, ActName.changeApplied: .info
+        case ConditionReason.rolloutPaused: .wait
         default: TaskPhase(rawValue: act) == nil ? .plain : ConsoleParts.tone(ofState: act)
         }
     }

@@ -40,6 +40,7 @@ struct ReadableActs {
         } else if let step = details["step"]?.stringValue, entry.message.hasPrefix(step) {
             act.message = "Step “\(step)”" + entry.message.dropFirst(step.count)
         }
+        if entry.act.hasPrefix("Rollout") { act.revision = details["revision"]?.stringValue }
         switch entry.act {
         case ActName.requested: (act.quotation, act.message) = (entry.message, nil)
         case ActName.planned: act.plan = details["plan"].flatMap { try? PlanStatus(json: $0) }

@@ -78,6 +78,20 @@ struct ActivityChangeTests {
         #expect(rows.count == 3 && rows.starts(with: [["Planned", "Admitted", "Scaled"], ["Scaled"]]))
     }
 
+    @Test("the steps of a rollout are one row for each revision")
+    func rollouts() throws {
+        let agent = JournalObject(kind: "AgentConfig", namespace: "shop", name: "helper", uid: "a")
+        let entries: [JournalEntry] = [
+            Self.entry("RolloutProgressing", 0, of: agent, digest: nil, ["revision": "helper-1"]),
+            Self.entry("RolloutProgressing", 600, of: agent, digest: nil, ["revision": "helper-2"]),
+            Self.entry("RolloutPaused", 1_200, of: agent, digest: nil, ["revision": "helper-2"]),
+        ]
+        let rows = changes(entries)
+        #expect(rows.map(\.steps.count) == [2, 1])
+        let markup = try #require(rows.first).html(now: PageText.now).markup
+        #expect(markup.contains("Roll out revision helper-2"))
+    }
+
     @Test("the row names only approvers whose approval counts for the latest plan")
     func approvers() throws {
         let approvals = [("alice", true, "a"), ("bob", false, "a"), ("carol", true, "b")].map {

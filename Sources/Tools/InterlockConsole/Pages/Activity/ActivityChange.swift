@@ -7,7 +7,7 @@ import KubeCore
 import Summaries
 import Text
 
-/// One row of the Activity page: a task, an edit or a single event, with its steps.
+/// One row of the Activity page: a task, an edit, a rollout or a single event, with its steps.
 struct ActivityChange {
     struct Key: Hashable {
         let object: JournalObject
@@ -75,7 +75,7 @@ struct ActivityChange {
         let noun = Self.kinds.first { $0.value == object.kind }?.title ?? object.kind
         let name = "\(noun) \(object.name)"
         let place = object.namespace.isEmpty ? "" : " in \(object.namespace)"
-        let headline = plan.map { PlanSummary(.init(namespace: object.namespace, plan: $0, verdict: nil)).headline }
+        let headline = headline(steps)
         let about: [String] =
             headline == nil ? [steps.last?.message ?? ""] + people(steps) : [name + place] + people(steps)
         let summary = HTML(
@@ -92,6 +92,15 @@ struct ActivityChange {
                 omitted > 0 ? ConsoleParts.quiet("Not shown: \(NumberText.count(omitted, "more event")).") : "",
                 path.map { HTML("p", [:], ConsoleParts.link("View \(noun.lowercased()) \(object.name)", to: $0)) } ?? ""
             ))
+    }
+
+    /// What changed; nil if only the message of the last step says it.
+    private func headline(_ steps: [ObjectAct]) -> String? {
+        if let plan { return PlanSummary(.init(namespace: object.namespace, plan: plan, verdict: nil)).headline }
+        guard let last = steps.last else { return nil }
+        if let revision = last.revision { return "Roll out revision \(revision)" }
+        guard last.name == ObjectAct.scaled, object.kind == GPUNodePool.kind.kind else { return nil }
+        return last.message.map { "Scale pool \(object.name): \($0)" }
     }
 
     private var path: String? {

@@ -80,6 +80,7 @@ struct ActivityLog {
             return Key(object: object, part: "\(act.name) \(act.at.microTime)")
         }
         if object.kind == AgentTask.kind.kind { return Key(object: object, part: "") }
+        if let revision = act.revision { return Key(object: object, part: revision) }
         return Key(object: object, part: act.planKey ?? act.at.withoutFraction.description)
     }
 

@@ -17,6 +17,8 @@ struct Queue: Sendable {
         let eligibility: ApproverEligibility?
         let expires: Timestamp?
         fileprivate let target: String?
+        /// The impact that its row shows. A paused rollout shows none, and is sorted as medium.
+        fileprivate let harm: Impact
 
         fileprivate init?(
             _ object: GuardedObject, from listed: ListedObject, eligibility: ApproverEligibility?, expires: Timestamp?
@@ -30,6 +32,7 @@ struct Queue: Sendable {
             path = object.path
             since = object.since
             impact = plan?.impact
+            harm = attention == .promotion ? .medium : object.plan?.impact ?? .high
             hourlyDelta = plan?.cost?.hourlyDelta
             target = plan?.changes.first.map { "\(object.metadata.namespace)/\($0.kind.rawValue)/\($0.target)" }
         }
@@ -116,9 +119,7 @@ struct Queue: Sendable {
         let path: String
 
         init(_ entry: Entry, _ order: PendingOrder) {
-            // An emergency and a stalled task have already changed something, so they stand with the high impacts.
-            let harm = entry.impact ?? (entry.attention == .promotion ? .medium : .high)
-            self.harm = order == .danger ? Impact.allCases.firstIndex(of: harm) ?? 0 : 0
+            harm = order == .danger ? Impact.allCases.firstIndex(of: entry.harm) ?? 0 : 0
             let delta = entry.hourlyDelta?.millionths
             // Asked for the highest cost, an unknown price could be it.
             cost = order == .age ? 0 : delta ?? (order == .cost && entry.attention == .approval ? .max : 0)

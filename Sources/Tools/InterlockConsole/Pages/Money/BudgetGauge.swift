@@ -122,10 +122,15 @@ struct BudgetGauge: Sendable {
         guard let spent, let used else {
             return window == .hour && per != .policy ? "Checked for each change." : "No data yet."
         }
-        let rest = used > limit ? "\((used - limit).upperBoundText) over" : "\((limit - used).remainderText) remaining"
-        let parts = [
-            "\(spent.estimateText) \(window == .hour ? "admitted" : window == .day ? "spent today" : "spent")"
-                + (highest.map { " by \($0) (the highest)" } ?? ""),
+        // An hourly rate is exact, so it keeps its cents.
+        let isRate = window == .hour
+        let over: String = isRate ? (used - limit).text : (used - limit).upperBoundText
+        let left: String = isRate ? (limit - used).roundedDown.text : (limit - used).remainderText
+        let rest: String = used > limit ? "\(over) over" : "\(left) remaining"
+        let use: String =
+            isRate ? "\(spent.text) admitted" : "\(spent.estimateText) \(window == .day ? "spent today" : "spent")"
+        let parts: [String?] = [
+            use + (highest.map { " by \($0) (the highest)" } ?? ""),
             committed.flatMap { $0 > .zero ? "\($0.estimateText) committed" : nil },
             rest + (lacksForecast ? " so far" : ""),
         ]

@@ -25,13 +25,13 @@ struct TaskProgress {
                 status.phase == .denied && rules == .good ? .danger : .plain
             }
         let steps = status.admission == nil ? [] : status.steps.map { Self.tone(of: $0.phase) }
+        let isBreakGlass = status.admission != nil && status.breakGlass.contains { $0.digest == status.plan?.digest }
+        let approvalName: String =
+            needed > 0
+            ? "Approval \(approvals?.have ?? 0)/\(needed)" : status.admission != nil ? "No approval needed" : "Approval"
         var results: [(name: String, tone: Tone)] = [
             ("Planned", status.plan != nil ? .good : status.phase?.isEnd == true ? .danger : .info), ("Rules", rules),
-            (
-                needed > 0
-                    ? "Approval \(approvals?.have ?? 0)/\(needed)"
-                    : status.admission != nil ? "No approval needed" : "Approval", approval
-            ),
+            isBreakGlass ? ("Break-glass", .good) : (approvalName, approval),
             ("Apply", Self.tone(ofAll: steps)),
         ]
         if !specifiedChecks.isEmpty || !status.checks.isEmpty {
