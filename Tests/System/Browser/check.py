@@ -121,6 +121,13 @@ def nothing_hidden(place, browser):
         assert page.locator("main img").count() == 0
 
 
+def queue(place, browser):
+    with step("the queue is sorted by the impacts that it shows"), visit(place, browser, "/") as page:
+        levels = ["Destructive", "High impact", "Medium impact", "Low impact", "No impact"]
+        shown = page.locator(".queue .impact-label").all_text_contents()
+        assert shown and shown == sorted(shown, key=levels.index), shown
+
+
 def phone(place, browser):
     with step("a phone shows content before filters"), visit(place, browser, "/tasks", viewport=SIZES["390"]) as page:
         assert page.locator("tbody tr").first.bounding_box()["y"] < SIZES["390"]["height"] / 3
@@ -143,6 +150,8 @@ def activity(place, browser):
         assert [name for name in dict.fromkeys(steps) if name in causes] == causes, steps
         page.evaluate(Axe().axe_script)
         assert not (found := page.evaluate(FINDINGS)), found
+    with step("a rollout is one row"), visit(place, browser, "/activity?q=support-assistant") as page:
+        expect(page.locator(".change > summary", has_text="Rollout")).to_have_count(1)
 
 
 def scan(place, _):
@@ -153,6 +162,14 @@ def scan(place, _):
         pools = json.loads(place.kubectl("get", "gpunodepools", "-A", "-o", "json"))["items"]
         sizes = {pool["metadata"]["name"]: pool["status"]["readyReplicas"] for pool in pools}
         assert {group["name"]: group["nodes"] for group in json.loads(result.stdout)["groups"]} == sizes
+
+
+def governed(place, _):
+    with step("the company's nodes are not reported as ungoverned"):
+        ledgers = json.loads(place.kubectl("get", "spendledgers", "-A", "-o", "json"))["items"]
+        assert ledgers and not any("ungoverned" in ledger["status"] for ledger in ledgers)
+        events = json.loads(place.kubectl("get", "events", "-A", "-o", "json"))["items"]
+        assert not (found := [event for event in events if event["involvedObject"]["kind"] == "NodePool"]), found
 
 
 def changed_plan(place, browser):
@@ -236,6 +253,7 @@ def decisions(place, browser):
             reach(place, PAGES[name], "Succeeded")
     path = PAGES["task-emergency"]
     with step("an emergency is reviewed"), visit(place, browser, path) as page:
+        expect(page.locator(".progress")).to_contain_text("Break-glass")
         page.get_by_label("Review notes").fill("it was necessary")
         assert submit(page, "Mark as reviewed") == 200
         wait("the review", lambda: "reviewed" in place.status(path)["breakGlass"][0])
@@ -274,8 +292,10 @@ PARTS = [
     signing_in,
     scan,
     every_page,
+    queue,
     phone,
     activity,
+    governed,
     nothing_hidden,
     changed_plan,
     deletion,
