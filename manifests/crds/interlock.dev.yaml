@@ -41,7 +41,7 @@ spec:
     - name: Needs
       type: string
       jsonPath: .status.needs
-      description: Approvers whose approval is missing.
+      description: Approvers who are still required.
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -54,7 +54,7 @@ spec:
     - name: Digest
       type: string
       jsonPath: .status.plan.digest
-      description: Digest of the plan. An approval names it.
+      description: Digest of the plan. An approval refers to it.
       priority: 1
     - name: Message
       type: string
@@ -129,11 +129,11 @@ spec:
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     target:
-                      description: Object that the change is about.
+                      description: Object to change.
                       type: object
                       properties:
                         apiVersion:
-                          description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                          description: API version of the target, such as apps/v1. Required for kinds other than Interlock's own.
                           type: string
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
                           maxLength: 317
@@ -153,7 +153,7 @@ spec:
                       - name
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
-                        message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                        message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
                     operation:
                       description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                       type: string
@@ -176,7 +176,7 @@ spec:
                       minLength: 1
                       maxLength: 253
                     dependsOn:
-                      description: 'Changes of this task that must be done first. Maximum: 50 entries.'
+                      description: 'Changes of this task that must finish first. Maximum: 50 entries.'
                       type: array
                       items:
                         type: string
@@ -188,8 +188,8 @@ spec:
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
-                      - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                        message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     verify:
                       description: 'Checks after this change. Later changes wait for them. Maximum: 4 entries.'
                       type: array
@@ -227,7 +227,7 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                               kind:
-                                description: 'Kind of the object. Secrets are not possible. Maximum: 63 characters.'
+                                description: 'Kind of the object. Secrets are not allowed. Maximum: 63 characters.'
                                 type: string
                                 minLength: 1
                                 maxLength: 63
@@ -247,7 +247,7 @@ spec:
                             - name
                             - expression
                           job:
-                            description: Job that must complete, instead of a query. Only possible in tasks.
+                            description: Job that must complete, instead of a query. Only allowed in tasks.
                             type: object
                             properties:
                               spec:
@@ -263,14 +263,18 @@ spec:
                             - spec
                           min:
                             description: Lowest value that passes.
-                            type: string
                             pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: -999999999999
+                            maximum: 999999999999
                           max:
                             description: Highest value that passes.
-                            type: string
                             pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: -999999999999
+                            maximum: 999999999999
                           noWorseThan:
                             description: How much worse than before the change the value may be, as in 10%. Interlock measures the value before the change.
                             type: string
@@ -285,23 +289,25 @@ spec:
                             default: Lower
                           slack:
                             description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                            type: string
                             pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: 0
+                            maximum: 999999999999
                           for:
                             description: 'How long the value must stay within the limits. Maximum: 24h.'
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                           timeout:
                             description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         required:
                         - name
                         x-kubernetes-validations:
@@ -338,7 +344,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               writes:
-                description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field. Maximum: 50 entries.'
+                description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each is allowed once. Interlock and interlock submit set this field. Maximum: 50 entries.'
                 type: array
                 items:
                   type: object
@@ -354,7 +360,7 @@ spec:
                       type: object
                       properties:
                         apiVersion:
-                          description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                          description: API version of the target, such as apps/v1. Required for kinds other than Interlock's own.
                           type: string
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
                           maxLength: 317
@@ -374,7 +380,7 @@ spec:
                       - name
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
-                        message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                        message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
                     verb:
                       description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                       type: string
@@ -392,7 +398,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       maxItems: 4096
                     baseDigest:
-                      description: 'Digest of the target for which the write was requested. Missing for Create. Maximum: 71 characters.'
+                      description: 'Digest of the target for which the write was requested. Omitted for Create. Maximum: 71 characters.'
                       type: string
                       maxLength: 71
                   required:
@@ -409,21 +415,25 @@ spec:
                 properties:
                   maxHourlyIncrease:
                     description: Maximum that the plan may add to the hourly cost.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   maxTotal:
                     description: Maximum for the plan's worst-case cost.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
               lease:
-                description: How long the change lasts. Then the pool returns to its own spec, which the task never changes.
+                description: How long the change lasts. The pool then reverts to its own spec, which the task never changes.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
-                - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                  message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
               sandbox:
                 description: Sandbox in which the agent works on the task. It exists until the task has ended.
                 type: object
@@ -438,8 +448,8 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                 required:
                 - warmPool
               verify:
@@ -479,7 +489,7 @@ spec:
                           minLength: 1
                           maxLength: 253
                         kind:
-                          description: 'Kind of the object. Secrets are not possible. Maximum: 63 characters.'
+                          description: 'Kind of the object. Secrets are not allowed. Maximum: 63 characters.'
                           type: string
                           minLength: 1
                           maxLength: 63
@@ -499,7 +509,7 @@ spec:
                       - name
                       - expression
                     job:
-                      description: Job that must complete, instead of a query. Only possible in tasks.
+                      description: Job that must complete, instead of a query. Only allowed in tasks.
                       type: object
                       properties:
                         spec:
@@ -515,14 +525,18 @@ spec:
                       - spec
                     min:
                       description: Lowest value that passes.
-                      type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: -999999999999
+                      maximum: 999999999999
                     max:
                       description: Highest value that passes.
-                      type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: -999999999999
+                      maximum: 999999999999
                     noWorseThan:
                       description: How much worse than before the change the value may be, as in 10%. Interlock measures the value before the change.
                       type: string
@@ -537,23 +551,25 @@ spec:
                       default: Lower
                     slack:
                       description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     for:
                       description: 'How long the value must stay within the limits. Maximum: 24h.'
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
-                      - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                        message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     timeout:
                       description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
-                      - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                        message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   required:
                   - name
                   x-kubernetes-validations:
@@ -570,7 +586,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               onFailure:
-                description: 'Treatment of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values. Default: Hold.'
+                description: 'Handling of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values. Default: Hold.'
                 type: string
                 enum:
                 - Rollback
@@ -581,8 +597,8 @@ spec:
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
-                - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                  message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
               suspend:
                 description: 'Pauses the task until the value is false again. Default: false.'
                 type: boolean
@@ -596,7 +612,7 @@ spec:
               message: dependsOn names a change that is not in this task
             - rule: "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')"
               message: a task with writes has no changes, lease, sandbox, checks or rollback
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -623,10 +639,10 @@ spec:
                 description: Why the task is in this phase.
                 type: string
               held:
-                description: Whether something stops the task for a time, such as a freeze or a halt.
+                description: Whether the task is temporarily held, for example by a freeze or a halt.
                 type: boolean
               needs:
-                description: Approvers whose approval is missing.
+                description: Approvers who are still required.
                 type: string
               session:
                 description: Current run of the task. A change of the spec starts a new run.
@@ -636,7 +652,7 @@ spec:
                     description: ID of the run.
                     type: string
                   changes:
-                    description: Digest of the changes and checks. While it stays, so do the task's Jobs.
+                    description: Digest of the changes and checks. The task's Jobs are kept while it is unchanged.
                     type: string
                   startedAt:
                     description: When planning started.
@@ -653,7 +669,7 @@ spec:
                 type: string
                 format: date-time
               counted:
-                description: For whom the task counts against the limits on open tasks and on requests.
+                description: Whose open-task and request rate limits the task counts against.
                 type: object
                 properties:
                   generation:
@@ -665,7 +681,7 @@ spec:
                     type: string
                     format: date-time
                   requester:
-                    description: User for whom the task counts. Tasks without a proven requester have none, and count together.
+                    description: User for whom the task counts. Tasks without a verified requester have none, and count together.
                     type: string
                   agent:
                     description: Agent for which the task counts. Empty if the requester may not act as it.
@@ -683,14 +699,14 @@ spec:
                     - OpenTasks
                     - RequestRate
                   requester:
-                    description: User who created the task. Empty if that is not proven.
+                    description: User who created the task. Empty if the user is unverified.
                     type: string
                   retryAt:
                     description: When the rate allows the next request. Empty if a task has to end first.
                     type: string
                     format: date-time
                   reportedAt:
-                    description: Set if this refusal has an event and a notification. Only one in an hour has them, for each requester.
+                    description: Set if this refusal has an event and a notification. At most one per requester and hour has them.
                     type: string
                     format: date-time
                 required:
@@ -703,11 +719,11 @@ spec:
                     description: What stopped the task.
                     type: string
                   count:
-                    description: How often in a row.
+                    description: Number of consecutive occurrences.
                     type: integer
                     format: int64
                   until:
-                    description: When a stalled task fails, by the stuckAfter of the policies.
+                    description: When the stalled task fails, based on stuckAfter in the policies.
                     type: string
                     format: date-time
                 required:
@@ -721,7 +737,7 @@ spec:
                     description: SandboxClaim of the task.
                     type: string
                   name:
-                    description: Sandbox that the claim got.
+                    description: Sandbox that is bound to the claim.
                     type: string
                   addresses:
                     description: IP addresses of the sandbox.
@@ -740,11 +756,11 @@ spec:
                 required:
                 - claim
               plan:
-                description: 'Plan of the task: the difference, the cost and the impact.'
+                description: 'Plan of the task: the diff, cost and impact.'
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
+                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
                     type: string
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
@@ -808,7 +824,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a person can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -840,7 +856,7 @@ spec:
                           description: Name of the target.
                           type: string
                         uid:
-                          description: UID of the target. Missing if the change creates it.
+                          description: UID of the target. Omitted if the change creates it.
                           type: string
                         operation:
                           description: Apply, Delete or Run.
@@ -874,7 +890,7 @@ spec:
                           type: object
                           properties:
                             nodes:
-                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              description: Maximum number of busy nodes that the change drains. An approval covers at most this number.
                               type: integer
                               format: int64
                             gpus:
@@ -954,10 +970,10 @@ spec:
                                 description: JSON pointer to the field.
                                 type: string
                               from:
-                                description: Value before the change. Missing if the field is new.
+                                description: Value before the change. Omitted if the field is new.
                                 x-kubernetes-preserve-unknown-fields: true
                               to:
-                                description: Value after the change. Missing if the change removes the field.
+                                description: Value after the change. Omitted if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
                               fromDigest:
                                 description: Digest of the whole value before. Present only if from is shortened.
@@ -979,7 +995,7 @@ spec:
                           type: integer
                           format: int64
                         remainder:
-                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          description: Values that the change writes and that neither fields nor the task contains in full, such as API server defaults.
                           type: object
                           properties:
                             fields:
@@ -992,10 +1008,10 @@ spec:
                                     description: JSON pointer to the field.
                                     type: string
                                   from:
-                                    description: Value before the change. Missing if the field is new.
+                                    description: Value before the change. Omitted if the field is new.
                                     x-kubernetes-preserve-unknown-fields: true
                                   to:
-                                    description: Value after the change. Missing if the change removes the field.
+                                    description: Value after the change. Omitted if the change removes the field.
                                     x-kubernetes-preserve-unknown-fields: true
                                   fromDigest:
                                     description: Digest of the whole value before. Present only if from is shortened.
@@ -1039,13 +1055,13 @@ spec:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
                         beforeDigest:
-                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          description: "For kinds other than Interlock's own: digest of the content that the target had when it was planned."
                           type: string
                         autoscaled:
-                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
                         routine:
-                          description: Everyday operations that the change consists of, such as Restart.
+                          description: Routine operations that the change consists of, such as Restart.
                           type: array
                           items:
                             type: string
@@ -1141,7 +1157,7 @@ spec:
                     x-kubernetes-list-type: atomic
                     maxItems: 3
                   explanation:
-                    description: The plan in words, and what it does to budgets.
+                    description: Summary of the plan and its effect on budgets.
                     type: object
                     properties:
                       digest:
@@ -1160,27 +1176,27 @@ spec:
                               description: Name of the change.
                               type: string
                             action:
-                              description: What is done to which object, such as Grow pool h100.
+                              description: The action and its object, such as Scale up pool h100.
                               type: string
                             detail:
                               description: Rest of the sentence, with sizes and fields.
                               type: string
                             loss:
-                              description: What no later change brings back. Missing if the change can be undone.
+                              description: What cannot be restored by a later change. Omitted if the change is reversible.
                               type: string
                           required:
                           - name
                           - action
                         x-kubernetes-list-type: atomic
                       lease:
-                        description: How long the changes last. Missing if the task has no lease.
+                        description: How long the changes last. Omitted if the task has no lease.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       onFailure:
-                        description: What the task does after a failure. Missing for a direct edit.
+                        description: What the task does after a failure. Omitted for a direct edit.
                         type: string
                         enum:
                         - Rollback
@@ -1191,7 +1207,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        description: Maximum cost of all Jobs until their deadlines, with their share of the nodes of pools.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -1203,10 +1219,10 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       rules:
-                        description: Why rules in CEL ask, warn or deny.
+                        description: Why CEL rules require approval, warn or deny.
                         type: array
                         items:
                           type: object
@@ -1215,10 +1231,10 @@ spec:
                               description: Rule, as policy/rule.
                               type: string
                             message:
-                              description: The rule's own words. Missing if it has none.
+                              description: The rule's own message. Omitted if it has none.
                               type: string
                             facts:
-                              description: Parts of the expression that decided, with their values.
+                              description: Parts of the expression that determined the result, with their values.
                               type: array
                               items:
                                 type: string
@@ -1243,7 +1259,7 @@ spec:
                               description: 'What is limited: Task, Hour, Day or Month.'
                               type: string
                             scope:
-                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              description: Namespace, agent or task that has the limit. Omitted if all share it.
                               type: string
                             currency:
                               description: Currency of the amounts.
@@ -1269,7 +1285,7 @@ spec:
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
                             unreservedHourly:
-                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              description: 'For a budget that charges for running nodes: the maximum that autoscaled pools add per hour.'
                               type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
@@ -1278,7 +1294,7 @@ spec:
                               type: string
                               format: date-time
                             problem:
-                              description: Why the amounts are not known.
+                              description: Why the amounts are unknown.
                               type: string
                           required:
                           - policy
@@ -1329,7 +1345,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -1361,7 +1377,7 @@ spec:
                       - message
                     x-kubernetes-list-type: atomic
                   warnings:
-                    description: Decisions of policies with enforcement Warn. They stop no change.
+                    description: Decisions of policies with enforcement Warn. They do not block changes.
                     type: array
                     items:
                       type: object
@@ -1381,7 +1397,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -1415,7 +1431,7 @@ spec:
                 required:
                 - decision
               approvals:
-                description: Required and given approvals.
+                description: Required and received approvals.
                 type: object
                 properties:
                   needed:
@@ -1431,11 +1447,11 @@ spec:
                           description: Seat of the rule's committee. Empty if the rule has no committee.
                           type: string
                         quorum:
-                          description: Number of different people who must approve.
+                          description: Number of distinct approvers required.
                           type: integer
                           format: int64
                         have:
-                          description: Number of people who approved.
+                          description: Number of approvers who approved.
                           type: integer
                           format: int64
                         from:
@@ -1457,7 +1473,7 @@ spec:
                       type: object
                       properties:
                         by:
-                          description: 'Approver: a user of the API server, or the principal of a signature.'
+                          description: 'Approver: a Kubernetes user, or the principal of a signature.'
                           type: string
                         person:
                           description: Person with this name, from the identities of a policy.
@@ -1507,7 +1523,7 @@ spec:
                           description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the approval or denial does not count, or not for every rule.
+                          description: Why the approval or denial does not count, for some or all rules.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -1531,7 +1547,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
+                        description: Digest of the admission policies that protect approvals on this object, and of their start time.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -1544,7 +1560,7 @@ spec:
                           type: string
                         x-kubernetes-list-type: set
                       requester:
-                        description: Digest of the requester's identity, once it is proven.
+                        description: Digest of the requester's identity, once it is verified.
                         type: string
                       syncAccount:
                         description: Sync account that made the pending edits that name no author.
@@ -1590,11 +1606,11 @@ spec:
                         type: string
                       x-kubernetes-list-type: atomic
                     reviewBy:
-                      description: Deadline for the review by another person.
+                      description: Deadline for the review by another user.
                       type: string
                       format: date-time
                     reviewed:
-                      description: Review of the change. Empty until another person approves the plan.
+                      description: Review of the change. Empty until another user approves the plan.
                       type: object
                       properties:
                         by:
@@ -1636,12 +1652,12 @@ spec:
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
                   stuckAfter:
-                    description: Longest time that the policies give a target to become ready.
+                    description: Maximum time that the policies give a target to become ready.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   targets:
                     description: Content that each target can adopt.
                     type: array
@@ -1690,7 +1706,7 @@ spec:
                           type: object
                           properties:
                             spec:
-                              description: Earlier values of the fields that the change sets. Fields without one are missing.
+                              description: Earlier values of the fields that the change sets. Fields without one are omitted.
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             digest:
@@ -1726,13 +1742,13 @@ spec:
                           required:
                           - digest
                         tolerated:
-                          description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
+                          description: Digests of the limits that the earlier values violated at admission. Other limits block a rollback.
                           type: array
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
                         resumed:
-                          description: True if an interrupted run of the task has made this change already.
+                          description: True if an interrupted run of the task already made this change.
                           type: boolean
                         created:
                           description: True if that run created the target.
@@ -1746,7 +1762,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - change
                   checks:
-                    description: Checks of the task and of the policies, as they were at the admission.
+                    description: Checks of the task and of the policies, as they were at admission.
                     type: array
                     items:
                       type: object
@@ -1755,10 +1771,10 @@ spec:
                           description: Name of the check in status.checks.
                           type: string
                         change:
-                          description: Change that the check follows. Empty if it follows all changes, or is of a policy.
+                          description: Change that the check follows. Empty if it follows all changes, or belongs to a policy.
                           type: string
                         onFailure:
-                          description: 'For a check of a policy: what the policy says about its failure.'
+                          description: "For a policy's check: how the policy handles its failure."
                           type: string
                           enum:
                           - Rollback
@@ -1772,7 +1788,7 @@ spec:
                       - check
                     x-kubernetes-list-type: atomic
                   onMissingData:
-                    description: What the policies say about checks without data.
+                    description: How the policies handle checks without data.
                     type: object
                     properties:
                       after:
@@ -1780,11 +1796,11 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         default: 30m
                       action:
-                        description: 'Hold keeps the changes and waits for data or a person. Rollback restores the earlier values. Default: Hold.'
+                        description: 'Hold keeps the changes and waits for data or a human. Rollback restores the earlier values. Default: Hold.'
                         type: string
                         enum:
                         - Rollback
@@ -1841,7 +1857,7 @@ spec:
                       type: object
                       properties:
                         spec:
-                          description: Earlier values of the fields that the change sets. Fields without one are missing.
+                          description: Earlier values of the fields that the change sets. Fields without one are omitted.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         digest:
@@ -1877,13 +1893,13 @@ spec:
                       required:
                       - digest
                     tolerated:
-                      description: Digests of the limits that the earlier values violated at the admission. Other limits stop a rollback.
+                      description: Digests of the limits that the earlier values violated at admission. Other limits block a rollback.
                       type: array
                       items:
                         type: string
                       x-kubernetes-list-type: atomic
                     resumed:
-                      description: True if an interrupted run of the task has made this change already.
+                      description: True if an interrupted run of the task already made this change.
                       type: boolean
                     created:
                       description: True if that run created the target.
@@ -1898,7 +1914,7 @@ spec:
                 description: Why the task makes no more changes. It fails when the checks of policies have ended.
                 type: string
               endingJobs:
-                description: Jobs that the task no longer waits for, until they and their pods are gone.
+                description: Jobs that the task no longer waits for, until they and their pods are deleted.
                 type: array
                 items:
                   type: string
@@ -1912,7 +1928,7 @@ spec:
                     type: string
                     format: date-time
                   until:
-                    description: When the lease ends by itself.
+                    description: When the lease expires.
                     type: string
                     format: date-time
                   endedAt:
@@ -1964,14 +1980,14 @@ spec:
                           description: Termination message of this container, or its last lines.
                           type: string
                         reason:
-                          description: Why the Job's pod does not run or was killed, such as a quota or OOMKilled.
+                          description: Why the Job's pod is not running or was killed, such as a quota or OOMKilled.
                           type: string
                         startedAt:
                           description: When the Job started.
                           type: string
                           format: date-time
                         ranFrom:
-                          description: When its program began to run. Empty if no pod was seen running.
+                          description: When its container started. Empty if no pod was seen running.
                           type: string
                           format: date-time
                         endedAt:
@@ -2002,7 +2018,7 @@ spec:
                   type: object
                   properties:
                     name:
-                      description: Name of the check. A check of a policy begins with the policy's name.
+                      description: Name of the check. A policy's check is prefixed with the policy's name.
                       type: string
                     phase:
                       description: Progress of the check.
@@ -2037,7 +2053,7 @@ spec:
                       type: string
                       format: date-time
                     progress:
-                      description: 'For a check of a policy: how far the task was when it began. It runs again if the task went on since.'
+                      description: "For a policy's check: the task's progress when the check started. It runs again if the task has progressed since."
                       type: integer
                       format: int64
                     message:
@@ -2108,14 +2124,14 @@ spec:
                               description: Termination message of this container, or its last lines.
                               type: string
                             reason:
-                              description: Why the Job's pod does not run or was killed, such as a quota or OOMKilled.
+                              description: Why the Job's pod is not running or was killed, such as a quota or OOMKilled.
                               type: string
                             startedAt:
                               description: When the Job started.
                               type: string
                               format: date-time
                             ranFrom:
-                              description: When its program began to run. Empty if no pod was seen running.
+                              description: When its container started. Empty if no pod was seen running.
                               type: string
                               format: date-time
                             endedAt:
@@ -2143,7 +2159,7 @@ spec:
                 - reason
                 - digest
               calls:
-                description: Calls of models and tools that the agent reported, by the controller process that received them. Nothing proves them.
+                description: Model and tool calls that the agent reported, grouped by the controller process that received them. They are unverified.
                 type: object
                 additionalProperties:
                   type: object
@@ -2198,7 +2214,7 @@ spec:
                       description: Earlier task of the same trace. It has the calls until this task was created.
                       type: string
                     agent:
-                      description: Agent whose budgets count the cost. The requester is proven to act as it.
+                      description: Agent whose budgets count the cost. The requester is verified to act as it.
                       type: string
                     currency:
                       description: Currency of the costs.
@@ -2227,11 +2243,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -2305,7 +2321,7 @@ spec:
     - name: State
       type: string
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      description: Reason of the condition Ready.
+      description: Reason of the Ready condition.
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -2502,7 +2518,7 @@ spec:
                     x-kubernetes-list-type: set
                     maxItems: 256
                   groups:
-                    description: 'Groups of the requester. * matches any text. If empty, all groups. If users is set, too, one of both must match. Maximum: 256 entries.'
+                    description: 'Groups of the requester. * matches any text. If empty, all groups. If users is also set, either one must match. Maximum: 256 entries.'
                     type: array
                     items:
                       type: string
@@ -2539,7 +2555,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               enforcement:
-                description: 'Enforce applies the verdicts. Warn shows them to the requester, and Audit records them; both stop no change. Default: Enforce.'
+                description: 'Enforce applies the verdicts. Warn shows them to the requester, and Audit records them; neither blocks a change. Default: Enforce.'
                 type: string
                 enum:
                 - Enforce
@@ -2584,7 +2600,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   instanceTypes:
-                    description: Instance types of pools, in upper or lower case. With this limit, a pool must set its instanceType.
+                    description: Instance types of pools, case-insensitive. With this limit, a pool must set its instanceType.
                     type: object
                     properties:
                       allow:
@@ -2617,7 +2633,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   regions:
-                    description: Regions of pools, in upper or lower case.
+                    description: Regions of pools, case-insensitive.
                     type: object
                     properties:
                       allow:
@@ -2650,7 +2666,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   zones:
-                    description: Zones of pools, in upper or lower case. With this limit, a pool must set its zones.
+                    description: Zones of pools, case-insensitive. With this limit, a pool must set its zones.
                     type: object
                     properties:
                       allow:
@@ -2735,26 +2751,28 @@ spec:
                     minimum: 0
                   maxScaleFactor:
                     description: Maximum size of a pool, as a multiple of its smallest size within scaleWindow.
-                    type: string
                     pattern: ^[0-9]{1,6}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999
                   maxScaleStep:
-                    description: 'Maximum number of nodes that a pool may add to its fewest nodes within scaleWindow. Minimum: 0.'
+                    description: 'Maximum number of nodes that a pool may add above its lowest node count within scaleWindow. Minimum: 0.'
                     type: integer
                     format: int64
                     minimum: 0
                   scaleWindow:
-                    description: 'Time over which several changes of a pool add up: for maxScaleFactor and maxScaleStep, and for the impact and cost of those without approval. With 0s, each change counts alone. Default: 1h.'
+                    description: 'Time over which changes to a pool accumulate: for maxScaleFactor and maxScaleStep, and for the impact and cost of those without approval. With 0s, each change counts separately. Default: 1h.'
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   requireEncryptionAtRest:
                     description: Whether pools and retrieval indexes must be encrypted at rest.
                     type: boolean
                   retrievalRegions:
-                    description: Regions of the indexes that agents search, in upper or lower case.
+                    description: Regions of the indexes that agents search, case-insensitive.
                     type: object
                     properties:
                       allow:
@@ -2861,7 +2879,7 @@ spec:
                     - rule: has(self.allow) || has(self.deny)
                       message: set allow or deny
                   modelRegions:
-                    description: Regions of the endpoints of agents, in upper or lower case.
+                    description: Regions of the endpoints of agents, case-insensitive.
                     type: object
                     properties:
                       allow:
@@ -2895,21 +2913,23 @@ spec:
                       message: set allow or deny
                   maxModelPrice:
                     description: Maximum price of a million tokens. With this limit, each endpoint of an agent must set its price.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   maxChangesPerTask:
                     description: 'Maximum number of changes in one task. Minimum: 1.'
                     type: integer
                     format: int64
                     minimum: 1
                   maxLease:
-                    description: Longest lease of a task or a pool.
+                    description: Maximum lease duration of a task or a pool.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   images:
                     description: Container images of Jobs and other objects that run pods.
                     type: object
@@ -2951,7 +2971,7 @@ spec:
                     description: Whether these images must have a digest, as in example.com/eval@sha256:….
                     type: boolean
                   serviceAccounts:
-                    description: Service accounts of pods. A change can choose another one than default only if a policy lists it in allow.
+                    description: Service accounts of pods. A change can choose one other than default only if a policy lists it in allow.
                     type: object
                     properties:
                       allow:
@@ -2993,19 +3013,21 @@ spec:
                     format: int64
                     minimum: 0
                   maxJobDuration:
-                    description: Longest time that a Job may run.
+                    description: Maximum time that a Job may run.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   maxJobCost:
                     description: Maximum cost of a Job's GPUs. With this limit, a Job must name its pool.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   warmPools:
-                    description: SandboxWarmPools of tasks. A task gets a sandbox only of a pool that a policy lists in allow.
+                    description: SandboxWarmPools of tasks. A task gets a sandbox only from a pool that a policy lists in allow.
                     type: object
                     properties:
                       allow:
@@ -3052,19 +3074,25 @@ spec:
                     maxLength: 3
                   maxHourly:
                     description: Maximum cost per hour.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   maxDaily:
                     description: Maximum cost per calendar day.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   maxMonthly:
                     description: Maximum cost per calendar month.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   timeZone:
                     description: 'IANA time zone for the start of days and months, such as Europe/Berlin. Default: UTC. Maximum: 64 characters.'
                     type: string
@@ -3075,9 +3103,11 @@ spec:
                       message: write UTC or an IANA time zone such as Europe/Berlin; abbreviations such as CET and EST do not define when clocks change
                   maxPerTask:
                     description: Maximum that one task may add to the hourly cost.
-                    type: string
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   alertAt:
                     description: 'Percentages of the budget at which Interlock sends an alert. Maximum: 16 entries.'
                     type: array
@@ -3099,19 +3129,19 @@ spec:
                     - Task
                     default: Policy
                   teamLabel:
-                    description: 'For per Team: the label of namespaces that names their team. Namespaces without it share one amount. Default: team. Maximum: 317 characters.'
+                    description: 'For per: Team, the namespace label that identifies the team. Namespaces without it share one amount. Default: team. Maximum: 317 characters.'
                     type: string
                     minLength: 1
                     maxLength: 317
                   onExhausted:
-                    description: 'Reaction to a daily or monthly budget that is used up. Block stops changes that add cost. ScaleToFloor also scales the matching pools down to their floor. Default: Block.'
+                    description: 'Action when a daily or monthly budget is exhausted. Block blocks changes that add cost. ScaleToFloor also scales the matching pools down to their floor. Default: Block.'
                     type: string
                     enum:
                     - Block
                     - ScaleToFloor
                     default: Block
                   charge:
-                    description: 'What a pool that an autoscaler fills costs a day and a month. Admitted reserves its whole size. Running counts the nodes that exist, and Interlock closes the pool in time. Default: Admitted.'
+                    description: 'How an autoscaled pool counts toward daily and monthly budgets. Admitted reserves its full size. Running counts the existing nodes, and Interlock closes the pool in time. Default: Admitted.'
                     type: string
                     enum:
                     - Admitted
@@ -3124,7 +3154,7 @@ spec:
                 - rule: "!has(self.teamLabel) || self.per == 'Team'"
                   message: 'teamLabel is only for per: Team'
               nodePools:
-                description: 'Existing NodePools, each with the one pool that may govern it. They apply whatever the policy matches and enforces. Maximum: 256 entries.'
+                description: 'Existing NodePools, each with the one pool that may govern it. They apply regardless of match and enforcement. Maximum: 256 entries.'
                 type: array
                 items:
                   type: object
@@ -3157,7 +3187,7 @@ spec:
                       type: string
                       maxLength: 317
                     version:
-                      description: API version in which Interlock lists existing objects, such as v1. podSets need it.
+                      description: API version in which Interlock lists existing objects, such as v1. Required by podSets.
                       type: string
                       maxLength: 63
                       pattern: ^[a-z][a-z0-9]*$
@@ -3170,7 +3200,7 @@ spec:
                       maxItems: 16
                       x-kubernetes-list-type: set
                     createdLabel:
-                      description: 'Label that tells the objects which it creates through those kinds from others, such as pod-template-hash. creates needs it. Maximum: 317 characters.'
+                      description: 'Label that identifies the objects that it creates through those kinds, such as pod-template-hash. Required by creates. Maximum: 317 characters.'
                       type: string
                       minLength: 1
                       maxLength: 317
@@ -3256,7 +3286,7 @@ spec:
                                   minLength: 1
                                   maxLength: 8192
                                 message:
-                                  description: 'Explanation for people. Maximum: 1024 characters.'
+                                  description: 'Human-readable explanation. Maximum: 1024 characters.'
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
@@ -3288,7 +3318,7 @@ spec:
                             minLength: 1
                             maxLength: 8192
                           message:
-                            description: 'Explanation for people. Maximum: 1024 characters.'
+                            description: 'Human-readable explanation. Maximum: 1024 characters.'
                             type: string
                             minLength: 1
                             maxLength: 1024
@@ -3328,7 +3358,7 @@ spec:
                             minLength: 1
                             maxLength: 8192
                           message:
-                            description: 'Explanation for people. Maximum: 1024 characters.'
+                            description: 'Human-readable explanation. Maximum: 1024 characters.'
                             type: string
                             minLength: 1
                             maxLength: 1024
@@ -3342,7 +3372,7 @@ spec:
                       maxItems: 16
                       x-kubernetes-list-type: atomic
                     scaleFields:
-                      description: 'Fields that only set a number of pods, such as /spec/workers/*/replicas. A small change of them needs no approval. Maximum: 32 entries.'
+                      description: 'Fields that only set a number of pods, such as /spec/workers/*/replicas. A small change to them needs no approval. Maximum: 32 entries.'
                       type: array
                       items:
                         type: string
@@ -3357,7 +3387,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - kind
               routine:
-                description: 'Everyday operations that need no approval within their bounds. Limits, budgets and approval rules still apply. Maximum: 16 entries.'
+                description: 'Routine operations that need no approval within their bounds. Limits, budgets and approval rules still apply. Maximum: 16 entries.'
                 type: array
                 items:
                   type: object
@@ -3390,28 +3420,30 @@ spec:
                       x-kubernetes-list-type: set
                       maxItems: 16
                     maxPerHour:
-                      description: How often one agent or user may do it within an hour without approval. From 1 to 100.
+                      description: How often one agent or user may perform it per hour without approval. From 1 to 100.
                       type: integer
                       format: int64
                       minimum: 1
                       maximum: 100
                     maxFactor:
-                      description: 'For Scale: the factor by which the replicas may rise or fall within an hour. For SetResources: the factor by which one change may move a value. Default for SetResources: 2.'
-                      type: string
+                      description: 'For Scale: the factor by which the replicas may increase or decrease within an hour. For SetResources: the factor by which one change may alter a value. Default for SetResources: 2.'
                       pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 1
+                      maximum: 999999
                     minReplicas:
-                      description: 'For Scale: the fewest replicas. Default: 1. Minimum: 0.'
+                      description: 'For Scale: the minimum number of replicas. Default: 1. Minimum: 0.'
                       type: integer
                       format: int64
                       minimum: 0
                     maxReplicas:
-                      description: 'For Scale: the most replicas. Minimum: 1.'
+                      description: 'For Scale: the maximum number of replicas. Minimum: 1.'
                       type: integer
                       format: int64
                       minimum: 1
                     repositories:
-                      description: 'For SetImage: repositories besides that of the present image. * matches any text. Maximum: 32 entries.'
+                      description: 'For SetImage: repositories other than that of the current image. * matches any text. Maximum: 32 entries.'
                       type: array
                       items:
                         type: string
@@ -3475,24 +3507,26 @@ spec:
                 type: object
                 properties:
                   retireAfter:
-                    description: Pools lose their nodes above the floor after their GPUs were idle for this time. Autoscaled pools keep their size. If a pool has its own retireAfterIdle, the shorter time applies.
+                    description: Pools scale down to their floor after their GPUs have been idle for this long. Autoscaled pools keep their size. If a pool has its own retireAfterIdle, the shorter time applies.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   query:
-                    description: "Prometheus query that returns the GPU utilisation of a pool as one number from 0 to 1. Interlock replaces $namespace, $pool, $nodes and $window. Default: the utilisation from NVIDIA's DCGM exporter. Maximum: 4096 characters."
+                    description: "Prometheus query that returns the GPU utilization of a pool as one number from 0 to 1. Interlock replaces $namespace, $pool, $nodes and $window. Default: the utilization from NVIDIA's DCGM exporter. Maximum: 4096 characters."
                     type: string
                     minLength: 1
                     maxLength: 4096
                   below:
-                    description: 'GPUs are idle below this utilisation, from 0 to 1. Default: 0.05.'
-                    type: string
+                    description: 'GPUs are idle below this utilization, from 0 to 1. Default: 0.05.'
                     pattern: ^[01](\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 1
               shadowChanges:
-                description: 'Reaction to drift, which is a change at the provider that Interlock did not admit. Report reports it. PutBack also writes the admitted values again. Default: Report.'
+                description: 'Response to drift, which is a change at the provider that Interlock did not admit. Report reports it. PutBack also restores the admitted values. Default: Report.'
                 type: string
                 enum:
                 - Report
@@ -3590,11 +3624,11 @@ spec:
                       minLength: 1
                       maxLength: 8192
                     message:
-                      description: 'Why these changes need approval, for the approvers. An edit of it makes no approval invalid. Maximum: 1024 characters.'
+                      description: 'Why these changes need approval, for the approvers. Editing it does not invalidate approvals. Maximum: 1024 characters.'
                       type: string
                       maxLength: 1024
                     quorum:
-                      description: 'Number of different people in from who must approve. Default: 1. From 1 to 32.'
+                      description: 'Number of distinct approvers in from who must approve. Default: 1. From 1 to 32.'
                       type: integer
                       format: int64
                       minimum: 1
@@ -3605,7 +3639,7 @@ spec:
                       type: object
                       properties:
                         groups:
-                          description: 'Groups of API server users. Maximum: 64 entries.'
+                          description: 'Kubernetes groups. Maximum: 64 entries.'
                           type: array
                           items:
                             type: string
@@ -3615,7 +3649,7 @@ spec:
                           minItems: 1
                           maxItems: 64
                         users:
-                          description: 'Names of API server users. Maximum: 256 entries.'
+                          description: 'Kubernetes user names. Maximum: 256 entries.'
                           type: array
                           items:
                             type: string
@@ -3688,7 +3722,7 @@ spec:
                             minLength: 1
                             maxLength: 63
                           quorum:
-                            description: 'Number of different people who must approve for this seat. Default: 1. From 1 to 32.'
+                            description: 'Number of distinct approvers required for this seat. Default: 1. From 1 to 32.'
                             type: integer
                             format: int64
                             minimum: 1
@@ -3699,7 +3733,7 @@ spec:
                             type: object
                             properties:
                               groups:
-                                description: 'Groups of API server users. Maximum: 64 entries.'
+                                description: 'Kubernetes groups. Maximum: 64 entries.'
                                 type: array
                                 items:
                                   type: string
@@ -3709,7 +3743,7 @@ spec:
                                 minItems: 1
                                 maxItems: 64
                               users:
-                                description: 'Names of API server users. Maximum: 256 entries.'
+                                description: 'Kubernetes user names. Maximum: 256 entries.'
                                 type: array
                                 items:
                                   type: string
@@ -3782,7 +3816,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     separationOfDuties:
-                      description: "Whether the requester, the agent's owner on call and the agent's users are excluded as approvers. Default: true."
+                      description: "Whether the requester, the agent's on-call owner and the agent's users are excluded as approvers. Default: true."
                       type: boolean
                       default: true
                     secondFactor:
@@ -3802,8 +3836,8 @@ spec:
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
-                      - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                        message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       default: 4h
                   required:
                   - name
@@ -3833,7 +3867,7 @@ spec:
                       minLength: 1
                       maxLength: 253
                     users:
-                      description: "The person's API server users. Maximum: 32 entries."
+                      description: "The person's Kubernetes users. Maximum: 32 entries."
                       type: array
                       items:
                         type: string
@@ -3862,7 +3896,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - person
               breakGlass:
-                description: People who can admit a change in an emergency, without this policy's approvals and despite its freezes.
+                description: Users who can admit a change in an emergency, without this policy's approvals and despite its freezes.
                 type: object
                 properties:
                   from:
@@ -3870,7 +3904,7 @@ spec:
                     type: object
                     properties:
                       groups:
-                        description: 'Groups of API server users. Maximum: 64 entries.'
+                        description: 'Kubernetes groups. Maximum: 64 entries.'
                         type: array
                         items:
                           type: string
@@ -3880,7 +3914,7 @@ spec:
                         minItems: 1
                         maxItems: 64
                       users:
-                        description: 'Names of API server users. Maximum: 256 entries.'
+                        description: 'Kubernetes user names. Maximum: 256 entries.'
                         type: array
                         items:
                           type: string
@@ -3897,23 +3931,23 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     default: 15m
                   reviewWithin:
-                    description: 'Time within which another person must review the change. From 1m to 720h. Default: 24h.'
+                    description: 'Time within which another user must review the change. From 1m to 720h. Default: 24h.'
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     default: 24h
                 required:
                 - from
                 x-kubernetes-validations:
-                - rule: "!self.validFor.matches('^([0-9]{1,9}(h|ms|m|s))+$') || duration(self.validFor) > duration('0s') && duration(self.validFor) <= duration('1h')"
+                - rule: "!self.validFor.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$') || (self.validFor.contains('d') ? int(self.validFor.split('d')[0]) : 0) <= 0 && [timestamp((self.validFor.contains('d') ? int(self.validFor.split('d')[0]) : 0) * 86400) - timestamp(0) + duration('0s' + self.validFor.substring(self.validFor.indexOf('d') + 1))].all(d, d >= duration('1ms') && d <= duration('1h'))"
                   message: validFor must be longer than 0s and at most 1h
-                - rule: "!self.reviewWithin.matches('^([0-9]{1,9}(h|ms|m|s))+$') || duration(self.reviewWithin) >= duration('1m') && duration(self.reviewWithin) <= duration('720h')"
+                - rule: "!self.reviewWithin.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$') || (self.reviewWithin.contains('d') ? int(self.reviewWithin.split('d')[0]) : 0) <= 30 && [timestamp((self.reviewWithin.contains('d') ? int(self.reviewWithin.split('d')[0]) : 0) * 86400) - timestamp(0) + duration('0s' + self.reviewWithin.substring(self.reviewWithin.indexOf('d') + 1))].all(d, d >= duration('1m') && d <= duration('720h'))"
                   message: reviewWithin must be between 1m and 720h
               escalateTo:
                 description: Where Interlock sends a message when a change waits too long, is denied, or used break-glass.
@@ -3934,7 +3968,7 @@ spec:
                         type: object
                         properties:
                           file:
-                            description: Name of a file in the folder of the controller's --escalation-dir.
+                            description: Name of a file in the directory set by the controller's --escalation-dir.
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3942,7 +3976,7 @@ spec:
                         required:
                         - file
                       format:
-                        description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a workflow of Microsoft Teams. Default: Interlock."
+                        description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a Microsoft Teams workflow. Default: Interlock."
                         type: string
                         enum:
                         - Interlock
@@ -3957,8 +3991,8 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                 required:
                 - webhook
               autonomy:
@@ -3977,12 +4011,12 @@ spec:
                     minimum: 1
                     maximum: 256
                   maxOpenTasks:
-                    description: 'Maximum number of tasks that have not ended, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 500. Minimum: 1.'
+                    description: 'Maximum number of open tasks per agent and per requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 500. Minimum: 1.'
                     type: integer
                     format: int64
                     minimum: 1
                   maxRequestsPerMinute:
-                    description: 'Maximum number of new and edited tasks within a minute, of one agent and of one requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 1000. Minimum: 1.'
+                    description: 'Maximum number of new and edited tasks per minute, per agent and per requester in a namespace. Interlock refuses further tasks without a plan. Without a policy, the limit is 1000. Minimum: 1.'
                     type: integer
                     format: int64
                     minimum: 1
@@ -3991,10 +4025,10 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   circuitBreaker:
-                    description: When an agent with failing tasks has to pause.
+                    description: Circuit breaker that pauses an agent whose tasks fail.
                     type: object
                     properties:
                       failures:
@@ -4008,16 +4042,16 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         default: 1h
                       cooldown:
                         description: 'How long Interlock admits no task of the agent after the breaker opened. Then it admits one task at a time, until one succeeds. Default: 30m.'
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         default: 30m
                     required:
                     - failures
@@ -4040,7 +4074,7 @@ spec:
                             type: object
                             properties:
                               file:
-                                description: Name of a file in the folder of the controller's --escalation-dir.
+                                description: Name of a file in the directory set by the controller's --escalation-dir.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -4048,7 +4082,7 @@ spec:
                             required:
                             - file
                           format:
-                            description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a workflow of Microsoft Teams. Default: Interlock."
+                            description: "Format of the messages. Interlock is a signed JSON document. Slack is for Slack's incoming webhooks. Teams is a card for a Microsoft Teams workflow. Default: Interlock."
                             type: string
                             enum:
                             - Interlock
@@ -4063,8 +4097,8 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     required:
                     - webhook
               verification:
@@ -4072,7 +4106,7 @@ spec:
                 type: object
                 properties:
                   checks:
-                    description: 'Checks after each change of a task, beside its own. Maximum: 16 entries.'
+                    description: 'Checks after each change of a task, in addition to its own. Maximum: 16 entries.'
                     type: array
                     items:
                       type: object
@@ -4108,7 +4142,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                             kind:
-                              description: 'Kind of the object. Secrets are not possible. Maximum: 63 characters.'
+                              description: 'Kind of the object. Secrets are not allowed. Maximum: 63 characters.'
                               type: string
                               minLength: 1
                               maxLength: 63
@@ -4128,7 +4162,7 @@ spec:
                           - name
                           - expression
                         job:
-                          description: Job that must complete, instead of a query. Only possible in tasks.
+                          description: Job that must complete, instead of a query. Only allowed in tasks.
                           type: object
                           properties:
                             spec:
@@ -4144,14 +4178,18 @@ spec:
                           - spec
                         min:
                           description: Lowest value that passes.
-                          type: string
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                          x-kubernetes-int-or-string: true
+                          minimum: -999999999999
+                          maximum: 999999999999
                         max:
                           description: Highest value that passes.
-                          type: string
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                          x-kubernetes-int-or-string: true
+                          minimum: -999999999999
+                          maximum: 999999999999
                         noWorseThan:
                           description: How much worse than before the change the value may be, as in 10%. Interlock measures the value before the change.
                           type: string
@@ -4166,23 +4204,25 @@ spec:
                           default: Lower
                         slack:
                           description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                          type: string
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                          x-kubernetes-int-or-string: true
+                          minimum: 0
+                          maximum: 999999999999
                         for:
                           description: 'How long the value must stay within the limits. Maximum: 24h.'
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
-                          - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                            message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                          - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                            message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         timeout:
                           description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
-                          - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                            message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                          - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                            message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       required:
                       - name
                       x-kubernetes-validations:
@@ -4199,7 +4239,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   onFailure:
-                    description: "What happens when one of these checks fails. Rollback restores the earlier values, whatever the task says. Hold leaves it to the task's onFailure. Default: Rollback."
+                    description: "What happens when one of these checks fails. Rollback restores the earlier values, regardless of the task's settings. Hold defers to the task's onFailure. Default: Rollback."
                     type: string
                     enum:
                     - Rollback
@@ -4214,11 +4254,11 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         default: 30m
                       action:
-                        description: 'Hold keeps the changes and waits for data or a person. Rollback restores the earlier values. Default: Hold.'
+                        description: 'Hold keeps the changes and waits for data or a human. Rollback restores the earlier values. Default: Hold.'
                         type: string
                         enum:
                         - Rollback
@@ -4237,9 +4277,11 @@ spec:
                       maxLength: 40
                     minScore:
                       description: Lowest score that passes. Without it, any score passes.
-                      type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: -999999999999
+                      maximum: 999999999999
                     riskClasses:
                       description: 'Risk classes of the agents that need it. Default: all. Maximum: 3 entries.'
                       type: array
@@ -4252,7 +4294,7 @@ spec:
                       x-kubernetes-list-type: set
                       maxItems: 3
                     signers:
-                      description: 'Keys that may sign results, as of a CI system. Maximum: 16 entries.'
+                      description: 'Keys that may sign results, such as those of a CI system. Maximum: 16 entries.'
                       type: array
                       items:
                         type: object
@@ -4289,23 +4331,23 @@ spec:
                 x-kubernetes-list-map-keys:
                 - suite
               retireUnusedAfter:
-                description: After this time without new sessions, the status of matching agents names revisions, models and indexes as unused, and interlock agent retire deletes what serves them.
+                description: After this long without new sessions, the status of matching agents lists revisions, models and indexes as unused, and interlock agent retire deletes the objects that serve them.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
-                - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                  message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
               retention:
-                description: When Interlock deletes ended tasks. It applies only with enforcement Enforce.
+                description: When Interlock deletes finished tasks. It applies only with enforcement Enforce.
                 type: object
                 properties:
                   endedTasks:
-                    description: Interlock deletes a matching task this long after the end of the task and of its lease, unless something still needs it. Of several policies, the longest time applies. Without any, no task is deleted.
+                    description: Interlock deletes a matching task this long after the task and its lease have ended, unless it is still needed. If several policies set this, the longest time applies. If none does, no task is deleted.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
               evidence:
                 description: Required holds matching changes until their plan is in the controller's journal. It applies only with enforcement Enforce.
                 type: string
@@ -4313,15 +4355,15 @@ spec:
                 - BestEffort
                 - Required
               telemetry:
-                description: Interlock expects that agents report their calls of models and tools. It applies to the namespaces and agents of match, and only with enforcement Enforce.
+                description: Expects agents to report their model and tool calls. It applies to the namespaces and agents in match, and only with enforcement Enforce.
                 type: object
                 properties:
                   required:
-                    description: 'If true, tasks wait until their agent has reported a call of a model or tool. If false, an event names tasks without any. Default: false.'
+                    description: 'If true, tasks wait until their agent has reported a model or tool call. If false, an event reports tasks without any. Default: false.'
                     type: boolean
                     default: false
                   recordText:
-                    description: 'If true, the journal has prompts, answers and arguments as text. If false, it has their digests. Default: false.'
+                    description: 'If true, the journal contains prompts, responses and arguments as text. If false, it contains their digests. Default: false.'
                     type: boolean
                     default: false
               freeze:
@@ -4362,8 +4404,8 @@ spec:
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
-                      - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                        message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     timeZone:
                       description: 'IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. Maximum: 64 characters.'
                       type: string
@@ -4389,7 +4431,7 @@ spec:
                 description: 'Emergency stop. While true, Interlock admits no matching change. Default: false.'
                 type: boolean
                 default: false
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -4453,7 +4495,7 @@ spec:
                       - RequireApproval
                       - Deny
                     enforcement:
-                      description: Enforcement of the policy. Only Enforce stops a change.
+                      description: Enforcement of the policy. Only Enforce blocks a change.
                       type: string
                       enum:
                       - Enforce
@@ -4476,11 +4518,11 @@ spec:
                 x-kubernetes-list-type: atomic
                 maxItems: 20
               writes:
-                description: Direct writes of agents. Each counts under one policy.
+                description: Direct writes by agents. Each counts under one policy.
                 type: object
                 properties:
                   counts:
-                    description: 'Writes of the last 31 days. If there are too many entries, older ones lose their details. Maximum: 400 entries.'
+                    description: 'Writes in the last 31 days. If there are too many entries, older ones lose their details. Maximum: 400 entries.'
                     type: array
                     items:
                       type: object
@@ -4489,7 +4531,7 @@ spec:
                           description: Day in UTC, as 2026-12-28.
                           type: string
                         user:
-                          description: User who wrote.
+                          description: User who made the write.
                           type: string
                         namespace:
                           description: Namespace of the targets.
@@ -4507,7 +4549,7 @@ spec:
                           - Denied
                           - Undecided
                         audited:
-                          description: True if the writes passed whatever the verdict, because the policy is not enforced.
+                          description: True if the writes were allowed despite the verdict, because the policy is not enforced.
                           type: boolean
                         count:
                           description: Number of writes.
@@ -4531,7 +4573,7 @@ spec:
                           type: string
                           format: date-time
                         user:
-                          description: User who wrote.
+                          description: User who made the write.
                           type: string
                         namespace:
                           description: Namespace of the target.
@@ -4587,11 +4629,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -4662,15 +4704,15 @@ spec:
     - name: State
       type: string
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      description: Reason of the condition Ready.
+      description: Reason of the Ready condition.
     - name: Impact
       type: string
       jsonPath: .status.plan.impact
-      description: Impact of the change that waits.
+      description: Impact of the pending change.
     - name: Needs
       type: string
       jsonPath: .status.needs
-      description: Approvers whose approval is missing.
+      description: Approvers who are still required.
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -4678,7 +4720,7 @@ spec:
     - name: Floor
       type: integer
       jsonPath: .spec.floor
-      description: Smallest size that the pool keeps.
+      description: Minimum size of the pool.
       priority: 1
     - name: Region
       type: string
@@ -4688,22 +4730,22 @@ spec:
     - name: Capacity
       type: string
       jsonPath: .spec.capacityType
-      description: How the nodes are bought.
+      description: Capacity type of the nodes.
       priority: 1
     - name: Unit
       type: string
       jsonPath: .spec.sizeIn
-      description: What the sizes count. Empty for nodes.
+      description: Unit of the sizes. Empty for nodes.
       priority: 1
     - name: Delta/h
       type: string
       jsonPath: .status.plan.cost.hourlyDelta
-      description: Hourly cost that the waiting change adds.
+      description: Hourly cost that the pending change adds.
       priority: 1
     - name: Digest
       type: string
       jsonPath: .status.plan.digest
-      description: Digest of the plan that waits.
+      description: Digest of the pending plan.
       priority: 1
     - name: Message
       type: string
@@ -4713,7 +4755,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A pool of GPU nodes. Only the admitted spec in status.admitted reaches the provider. If spec differs from it, the difference is a change that waits for policies and approvals.
+        description: A pool of GPU nodes. Only the admitted spec in status.admitted reaches the provider. If spec differs from it, the difference is a pending change that is subject to policies and approvals.
         properties:
           apiVersion:
             type: string
@@ -4725,7 +4767,7 @@ spec:
             type: object
             properties:
               gpuClass:
-                description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set it, or gpuClasses.
+                description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set either this or gpuClasses.
                 type: string
                 minLength: 1
                 maxLength: 63
@@ -4740,7 +4782,7 @@ spec:
                 maxItems: 64
                 x-kubernetes-list-type: set
               instanceType:
-                description: 'Instance type of the nodes. If a provider makes the nodes, set it, or instanceTypes. Maximum: 63 characters.'
+                description: 'Instance type of the nodes. If a provider creates the nodes, set either this or instanceTypes. Maximum: 63 characters.'
                 type: string
                 minLength: 1
                 maxLength: 63
@@ -4754,14 +4796,14 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: set
               gpusPerNode:
-                description: 'Number of GPUs in each node; with instanceTypes, in the largest. It has no meaning with sizeIn GPUs. Default: 1. From 1 to 64.'
+                description: 'Number of GPUs in each node; with instanceTypes, in the largest. Ignored with sizeIn GPUs. Default: 1. From 1 to 64.'
                 type: integer
                 format: int64
                 minimum: 1
                 maximum: 64
                 default: 1
               sizeIn:
-                description: 'What replicas, floor, ceiling and leases count. GPUs needs provider.nodePool. It cannot be changed. Default: Nodes.'
+                description: 'Unit of replicas, floor, ceiling and leases. GPUs requires provider.nodePool. Immutable. Default: Nodes.'
                 type: string
                 enum:
                 - Nodes
@@ -4779,20 +4821,20 @@ spec:
                 minimum: 0
                 maximum: 100000
               floor:
-                description: 'Smallest size that the pool keeps. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
+                description: 'Minimum size of the pool. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
                 type: integer
                 format: int64
                 minimum: 0
                 maximum: 100000
                 default: 0
               ceiling:
-                description: 'Largest size. Default: no limit. From 0 to 100000.'
+                description: 'Maximum size. Default: no limit. From 0 to 100000.'
                 type: integer
                 format: int64
                 minimum: 0
                 maximum: 100000
               capacityType:
-                description: 'How the nodes are bought. It has no meaning beside capacityTypes. Default: OnDemand.'
+                description: 'Capacity type of the nodes. Ignored if capacityTypes is set. Default: OnDemand.'
                 type: string
                 enum:
                 - OnDemand
@@ -4800,7 +4842,7 @@ spec:
                 - Reserved
                 default: OnDemand
               capacityTypes:
-                description: 'All ways in which an existing NodePool can buy its nodes. Maximum: 3 entries.'
+                description: 'All capacity types that an existing NodePool can launch. Maximum: 3 entries.'
                 type: array
                 items:
                   type: string
@@ -4873,21 +4915,21 @@ spec:
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
-                - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                  message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
               retireAfterIdle:
-                description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
+                description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
-                - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                  message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
               removal:
                 description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                 type: object
                 properties:
                   busyNodes:
-                    description: 'Drain: the pods of a node that must go are evicted. Wait: the node stays, and costs, until its pods have ended. Default: Drain.'
+                    description: 'Drain evicts the pods of a node that must be removed. Wait keeps the node, which still incurs cost, until its pods have finished. Default: Drain.'
                     type: string
                     enum:
                     - Drain
@@ -4898,29 +4940,29 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   deadline:
                     description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
               provider:
-                description: Provider that makes the nodes. Set exactly one member.
+                description: Provider that creates the nodes. Set exactly one field.
                 type: object
                 properties:
                   none:
-                    description: 'No provider: admitted nodes count as ready, and no machine exists. For trials.'
+                    description: 'No provider: admitted nodes count as ready, and no instance is created. For trials.'
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   karpenter:
-                    description: A NodePool of Karpenter (karpenter.sh/v1). Interlock creates it.
+                    description: A Karpenter NodePool (karpenter.sh/v1). Interlock creates it.
                     type: object
                     properties:
                       nodeClassRef:
-                        description: NodeClass of the cloud. It defines the machines.
+                        description: Cloud-specific NodeClass that configures the instances.
                         type: object
                         properties:
                           group:
@@ -4943,7 +4985,7 @@ spec:
                         - kind
                         - name
                       sizing:
-                        description: 'Limits: Karpenter makes nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
+                        description: 'Limits: Karpenter creates nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
                         type: string
                         enum:
                         - Limits
@@ -5026,7 +5068,7 @@ spec:
                             type: string
                             maxLength: 32
                           budgets:
-                            description: 'Limits for the nodes that Karpenter disrupts at the same time. Maximum: 50 entries.'
+                            description: 'Limits on the number of nodes that Karpenter disrupts concurrently. Maximum: 50 entries.'
                             type: array
                             items:
                               type: object
@@ -5064,7 +5106,7 @@ spec:
                         type: string
                         maxLength: 32
                       terminationGracePeriod:
-                        description: 'How long a node may drain before Karpenter stops it. Default: no limit. Maximum: 32 characters.'
+                        description: 'How long a node may drain before Karpenter terminates it. Default: no limit. Maximum: 32 characters.'
                         type: string
                         maxLength: 32
                     required:
@@ -5100,7 +5142,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                       notSold:
-                        description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
+                        description: 'Instance types that the template allows but the pool excludes, such as those without a price. Such a node counts as drift. Maximum: 256 entries.'
                         type: array
                         items:
                           type: string
@@ -5111,11 +5153,11 @@ spec:
                     required:
                     - name
                   nodeGroup:
-                    description: An existing managed node group of EKS, GKE or AKS, as the cloud's operator has it. Interlock sets its size.
+                    description: An existing managed node group of EKS, GKE or AKS, as represented by the cloud's operator. Interlock sets its size.
                     type: object
                     properties:
                       kind:
-                        description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, the third for AKS.'
+                        description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, ManagedClustersAgentPool for AKS.'
                         type: string
                         enum:
                         - Nodegroup
@@ -5152,7 +5194,7 @@ spec:
               optionalOldSelf: true
             - rule: "!has(self.labels) || self.labels.all(k, size(k) <= 317 && k.matches('^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))"
               message: a label's key contains only letters, digits, -, _ and ., and may begin with a domain, such as example.com/team
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -5165,7 +5207,7 @@ spec:
                 type: object
                 properties:
                   gpuClass:
-                    description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set it, or gpuClasses.
+                    description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set either this or gpuClasses.
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -5180,7 +5222,7 @@ spec:
                     maxItems: 64
                     x-kubernetes-list-type: set
                   instanceType:
-                    description: 'Instance type of the nodes. If a provider makes the nodes, set it, or instanceTypes. Maximum: 63 characters.'
+                    description: 'Instance type of the nodes. If a provider creates the nodes, set either this or instanceTypes. Maximum: 63 characters.'
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -5194,14 +5236,14 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: set
                   gpusPerNode:
-                    description: 'Number of GPUs in each node; with instanceTypes, in the largest. It has no meaning with sizeIn GPUs. Default: 1. From 1 to 64.'
+                    description: 'Number of GPUs in each node; with instanceTypes, in the largest. Ignored with sizeIn GPUs. Default: 1. From 1 to 64.'
                     type: integer
                     format: int64
                     minimum: 1
                     maximum: 64
                     default: 1
                   sizeIn:
-                    description: 'What replicas, floor, ceiling and leases count. GPUs needs provider.nodePool. It cannot be changed. Default: Nodes.'
+                    description: 'Unit of replicas, floor, ceiling and leases. GPUs requires provider.nodePool. Immutable. Default: Nodes.'
                     type: string
                     enum:
                     - Nodes
@@ -5219,20 +5261,20 @@ spec:
                     minimum: 0
                     maximum: 100000
                   floor:
-                    description: 'Smallest size that the pool keeps. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
+                    description: 'Minimum size of the pool. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
                     type: integer
                     format: int64
                     minimum: 0
                     maximum: 100000
                     default: 0
                   ceiling:
-                    description: 'Largest size. Default: no limit. From 0 to 100000.'
+                    description: 'Maximum size. Default: no limit. From 0 to 100000.'
                     type: integer
                     format: int64
                     minimum: 0
                     maximum: 100000
                   capacityType:
-                    description: 'How the nodes are bought. It has no meaning beside capacityTypes. Default: OnDemand.'
+                    description: 'Capacity type of the nodes. Ignored if capacityTypes is set. Default: OnDemand.'
                     type: string
                     enum:
                     - OnDemand
@@ -5240,7 +5282,7 @@ spec:
                     - Reserved
                     default: OnDemand
                   capacityTypes:
-                    description: 'All ways in which an existing NodePool can buy its nodes. Maximum: 3 entries.'
+                    description: 'All capacity types that an existing NodePool can launch. Maximum: 3 entries.'
                     type: array
                     items:
                       type: string
@@ -5313,21 +5355,21 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   retireAfterIdle:
-                    description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
+                    description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   removal:
                     description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
                     properties:
                       busyNodes:
-                        description: 'Drain: the pods of a node that must go are evicted. Wait: the node stays, and costs, until its pods have ended. Default: Drain.'
+                        description: 'Drain evicts the pods of a node that must be removed. Wait keeps the node, which still incurs cost, until its pods have finished. Default: Drain.'
                         type: string
                         enum:
                         - Drain
@@ -5338,29 +5380,29 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       deadline:
                         description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   provider:
-                    description: Provider that makes the nodes. Set exactly one member.
+                    description: Provider that creates the nodes. Set exactly one field.
                     type: object
                     properties:
                       none:
-                        description: 'No provider: admitted nodes count as ready, and no machine exists. For trials.'
+                        description: 'No provider: admitted nodes count as ready, and no instance is created. For trials.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       karpenter:
-                        description: A NodePool of Karpenter (karpenter.sh/v1). Interlock creates it.
+                        description: A Karpenter NodePool (karpenter.sh/v1). Interlock creates it.
                         type: object
                         properties:
                           nodeClassRef:
-                            description: NodeClass of the cloud. It defines the machines.
+                            description: Cloud-specific NodeClass that configures the instances.
                             type: object
                             properties:
                               group:
@@ -5383,7 +5425,7 @@ spec:
                             - kind
                             - name
                           sizing:
-                            description: 'Limits: Karpenter makes nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
+                            description: 'Limits: Karpenter creates nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
                             type: string
                             enum:
                             - Limits
@@ -5466,7 +5508,7 @@ spec:
                                 type: string
                                 maxLength: 32
                               budgets:
-                                description: 'Limits for the nodes that Karpenter disrupts at the same time. Maximum: 50 entries.'
+                                description: 'Limits on the number of nodes that Karpenter disrupts concurrently. Maximum: 50 entries.'
                                 type: array
                                 items:
                                   type: object
@@ -5504,7 +5546,7 @@ spec:
                             type: string
                             maxLength: 32
                           terminationGracePeriod:
-                            description: 'How long a node may drain before Karpenter stops it. Default: no limit. Maximum: 32 characters.'
+                            description: 'How long a node may drain before Karpenter terminates it. Default: no limit. Maximum: 32 characters.'
                             type: string
                             maxLength: 32
                         required:
@@ -5540,7 +5582,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           notSold:
-                            description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
+                            description: 'Instance types that the template allows but the pool excludes, such as those without a price. Such a node counts as drift. Maximum: 256 entries.'
                             type: array
                             items:
                               type: string
@@ -5551,11 +5593,11 @@ spec:
                         required:
                         - name
                       nodeGroup:
-                        description: An existing managed node group of EKS, GKE or AKS, as the cloud's operator has it. Interlock sets its size.
+                        description: An existing managed node group of EKS, GKE or AKS, as represented by the cloud's operator. Interlock sets its size.
                         type: object
                         properties:
                           kind:
-                            description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, the third for AKS.'
+                            description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, ManagedClustersAgentPool for AKS.'
                             type: string
                             enum:
                             - Nodegroup
@@ -5597,7 +5639,7 @@ spec:
                 type: object
                 properties:
                   gpuClass:
-                    description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set it, or gpuClasses.
+                    description: GPU class, as policies and prices name it, such as nvidia-h100-80gb. Set either this or gpuClasses.
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -5612,7 +5654,7 @@ spec:
                     maxItems: 64
                     x-kubernetes-list-type: set
                   instanceType:
-                    description: 'Instance type of the nodes. If a provider makes the nodes, set it, or instanceTypes. Maximum: 63 characters.'
+                    description: 'Instance type of the nodes. If a provider creates the nodes, set either this or instanceTypes. Maximum: 63 characters.'
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -5626,14 +5668,14 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: set
                   gpusPerNode:
-                    description: 'Number of GPUs in each node; with instanceTypes, in the largest. It has no meaning with sizeIn GPUs. Default: 1. From 1 to 64.'
+                    description: 'Number of GPUs in each node; with instanceTypes, in the largest. Ignored with sizeIn GPUs. Default: 1. From 1 to 64.'
                     type: integer
                     format: int64
                     minimum: 1
                     maximum: 64
                     default: 1
                   sizeIn:
-                    description: 'What replicas, floor, ceiling and leases count. GPUs needs provider.nodePool. It cannot be changed. Default: Nodes.'
+                    description: 'Unit of replicas, floor, ceiling and leases. GPUs requires provider.nodePool. Immutable. Default: Nodes.'
                     type: string
                     enum:
                     - Nodes
@@ -5651,20 +5693,20 @@ spec:
                     minimum: 0
                     maximum: 100000
                   floor:
-                    description: 'Smallest size that the pool keeps. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
+                    description: 'Minimum size of the pool. Scale-downs do not go below it. Default: 0. From 0 to 100000.'
                     type: integer
                     format: int64
                     minimum: 0
                     maximum: 100000
                     default: 0
                   ceiling:
-                    description: 'Largest size. Default: no limit. From 0 to 100000.'
+                    description: 'Maximum size. Default: no limit. From 0 to 100000.'
                     type: integer
                     format: int64
                     minimum: 0
                     maximum: 100000
                   capacityType:
-                    description: 'How the nodes are bought. It has no meaning beside capacityTypes. Default: OnDemand.'
+                    description: 'Capacity type of the nodes. Ignored if capacityTypes is set. Default: OnDemand.'
                     type: string
                     enum:
                     - OnDemand
@@ -5672,7 +5714,7 @@ spec:
                     - Reserved
                     default: OnDemand
                   capacityTypes:
-                    description: 'All ways in which an existing NodePool can buy its nodes. Maximum: 3 entries.'
+                    description: 'All capacity types that an existing NodePool can launch. Maximum: 3 entries.'
                     type: array
                     items:
                       type: string
@@ -5745,21 +5787,21 @@ spec:
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   retireAfterIdle:
-                    description: The pool loses its nodes above the floor after its GPUs were idle for this time. An autoscaled pool keeps its size. GPUs without metrics are not idle.
+                    description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   removal:
                     description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
                     properties:
                       busyNodes:
-                        description: 'Drain: the pods of a node that must go are evicted. Wait: the node stays, and costs, until its pods have ended. Default: Drain.'
+                        description: 'Drain evicts the pods of a node that must be removed. Wait keeps the node, which still incurs cost, until its pods have finished. Default: Drain.'
                         type: string
                         enum:
                         - Drain
@@ -5770,29 +5812,29 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       deadline:
                         description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                   provider:
-                    description: Provider that makes the nodes. Set exactly one member.
+                    description: Provider that creates the nodes. Set exactly one field.
                     type: object
                     properties:
                       none:
-                        description: 'No provider: admitted nodes count as ready, and no machine exists. For trials.'
+                        description: 'No provider: admitted nodes count as ready, and no instance is created. For trials.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       karpenter:
-                        description: A NodePool of Karpenter (karpenter.sh/v1). Interlock creates it.
+                        description: A Karpenter NodePool (karpenter.sh/v1). Interlock creates it.
                         type: object
                         properties:
                           nodeClassRef:
-                            description: NodeClass of the cloud. It defines the machines.
+                            description: Cloud-specific NodeClass that configures the instances.
                             type: object
                             properties:
                               group:
@@ -5815,7 +5857,7 @@ spec:
                             - kind
                             - name
                           sizing:
-                            description: 'Limits: Karpenter makes nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
+                            description: 'Limits: Karpenter creates nodes when pods need them, up to the size of the pool. Static: Karpenter always keeps the full size, with its feature gate StaticCapacity. Default: Limits.'
                             type: string
                             enum:
                             - Limits
@@ -5898,7 +5940,7 @@ spec:
                                 type: string
                                 maxLength: 32
                               budgets:
-                                description: 'Limits for the nodes that Karpenter disrupts at the same time. Maximum: 50 entries.'
+                                description: 'Limits on the number of nodes that Karpenter disrupts concurrently. Maximum: 50 entries.'
                                 type: array
                                 items:
                                   type: object
@@ -5936,7 +5978,7 @@ spec:
                             type: string
                             maxLength: 32
                           terminationGracePeriod:
-                            description: 'How long a node may drain before Karpenter stops it. Default: no limit. Maximum: 32 characters.'
+                            description: 'How long a node may drain before Karpenter terminates it. Default: no limit. Maximum: 32 characters.'
                             type: string
                             maxLength: 32
                         required:
@@ -5972,7 +6014,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           notSold:
-                            description: 'Instance types that the template allows, and that the pool leaves out, such as those without any price. A node of one is drift. Maximum: 256 entries.'
+                            description: 'Instance types that the template allows but the pool excludes, such as those without a price. Such a node counts as drift. Maximum: 256 entries.'
                             type: array
                             items:
                               type: string
@@ -5983,11 +6025,11 @@ spec:
                         required:
                         - name
                       nodeGroup:
-                        description: An existing managed node group of EKS, GKE or AKS, as the cloud's operator has it. Interlock sets its size.
+                        description: An existing managed node group of EKS, GKE or AKS, as represented by the cloud's operator. Interlock sets its size.
                         type: object
                         properties:
                           kind:
-                            description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, the third for AKS.'
+                            description: 'Kind of the object: Nodegroup for EKS, ContainerNodePool for GKE, ManagedClustersAgentPool for AKS.'
                             type: string
                             enum:
                             - Nodegroup
@@ -6077,7 +6119,7 @@ spec:
                     required:
                     - generation
                   approved:
-                    description: True if a person approved the plan.
+                    description: True if a user approved the plan.
                     type: boolean
                   drains:
                     description: 'For a pool: busy nodes that the approved plan listed. They are drained without the default notice.'
@@ -6104,7 +6146,7 @@ spec:
                 type: integer
                 format: int64
               machines:
-                description: The existing nodes, by what decides their price.
+                description: Existing nodes, grouped by the attributes that determine their price.
                 type: array
                 items:
                   type: object
@@ -6124,7 +6166,7 @@ spec:
                       type: integer
                       format: int64
                     capacityType:
-                      description: How they are bought.
+                      description: Their capacity type.
                       type: string
                       enum:
                       - OnDemand
@@ -6148,34 +6190,34 @@ spec:
                   - draining
                 x-kubernetes-list-type: atomic
               leaving:
-                description: Nodes that should go and still exist.
+                description: Nodes that are pending removal.
                 type: array
                 items:
                   type: object
                   properties:
                     name:
-                      description: Name of the node, or of its machine until it has joined.
+                      description: Name of the node, or of its provider object until it has registered.
                       type: string
                     uid:
-                      description: UID of its machine.
+                      description: UID of its provider object.
                       type: string
                     reason:
-                      description: Why it should go.
+                      description: Why the node is to be removed.
                       type: string
                       enum:
                       - Surplus
                       - Outdated
                       - Draining
                     since:
-                      description: Since when it should go.
+                      description: When it was selected for removal.
                       type: string
                       format: date-time
                     drainAt:
-                      description: When Interlock has it drained. Empty if it waits for pods or for the provider.
+                      description: When Interlock drains it. Empty if it waits for pods or for the provider.
                       type: string
                       format: date-time
                     heldBy:
-                      description: What keeps it, such as a pod that cannot be evicted.
+                      description: What blocks its removal, such as a pod that cannot be evicted.
                       type: string
                     cause:
                       description: Why Interlock removes it, and how to keep it.
@@ -6198,7 +6240,7 @@ spec:
                         type: string
                       x-kubernetes-list-type: atomic
                     podCount:
-                      description: Number of all these pods. Empty if there are none, or they are unknown.
+                      description: Total number of these pods. Empty if there are none or they are unknown.
                       type: integer
                       format: int64
                     hourlyCost:
@@ -6213,7 +6255,7 @@ spec:
                   - since
                 x-kubernetes-list-type: atomic
               deletionApproved:
-                description: True if a person approved the deletion of the pool. Its nodes are then drained without the default notice.
+                description: True if a user approved the deletion of the pool. Its nodes are then drained without the default notice.
                 type: boolean
               overlays:
                 description: 'Active leases. Each of them adds nodes until it ends. Maximum: 64 entries.'
@@ -6240,7 +6282,7 @@ spec:
                       description: Digest of the admitted plan.
                       type: string
                     replicas:
-                      description: Smallest size of the pool while the lease is active.
+                      description: Minimum size of the pool while the lease is active.
                       type: integer
                       format: int64
                     over:
@@ -6252,11 +6294,11 @@ spec:
                       type: string
                       format: date-time
                     since:
-                      description: When the first of the leases began that this one continues without an approval. Missing if it continues none.
+                      description: Start of the first lease that this lease continues without approval. Omitted if it continues none.
                       type: string
                       format: date-time
                     until:
-                      description: When the lease ends by itself.
+                      description: When the lease expires.
                       type: string
                       format: date-time
                     warnedAt:
@@ -6288,7 +6330,7 @@ spec:
                       - NoCapacity
                       - BudgetExhausted
                     replicas:
-                      description: Largest size of the pool while the scale-down lasts.
+                      description: Maximum size of the pool while the scale-down lasts.
                       type: integer
                       format: int64
                     at:
@@ -6296,17 +6338,17 @@ spec:
                       type: string
                       format: date-time
                     until:
-                      description: 'Set if a budget that charges what runs has closed the pool: the end of its day or month. Interlock then opens the pool by itself, and no change of the pool does.'
+                      description: 'If a budget that charges for running nodes has closed the pool: the end of its day or month. Interlock then reopens the pool automatically; changing the pool does not reopen it.'
                       type: string
                       format: date-time
                     digest:
                       description: Digest of the plan that Interlock made for the scale-down.
                       type: string
                     message:
-                      description: Explanation for people.
+                      description: Human-readable explanation.
                       type: string
                     policy:
-                      description: Policy whose budget is used up.
+                      description: Policy whose budget is exhausted.
                       type: string
                     agent:
                       description: Agent whose nodes are limited. If agent and task are empty, the limit applies to the whole pool.
@@ -6340,7 +6382,7 @@ spec:
                       type: integer
                       format: int64
                     leasedSince:
-                      description: 'If the end of a lease lowered the size: when that lease started.'
+                      description: 'If the end of a lease scaled the pool down: when that lease started.'
                       type: string
                       format: date-time
                   required:
@@ -6349,7 +6391,7 @@ spec:
                 maxItems: 64
                 x-kubernetes-list-type: atomic
               unapproved:
-                description: 'Sizes before the changes since the last approval, latest first. The next change adds up with them. Maximum: 64 entries.'
+                description: 'Sizes before the changes since the last approval, latest first. The next change is evaluated cumulatively with them. Maximum: 64 entries.'
                 type: array
                 items:
                   type: object
@@ -6389,18 +6431,18 @@ spec:
                     type: integer
                     format: int64
                   waitingSince:
-                    description: Since when nodes are missing. Empty if no node is missing.
+                    description: Since when nodes have been missing. Empty if none is missing.
                     type: string
                     format: date-time
                   joined:
-                    description: Most nodes that joined since then.
+                    description: Highest number of registered nodes since then.
                     type: integer
                     format: int64
                   autoscaled:
                     description: Whether Interlock sets the limits of an autoscaler instead of a size.
                     type: boolean
                   referenced:
-                    description: Whether the object was there before the pool, and keeps its nodes after it.
+                    description: Whether the object existed before the pool, and keeps its nodes when the pool is deleted.
                     type: boolean
                   takeover:
                     description: Set while the pool takes over the nodes of an earlier pool.
@@ -6419,7 +6461,7 @@ spec:
                         type: integer
                         format: int64
                       kept:
-                        description: Nodes that Interlock keeps, if they are more than the admitted size.
+                        description: Nodes that Interlock keeps, if they exceed the admitted size.
                         type: integer
                         format: int64
                     required:
@@ -6435,22 +6477,22 @@ spec:
                 type: object
                 properties:
                   since:
-                    description: Since when the GPUs are idle. Empty if they are busy, or if their utilisation is unknown.
+                    description: Since when the GPUs have been idle. Empty if they are busy or their utilization is unknown.
                     type: string
                     format: date-time
                   observedAt:
-                    description: When Interlock last checked the utilisation.
+                    description: When Interlock last checked the utilization.
                     type: string
                     format: date-time
                   percent:
-                    description: Utilisation at that time, of the busiest node if the query names nodes.
+                    description: Utilization at that time, of the busiest node if the query names nodes.
                     type: integer
                     format: int64
                   message:
                     description: Result of the last check.
                     type: string
                   retiring:
-                    description: UIDs of the idle machines that Interlock removes from an autoscaled pool, whose size does not change.
+                    description: UIDs of the idle nodes that Interlock removes from an autoscaled pool, whose size does not change.
                     type: array
                     items:
                       type: string
@@ -6472,14 +6514,14 @@ spec:
                 description: Why the pool is in this state.
                 type: string
               needs:
-                description: Approvers whose approval is missing.
+                description: Approvers who are still required.
                 type: string
               plan:
-                description: Plan of the change that waits.
+                description: Plan of the pending change.
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
+                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
                     type: string
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
@@ -6543,7 +6585,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a person can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -6575,7 +6617,7 @@ spec:
                           description: Name of the target.
                           type: string
                         uid:
-                          description: UID of the target. Missing if the change creates it.
+                          description: UID of the target. Omitted if the change creates it.
                           type: string
                         operation:
                           description: Apply, Delete or Run.
@@ -6609,7 +6651,7 @@ spec:
                           type: object
                           properties:
                             nodes:
-                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              description: Maximum number of busy nodes that the change drains. An approval covers at most this number.
                               type: integer
                               format: int64
                             gpus:
@@ -6689,10 +6731,10 @@ spec:
                                 description: JSON pointer to the field.
                                 type: string
                               from:
-                                description: Value before the change. Missing if the field is new.
+                                description: Value before the change. Omitted if the field is new.
                                 x-kubernetes-preserve-unknown-fields: true
                               to:
-                                description: Value after the change. Missing if the change removes the field.
+                                description: Value after the change. Omitted if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
                               fromDigest:
                                 description: Digest of the whole value before. Present only if from is shortened.
@@ -6714,7 +6756,7 @@ spec:
                           type: integer
                           format: int64
                         remainder:
-                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          description: Values that the change writes and that neither fields nor the task contains in full, such as API server defaults.
                           type: object
                           properties:
                             fields:
@@ -6727,10 +6769,10 @@ spec:
                                     description: JSON pointer to the field.
                                     type: string
                                   from:
-                                    description: Value before the change. Missing if the field is new.
+                                    description: Value before the change. Omitted if the field is new.
                                     x-kubernetes-preserve-unknown-fields: true
                                   to:
-                                    description: Value after the change. Missing if the change removes the field.
+                                    description: Value after the change. Omitted if the change removes the field.
                                     x-kubernetes-preserve-unknown-fields: true
                                   fromDigest:
                                     description: Digest of the whole value before. Present only if from is shortened.
@@ -6774,13 +6816,13 @@ spec:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
                         beforeDigest:
-                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          description: "For kinds other than Interlock's own: digest of the content that the target had when it was planned."
                           type: string
                         autoscaled:
-                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
                         routine:
-                          description: Everyday operations that the change consists of, such as Restart.
+                          description: Routine operations that the change consists of, such as Restart.
                           type: array
                           items:
                             type: string
@@ -6876,7 +6918,7 @@ spec:
                     x-kubernetes-list-type: atomic
                     maxItems: 3
                   explanation:
-                    description: The plan in words, and what it does to budgets.
+                    description: Summary of the plan and its effect on budgets.
                     type: object
                     properties:
                       digest:
@@ -6895,27 +6937,27 @@ spec:
                               description: Name of the change.
                               type: string
                             action:
-                              description: What is done to which object, such as Grow pool h100.
+                              description: The action and its object, such as Scale up pool h100.
                               type: string
                             detail:
                               description: Rest of the sentence, with sizes and fields.
                               type: string
                             loss:
-                              description: What no later change brings back. Missing if the change can be undone.
+                              description: What cannot be restored by a later change. Omitted if the change is reversible.
                               type: string
                           required:
                           - name
                           - action
                         x-kubernetes-list-type: atomic
                       lease:
-                        description: How long the changes last. Missing if the task has no lease.
+                        description: How long the changes last. Omitted if the task has no lease.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       onFailure:
-                        description: What the task does after a failure. Missing for a direct edit.
+                        description: What the task does after a failure. Omitted for a direct edit.
                         type: string
                         enum:
                         - Rollback
@@ -6926,7 +6968,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        description: Maximum cost of all Jobs until their deadlines, with their share of the nodes of pools.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -6938,10 +6980,10 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       rules:
-                        description: Why rules in CEL ask, warn or deny.
+                        description: Why CEL rules require approval, warn or deny.
                         type: array
                         items:
                           type: object
@@ -6950,10 +6992,10 @@ spec:
                               description: Rule, as policy/rule.
                               type: string
                             message:
-                              description: The rule's own words. Missing if it has none.
+                              description: The rule's own message. Omitted if it has none.
                               type: string
                             facts:
-                              description: Parts of the expression that decided, with their values.
+                              description: Parts of the expression that determined the result, with their values.
                               type: array
                               items:
                                 type: string
@@ -6978,7 +7020,7 @@ spec:
                               description: 'What is limited: Task, Hour, Day or Month.'
                               type: string
                             scope:
-                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              description: Namespace, agent or task that has the limit. Omitted if all share it.
                               type: string
                             currency:
                               description: Currency of the amounts.
@@ -7004,7 +7046,7 @@ spec:
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
                             unreservedHourly:
-                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              description: 'For a budget that charges for running nodes: the maximum that autoscaled pools add per hour.'
                               type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
@@ -7013,7 +7055,7 @@ spec:
                               type: string
                               format: date-time
                             problem:
-                              description: Why the amounts are not known.
+                              description: Why the amounts are unknown.
                               type: string
                           required:
                           - policy
@@ -7064,7 +7106,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -7096,7 +7138,7 @@ spec:
                       - message
                     x-kubernetes-list-type: atomic
                   warnings:
-                    description: Decisions of policies with enforcement Warn. They stop no change.
+                    description: Decisions of policies with enforcement Warn. They do not block changes.
                     type: array
                     items:
                       type: object
@@ -7116,7 +7158,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -7150,7 +7192,7 @@ spec:
                 required:
                 - decision
               approvals:
-                description: Required and given approvals.
+                description: Required and received approvals.
                 type: object
                 properties:
                   needed:
@@ -7166,11 +7208,11 @@ spec:
                           description: Seat of the rule's committee. Empty if the rule has no committee.
                           type: string
                         quorum:
-                          description: Number of different people who must approve.
+                          description: Number of distinct approvers required.
                           type: integer
                           format: int64
                         have:
-                          description: Number of people who approved.
+                          description: Number of approvers who approved.
                           type: integer
                           format: int64
                         from:
@@ -7192,7 +7234,7 @@ spec:
                       type: object
                       properties:
                         by:
-                          description: 'Approver: a user of the API server, or the principal of a signature.'
+                          description: 'Approver: a Kubernetes user, or the principal of a signature.'
                           type: string
                         person:
                           description: Person with this name, from the identities of a policy.
@@ -7242,7 +7284,7 @@ spec:
                           description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the approval or denial does not count, or not for every rule.
+                          description: Why the approval or denial does not count, for some or all rules.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -7266,7 +7308,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
+                        description: Digest of the admission policies that protect approvals on this object, and of their start time.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -7279,7 +7321,7 @@ spec:
                           type: string
                         x-kubernetes-list-type: set
                       requester:
-                        description: Digest of the requester's identity, once it is proven.
+                        description: Digest of the requester's identity, once it is verified.
                         type: string
                       syncAccount:
                         description: Sync account that made the pending edits that name no author.
@@ -7325,11 +7367,11 @@ spec:
                         type: string
                       x-kubernetes-list-type: atomic
                     reviewBy:
-                      description: Deadline for the review by another person.
+                      description: Deadline for the review by another user.
                       type: string
                       format: date-time
                     reviewed:
-                      description: Review of the change. Empty until another person approves the plan.
+                      description: Review of the change. Empty until another user approves the plan.
                       type: object
                       properties:
                         by:
@@ -7378,11 +7420,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -7442,15 +7484,15 @@ spec:
     - name: State
       type: string
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      description: Reason of the condition Ready.
+      description: Reason of the Ready condition.
     - name: Serving
       type: string
       jsonPath: .status.rollout.serving
-      description: Revisions that new sessions get.
+      description: Revisions that new sessions receive.
     - name: Since
       type: date
       jsonPath: .status.rollout.since
-      description: Since when new sessions get these revisions.
+      description: When new sessions started to receive these revisions.
     - name: Rollout
       type: string
       jsonPath: .status.rollout.message
@@ -7458,11 +7500,11 @@ spec:
     - name: Impact
       type: string
       jsonPath: .status.plan.impact
-      description: Impact of the change that waits.
+      description: Impact of the pending change.
     - name: Needs
       type: string
       jsonPath: .status.needs
-      description: Approvers whose approval is missing.
+      description: Approvers who are still required.
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -7480,7 +7522,7 @@ spec:
     - name: Digest
       type: string
       jsonPath: .status.plan.digest
-      description: Digest of the plan that waits.
+      description: Digest of the pending plan.
       priority: 1
     - name: Message
       type: string
@@ -7517,7 +7559,7 @@ spec:
                 required:
                 - team
               users:
-                description: 'API server users with which the agent signs in. Tasks of this agent from other users are denied. If empty, people can create tasks for this agent, and agents cannot. Maximum: 64 entries.'
+                description: 'Kubernetes users that the agent authenticates as. Tasks for this agent from other users are denied. If empty, only humans can create tasks for this agent. Maximum: 64 entries.'
                 type: array
                 items:
                   type: string
@@ -7527,7 +7569,7 @@ spec:
                 minItems: 1
                 maxItems: 64
               riskClass:
-                description: How far the agent may act by itself. Advisory agents change nothing. ChangeMaking and Autonomous agents can create tasks.
+                description: Autonomy level of the agent. Advisory agents cannot make changes. ChangeMaking and Autonomous agents can create tasks.
                 type: string
                 enum:
                 - Advisory
@@ -7563,7 +7605,7 @@ spec:
                 - rule: has(self.text) != has(self.uri)
                   message: set either text or uri
                 - rule: '!has(self.uri) || has(self.digest)'
-                  message: a prompt with a uri needs its digest
+                  message: a prompt with a uri requires a digest
               tools:
                 description: 'Tools that the agent may call. Maximum: 256 entries.'
                 type: array
@@ -7607,7 +7649,7 @@ spec:
                   type: boolean
                 maxProperties: 128
               flags:
-                description: 'Features that a percentage of the sessions has, until an end date. Maximum: 128 entries.'
+                description: 'Features that are enabled for a percentage of sessions until an end date. Maximum: 128 entries.'
                 type: array
                 items:
                   type: object
@@ -7625,7 +7667,7 @@ spec:
                       maximum: 100
                       default: 100
                     until:
-                      description: No session has the feature from this time on.
+                      description: When the feature is turned off for all sessions.
                       type: string
                       format: date-time
                     dangerous:
@@ -7661,11 +7703,13 @@ spec:
                       maxLength: 63
                     price:
                       description: Price of a million tokens, in the currency of the PriceBooks.
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     weight:
-                      description: 'Share of the requests in relation to the other endpoints, if all are equally fast. Default: 1. From 0 to 1000.'
+                      description: 'Relative share of requests if all endpoints are equally fast. Default: 1. From 0 to 1000.'
                       type: integer
                       format: int64
                       minimum: 0
@@ -7721,20 +7765,22 @@ spec:
                     required:
                     - query
                   maxErrors:
-                    description: An endpoint with more errors gets no requests, as in 0.05.
-                    type: string
+                    description: Error rate above which an endpoint receives no requests, such as 0.05.
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
                   httpRoute:
-                    description: "HTTPRoute in the agent's namespace that gets the weights, too. It needs the label interlock.dev/agent with the agent's name. Maximum: 253 characters."
+                    description: "HTTPRoute in the agent's namespace that also receives the weights. It must have the label interlock.dev/agent set to the agent's name. Maximum: 253 characters."
                     type: string
                     minLength: 1
                     maxLength: 253
                 x-kubernetes-validations:
                 - rule: has(self.errors) == has(self.maxErrors)
-                  message: errors and maxErrors belong together
+                  message: errors and maxErrors must be set together
               rollout:
-                description: How sessions move to a new revision. Without it, all sessions change at once, also those that have begun.
+                description: How sessions move to a new revision. If unset, all sessions switch immediately, including running ones.
                 type: object
                 properties:
                   steps:
@@ -7750,23 +7796,23 @@ spec:
                           minimum: 0
                           maximum: 100
                         pause:
-                          description: Waits before the next step.
+                          description: Pause before the next step.
                           type: object
                           properties:
                             duration:
-                              description: Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.
+                              description: Length of the pause. If unset, the rollout waits until a user runs interlock agent promote.
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       x-kubernetes-validations:
                       - rule: has(self.setWeight) != has(self.pause)
                         message: a step has either setWeight or pause
                     x-kubernetes-list-type: atomic
                     maxItems: 32
                   analysis:
-                    description: Metrics of the new revision. Interlock takes the revision back if they are outside their limits.
+                    description: Metrics of the new revision. Interlock rolls the revision back if they are outside their limits.
                     type: object
                     properties:
                       metrics:
@@ -7798,14 +7844,18 @@ spec:
                               - query
                             min:
                               description: Lowest value that passes.
-                              type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: -999999999999
+                              maximum: 999999999999
                             max:
                               description: Highest value that passes.
-                              type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: -999999999999
+                              maximum: 999999999999
                             noWorseThan:
                               description: How much worse than the stable revision the value may be, as in 10%. The query needs $revision.
                               type: string
@@ -7820,9 +7870,11 @@ spec:
                               default: Lower
                             slack:
                               description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                              type: string
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: 0
+                              maximum: 999999999999
                           required:
                           - name
                           - prometheus
@@ -7844,28 +7896,28 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         default: 1m
                       failureLimit:
-                        description: 'Interlock takes the revision back when more measurements of one metric than this are outside the limits. Default: 0. From 0 to 1000.'
+                        description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
                         type: integer
                         format: int64
                         minimum: 0
                         maximum: 1000
                         default: 0
                       noDataTimeout:
-                        description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                        description: 'Interlock rolls the revision back when a metric has had no value for this long. Default: 1h.'
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
             required:
             - owner
             - riskClass
             - model
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -7874,7 +7926,7 @@ spec:
                 type: integer
                 format: int64
               admitted:
-                description: Spec that Interlock admitted last and delivers.
+                description: Most recently admitted spec, which Interlock delivers.
                 type: object
                 properties:
                   owner:
@@ -7893,7 +7945,7 @@ spec:
                     required:
                     - team
                   users:
-                    description: 'API server users with which the agent signs in. Tasks of this agent from other users are denied. If empty, people can create tasks for this agent, and agents cannot. Maximum: 64 entries.'
+                    description: 'Kubernetes users that the agent authenticates as. Tasks for this agent from other users are denied. If empty, only humans can create tasks for this agent. Maximum: 64 entries.'
                     type: array
                     items:
                       type: string
@@ -7903,7 +7955,7 @@ spec:
                     minItems: 1
                     maxItems: 64
                   riskClass:
-                    description: How far the agent may act by itself. Advisory agents change nothing. ChangeMaking and Autonomous agents can create tasks.
+                    description: Autonomy level of the agent. Advisory agents cannot make changes. ChangeMaking and Autonomous agents can create tasks.
                     type: string
                     enum:
                     - Advisory
@@ -7939,7 +7991,7 @@ spec:
                     - rule: has(self.text) != has(self.uri)
                       message: set either text or uri
                     - rule: '!has(self.uri) || has(self.digest)'
-                      message: a prompt with a uri needs its digest
+                      message: a prompt with a uri requires a digest
                   tools:
                     description: 'Tools that the agent may call. Maximum: 256 entries.'
                     type: array
@@ -7983,7 +8035,7 @@ spec:
                       type: boolean
                     maxProperties: 128
                   flags:
-                    description: 'Features that a percentage of the sessions has, until an end date. Maximum: 128 entries.'
+                    description: 'Features that are enabled for a percentage of sessions until an end date. Maximum: 128 entries.'
                     type: array
                     items:
                       type: object
@@ -8001,7 +8053,7 @@ spec:
                           maximum: 100
                           default: 100
                         until:
-                          description: No session has the feature from this time on.
+                          description: When the feature is turned off for all sessions.
                           type: string
                           format: date-time
                         dangerous:
@@ -8041,7 +8093,7 @@ spec:
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                         weight:
-                          description: 'Share of the requests in relation to the other endpoints, if all are equally fast. Default: 1. From 0 to 1000.'
+                          description: 'Relative share of requests if all endpoints are equally fast. Default: 1. From 0 to 1000.'
                           type: integer
                           format: int64
                           minimum: 0
@@ -8097,20 +8149,20 @@ spec:
                         required:
                         - query
                       maxErrors:
-                        description: An endpoint with more errors gets no requests, as in 0.05.
+                        description: Error rate above which an endpoint receives no requests, such as 0.05.
                         type: string
                         pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       httpRoute:
-                        description: "HTTPRoute in the agent's namespace that gets the weights, too. It needs the label interlock.dev/agent with the agent's name. Maximum: 253 characters."
+                        description: "HTTPRoute in the agent's namespace that also receives the weights. It must have the label interlock.dev/agent set to the agent's name. Maximum: 253 characters."
                         type: string
                         minLength: 1
                         maxLength: 253
                     x-kubernetes-validations:
                     - rule: has(self.errors) == has(self.maxErrors)
-                      message: errors and maxErrors belong together
+                      message: errors and maxErrors must be set together
                   rollout:
-                    description: How sessions move to a new revision. Without it, all sessions change at once, also those that have begun.
+                    description: How sessions move to a new revision. If unset, all sessions switch immediately, including running ones.
                     type: object
                     properties:
                       steps:
@@ -8126,23 +8178,23 @@ spec:
                               minimum: 0
                               maximum: 100
                             pause:
-                              description: Waits before the next step.
+                              description: Pause before the next step.
                               type: object
                               properties:
                                 duration:
-                                  description: Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.
+                                  description: Length of the pause. If unset, the rollout waits until a user runs interlock agent promote.
                                   type: string
                                   maxLength: 32
                                   x-kubernetes-validations:
-                                  - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                    message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                                  - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                    message: must be a duration without spaces, such as 30s, 1h30m or 2d
                           x-kubernetes-validations:
                           - rule: has(self.setWeight) != has(self.pause)
                             message: a step has either setWeight or pause
                         x-kubernetes-list-type: atomic
                         maxItems: 32
                       analysis:
-                        description: Metrics of the new revision. Interlock takes the revision back if they are outside their limits.
+                        description: Metrics of the new revision. Interlock rolls the revision back if they are outside their limits.
                         type: object
                         properties:
                           metrics:
@@ -8220,23 +8272,23 @@ spec:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                             default: 1m
                           failureLimit:
-                            description: 'Interlock takes the revision back when more measurements of one metric than this are outside the limits. Default: 0. From 0 to 1000.'
+                            description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
                             type: integer
                             format: int64
                             minimum: 0
                             maximum: 1000
                             default: 0
                           noDataTimeout:
-                            description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                            description: 'Interlock rolls the revision back when a metric has had no value for this long. Default: 1h.'
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                 required:
                 - owner
                 - riskClass
@@ -8294,7 +8346,7 @@ spec:
                     required:
                     - generation
                   approved:
-                    description: True if a person approved the plan.
+                    description: True if a user approved the plan.
                     type: boolean
                   drains:
                     description: 'For a pool: busy nodes that the approved plan listed. They are drained without the default notice.'
@@ -8309,7 +8361,7 @@ spec:
                 required:
                 - digest
               earlier:
-                description: Admitted spec before that one. During a rollout and after a rollback, it is the stable revision.
+                description: Previously admitted spec. During a rollout and after a rollback, it is the stable revision.
                 type: object
                 properties:
                   owner:
@@ -8328,7 +8380,7 @@ spec:
                     required:
                     - team
                   users:
-                    description: 'API server users with which the agent signs in. Tasks of this agent from other users are denied. If empty, people can create tasks for this agent, and agents cannot. Maximum: 64 entries.'
+                    description: 'Kubernetes users that the agent authenticates as. Tasks for this agent from other users are denied. If empty, only humans can create tasks for this agent. Maximum: 64 entries.'
                     type: array
                     items:
                       type: string
@@ -8338,7 +8390,7 @@ spec:
                     minItems: 1
                     maxItems: 64
                   riskClass:
-                    description: How far the agent may act by itself. Advisory agents change nothing. ChangeMaking and Autonomous agents can create tasks.
+                    description: Autonomy level of the agent. Advisory agents cannot make changes. ChangeMaking and Autonomous agents can create tasks.
                     type: string
                     enum:
                     - Advisory
@@ -8374,7 +8426,7 @@ spec:
                     - rule: has(self.text) != has(self.uri)
                       message: set either text or uri
                     - rule: '!has(self.uri) || has(self.digest)'
-                      message: a prompt with a uri needs its digest
+                      message: a prompt with a uri requires a digest
                   tools:
                     description: 'Tools that the agent may call. Maximum: 256 entries.'
                     type: array
@@ -8418,7 +8470,7 @@ spec:
                       type: boolean
                     maxProperties: 128
                   flags:
-                    description: 'Features that a percentage of the sessions has, until an end date. Maximum: 128 entries.'
+                    description: 'Features that are enabled for a percentage of sessions until an end date. Maximum: 128 entries.'
                     type: array
                     items:
                       type: object
@@ -8436,7 +8488,7 @@ spec:
                           maximum: 100
                           default: 100
                         until:
-                          description: No session has the feature from this time on.
+                          description: When the feature is turned off for all sessions.
                           type: string
                           format: date-time
                         dangerous:
@@ -8476,7 +8528,7 @@ spec:
                           pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                         weight:
-                          description: 'Share of the requests in relation to the other endpoints, if all are equally fast. Default: 1. From 0 to 1000.'
+                          description: 'Relative share of requests if all endpoints are equally fast. Default: 1. From 0 to 1000.'
                           type: integer
                           format: int64
                           minimum: 0
@@ -8532,20 +8584,20 @@ spec:
                         required:
                         - query
                       maxErrors:
-                        description: An endpoint with more errors gets no requests, as in 0.05.
+                        description: Error rate above which an endpoint receives no requests, such as 0.05.
                         type: string
                         pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       httpRoute:
-                        description: "HTTPRoute in the agent's namespace that gets the weights, too. It needs the label interlock.dev/agent with the agent's name. Maximum: 253 characters."
+                        description: "HTTPRoute in the agent's namespace that also receives the weights. It must have the label interlock.dev/agent set to the agent's name. Maximum: 253 characters."
                         type: string
                         minLength: 1
                         maxLength: 253
                     x-kubernetes-validations:
                     - rule: has(self.errors) == has(self.maxErrors)
-                      message: errors and maxErrors belong together
+                      message: errors and maxErrors must be set together
                   rollout:
-                    description: How sessions move to a new revision. Without it, all sessions change at once, also those that have begun.
+                    description: How sessions move to a new revision. If unset, all sessions switch immediately, including running ones.
                     type: object
                     properties:
                       steps:
@@ -8561,23 +8613,23 @@ spec:
                               minimum: 0
                               maximum: 100
                             pause:
-                              description: Waits before the next step.
+                              description: Pause before the next step.
                               type: object
                               properties:
                                 duration:
-                                  description: Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.
+                                  description: Length of the pause. If unset, the rollout waits until a user runs interlock agent promote.
                                   type: string
                                   maxLength: 32
                                   x-kubernetes-validations:
-                                  - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                    message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                                  - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                    message: must be a duration without spaces, such as 30s, 1h30m or 2d
                           x-kubernetes-validations:
                           - rule: has(self.setWeight) != has(self.pause)
                             message: a step has either setWeight or pause
                         x-kubernetes-list-type: atomic
                         maxItems: 32
                       analysis:
-                        description: Metrics of the new revision. Interlock takes the revision back if they are outside their limits.
+                        description: Metrics of the new revision. Interlock rolls the revision back if they are outside their limits.
                         type: object
                         properties:
                           metrics:
@@ -8655,23 +8707,23 @@ spec:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                             default: 1m
                           failureLimit:
-                            description: 'Interlock takes the revision back when more measurements of one metric than this are outside the limits. Default: 0. From 0 to 1000.'
+                            description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
                             type: integer
                             format: int64
                             minimum: 0
                             maximum: 1000
                             default: 0
                           noDataTimeout:
-                            description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                            description: 'Interlock rolls the revision back when a metric has had no value for this long. Default: 1h.'
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                 required:
                 - owner
                 - riskClass
@@ -8693,10 +8745,10 @@ spec:
                     - Completed
                     - RolledBack
                   serving:
-                    description: Revisions that new sessions get, by the end of their names, with their percentages.
+                    description: Revisions that new sessions receive, by name suffix, with their percentages.
                     type: string
                   since:
-                    description: Since when new sessions get these revisions.
+                    description: When new sessions started to receive these revisions.
                     type: string
                     format: date-time
                   revision:
@@ -8706,7 +8758,7 @@ spec:
                     description: Digest of the model, prompt, tools and retrieval indexes of the revision.
                     type: string
                   step:
-                    description: Number of steps that are done.
+                    description: Number of completed steps.
                     type: integer
                     format: int64
                   startedAt:
@@ -8745,7 +8797,7 @@ spec:
                     x-kubernetes-list-type: atomic
                     maxItems: 32
                   rolledBack:
-                    description: Revisions that were taken back. Their sessions get the stable revision.
+                    description: Revisions that were rolled back. Their sessions get the stable revision.
                     type: array
                     items:
                       type: string
@@ -8784,7 +8836,7 @@ spec:
                           type: string
                           format: date-time
                         unknownSince:
-                          description: Since when the metric could not be judged.
+                          description: Since when the metric could not be evaluated.
                           type: string
                           format: date-time
                         message:
@@ -8831,20 +8883,20 @@ spec:
                     description: Last value of the annotation interlock.dev/rollout that was read.
                     type: string
                   riskClass:
-                    description: Risk class that is in effect. A higher one waits until its release is complete.
+                    description: Risk class in effect. A higher class takes effect when its release is complete.
                     type: string
                     enum:
                     - Advisory
                     - ChangeMaking
                     - Autonomous
                   required:
-                    description: Evaluations that were required at any time since the stable revision. A new content needs all of them.
+                    description: Evaluations that were required at any time since the stable revision. New content requires all of them.
                     type: array
                     items:
                       type: string
                     x-kubernetes-list-type: atomic
                   guards:
-                    description: 'Each other value that spec.rollout had since the stable revision. A new content has to pass all of them. Maximum: 4 entries.'
+                    description: 'Other values of spec.rollout since the stable revision. New content must pass all of them. Maximum: 4 entries.'
                     type: array
                     items:
                       type: object
@@ -8862,23 +8914,23 @@ spec:
                                 minimum: 0
                                 maximum: 100
                               pause:
-                                description: Waits before the next step.
+                                description: Pause before the next step.
                                 type: object
                                 properties:
                                   duration:
-                                    description: Length of the pause. Without it, the rollout waits until a person runs interlock agent promote.
+                                    description: Length of the pause. If unset, the rollout waits until a user runs interlock agent promote.
                                     type: string
                                     maxLength: 32
                                     x-kubernetes-validations:
-                                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                             x-kubernetes-validations:
                             - rule: has(self.setWeight) != has(self.pause)
                               message: a step has either setWeight or pause
                           x-kubernetes-list-type: atomic
                           maxItems: 32
                         analysis:
-                          description: Metrics of the new revision. Interlock takes the revision back if they are outside their limits.
+                          description: Metrics of the new revision. Interlock rolls the revision back if they are outside their limits.
                           type: object
                           properties:
                             metrics:
@@ -8956,23 +9008,23 @@ spec:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                               default: 1m
                             failureLimit:
-                              description: 'Interlock takes the revision back when more measurements of one metric than this are outside the limits. Default: 0. From 0 to 1000.'
+                              description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
                               type: integer
                               format: int64
                               minimum: 0
                               maximum: 1000
                               default: 0
                             noDataTimeout:
-                              description: 'Interlock takes the revision back when a metric has had no value for this long. Default: 1h.'
+                              description: 'Interlock rolls the revision back when a metric has had no value for this long. Default: 1h.'
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                     x-kubernetes-list-type: atomic
                     maxItems: 4
                   failed:
@@ -8988,7 +9040,7 @@ spec:
                           description: Why they were rolled back.
                           type: string
                         evaluations:
-                          description: Evaluations that they needed then. A retry needs them in any risk class.
+                          description: Evaluations that were required at the time. A retry requires them in any risk class.
                           type: array
                           items:
                             type: string
@@ -8999,14 +9051,14 @@ spec:
                     x-kubernetes-list-type: atomic
                     maxItems: 128
                   previous:
-                    description: Revision to which interlock rollback goes back after a rollout.
+                    description: Revision that interlock rollback restores after a rollout.
                     type: object
                     properties:
                       name:
                         description: ConfigMap with the revision.
                         type: string
                       digest:
-                        description: Digest of its configuration. A ConfigMap with another one does not count.
+                        description: Digest of its configuration. A ConfigMap with a different digest is ignored.
                         type: string
                     required:
                     - name
@@ -9054,10 +9106,10 @@ spec:
                       type: integer
                       format: int64
                     latency:
-                      description: Last value of the latency.
+                      description: Last measured latency.
                       type: string
                     errors:
-                      description: Last value of the errors.
+                      description: Last measured error rate.
                       type: string
                     failedAt:
                       description: When the endpoint last had too many errors.
@@ -9072,7 +9124,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               unused:
-                description: Revisions, models and indexes that no new session gets for longer than a policy's retireUnusedAfter.
+                description: Revisions, models and indexes that no new session has used for longer than a policy's retireUnusedAfter.
                 type: array
                 items:
                   type: object
@@ -9088,7 +9140,7 @@ spec:
                       description: Name of the revision's ConfigMap, the model or the index.
                       type: string
                     since:
-                      description: Since when no new session gets it.
+                      description: Since when no new session has used it.
                       type: string
                       format: date-time
                   required:
@@ -9103,14 +9155,14 @@ spec:
                 description: Why the configuration is in this state.
                 type: string
               needs:
-                description: Approvers whose approval is missing.
+                description: Approvers who are still required.
                 type: string
               plan:
-                description: Plan of the change that waits.
+                description: Plan of the pending change.
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval names it.
+                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
                     type: string
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
@@ -9174,7 +9226,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a person can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -9206,7 +9258,7 @@ spec:
                           description: Name of the target.
                           type: string
                         uid:
-                          description: UID of the target. Missing if the change creates it.
+                          description: UID of the target. Omitted if the change creates it.
                           type: string
                         operation:
                           description: Apply, Delete or Run.
@@ -9240,7 +9292,7 @@ spec:
                           type: object
                           properties:
                             nodes:
-                              description: Most busy nodes that the change drains. An approval covers at most this number.
+                              description: Maximum number of busy nodes that the change drains. An approval covers at most this number.
                               type: integer
                               format: int64
                             gpus:
@@ -9320,10 +9372,10 @@ spec:
                                 description: JSON pointer to the field.
                                 type: string
                               from:
-                                description: Value before the change. Missing if the field is new.
+                                description: Value before the change. Omitted if the field is new.
                                 x-kubernetes-preserve-unknown-fields: true
                               to:
-                                description: Value after the change. Missing if the change removes the field.
+                                description: Value after the change. Omitted if the change removes the field.
                                 x-kubernetes-preserve-unknown-fields: true
                               fromDigest:
                                 description: Digest of the whole value before. Present only if from is shortened.
@@ -9345,7 +9397,7 @@ spec:
                           type: integer
                           format: int64
                         remainder:
-                          description: What the change writes that neither fields nor the task has in full, such as further defaults of the API server.
+                          description: Values that the change writes and that neither fields nor the task contains in full, such as API server defaults.
                           type: object
                           properties:
                             fields:
@@ -9358,10 +9410,10 @@ spec:
                                     description: JSON pointer to the field.
                                     type: string
                                   from:
-                                    description: Value before the change. Missing if the field is new.
+                                    description: Value before the change. Omitted if the field is new.
                                     x-kubernetes-preserve-unknown-fields: true
                                   to:
-                                    description: Value after the change. Missing if the change removes the field.
+                                    description: Value after the change. Omitted if the change removes the field.
                                     x-kubernetes-preserve-unknown-fields: true
                                   fromDigest:
                                     description: Digest of the whole value before. Present only if from is shortened.
@@ -9405,13 +9457,13 @@ spec:
                           description: Digest of the spec or data that the task had for this change.
                           type: string
                         beforeDigest:
-                          description: "For other kinds than Interlock's own: digest of the content that the target had when it was planned."
+                          description: "For kinds other than Interlock's own: digest of the content that the target had when it was planned."
                           type: string
                         autoscaled:
-                          description: True if an autoscaler sets the replicas. The digests then leave them out.
+                          description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
                         routine:
-                          description: Everyday operations that the change consists of, such as Restart.
+                          description: Routine operations that the change consists of, such as Restart.
                           type: array
                           items:
                             type: string
@@ -9507,7 +9559,7 @@ spec:
                     x-kubernetes-list-type: atomic
                     maxItems: 3
                   explanation:
-                    description: The plan in words, and what it does to budgets.
+                    description: Summary of the plan and its effect on budgets.
                     type: object
                     properties:
                       digest:
@@ -9526,27 +9578,27 @@ spec:
                               description: Name of the change.
                               type: string
                             action:
-                              description: What is done to which object, such as Grow pool h100.
+                              description: The action and its object, such as Scale up pool h100.
                               type: string
                             detail:
                               description: Rest of the sentence, with sizes and fields.
                               type: string
                             loss:
-                              description: What no later change brings back. Missing if the change can be undone.
+                              description: What cannot be restored by a later change. Omitted if the change is reversible.
                               type: string
                           required:
                           - name
                           - action
                         x-kubernetes-list-type: atomic
                       lease:
-                        description: How long the changes last. Missing if the task has no lease.
+                        description: How long the changes last. Omitted if the task has no lease.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       onFailure:
-                        description: What the task does after a failure. Missing for a direct edit.
+                        description: What the task does after a failure. Omitted for a direct edit.
                         type: string
                         enum:
                         - Rollback
@@ -9557,7 +9609,7 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       totalOfJobs:
-                        description: Most that all Jobs cost until their deadlines, with their share of the nodes of pools.
+                        description: Maximum cost of all Jobs until their deadlines, with their share of the nodes of pools.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -9569,10 +9621,10 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       rules:
-                        description: Why rules in CEL ask, warn or deny.
+                        description: Why CEL rules require approval, warn or deny.
                         type: array
                         items:
                           type: object
@@ -9581,10 +9633,10 @@ spec:
                               description: Rule, as policy/rule.
                               type: string
                             message:
-                              description: The rule's own words. Missing if it has none.
+                              description: The rule's own message. Omitted if it has none.
                               type: string
                             facts:
-                              description: Parts of the expression that decided, with their values.
+                              description: Parts of the expression that determined the result, with their values.
                               type: array
                               items:
                                 type: string
@@ -9609,7 +9661,7 @@ spec:
                               description: 'What is limited: Task, Hour, Day or Month.'
                               type: string
                             scope:
-                              description: Namespace, agent or task that has the limit. Missing if all share it.
+                              description: Namespace, agent or task that has the limit. Omitted if all share it.
                               type: string
                             currency:
                               description: Currency of the amounts.
@@ -9635,7 +9687,7 @@ spec:
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
                             unreservedHourly:
-                              description: 'For a budget that charges what runs: the most that autoscaled pools add per hour.'
+                              description: 'For a budget that charges for running nodes: the maximum that autoscaled pools add per hour.'
                               type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
@@ -9644,7 +9696,7 @@ spec:
                               type: string
                               format: date-time
                             problem:
-                              description: Why the amounts are not known.
+                              description: Why the amounts are unknown.
                               type: string
                           required:
                           - policy
@@ -9695,7 +9747,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -9727,7 +9779,7 @@ spec:
                       - message
                     x-kubernetes-list-type: atomic
                   warnings:
-                    description: Decisions of policies with enforcement Warn. They stop no change.
+                    description: Decisions of policies with enforcement Warn. They do not block changes.
                     type: array
                     items:
                       type: object
@@ -9747,7 +9799,7 @@ spec:
                           - RequireApproval
                           - Deny
                         kind:
-                          description: What the rule is, for programs. Expression is a rule that a user wrote.
+                          description: Machine-readable type of the rule. Expression is a user-defined rule.
                           type: string
                           enum:
                           - Expression
@@ -9781,7 +9833,7 @@ spec:
                 required:
                 - decision
               approvals:
-                description: Required and given approvals.
+                description: Required and received approvals.
                 type: object
                 properties:
                   needed:
@@ -9797,11 +9849,11 @@ spec:
                           description: Seat of the rule's committee. Empty if the rule has no committee.
                           type: string
                         quorum:
-                          description: Number of different people who must approve.
+                          description: Number of distinct approvers required.
                           type: integer
                           format: int64
                         have:
-                          description: Number of people who approved.
+                          description: Number of approvers who approved.
                           type: integer
                           format: int64
                         from:
@@ -9823,7 +9875,7 @@ spec:
                       type: object
                       properties:
                         by:
-                          description: 'Approver: a user of the API server, or the principal of a signature.'
+                          description: 'Approver: a Kubernetes user, or the principal of a signature.'
                           type: string
                         person:
                           description: Person with this name, from the identities of a policy.
@@ -9873,7 +9925,7 @@ spec:
                           description: Whether the approval or denial counts for the current plan.
                           type: boolean
                         reason:
-                          description: Why the approval or denial does not count, or not for every rule.
+                          description: Why the approval or denial does not count, for some or all rules.
                           type: string
                         outdated:
                           description: Why the plan changed after this approval.
@@ -9897,7 +9949,7 @@ spec:
                     type: object
                     properties:
                       policies:
-                        description: Digest of the API server's rules that protect approvals on this object, and of their start.
+                        description: Digest of the admission policies that protect approvals on this object, and of their start time.
                         type: string
                       generation:
                         description: Generation of the object when Interlock first saw these policies in force.
@@ -9910,7 +9962,7 @@ spec:
                           type: string
                         x-kubernetes-list-type: set
                       requester:
-                        description: Digest of the requester's identity, once it is proven.
+                        description: Digest of the requester's identity, once it is verified.
                         type: string
                       syncAccount:
                         description: Sync account that made the pending edits that name no author.
@@ -9956,11 +10008,11 @@ spec:
                         type: string
                       x-kubernetes-list-type: atomic
                     reviewBy:
-                      description: Deadline for the review by another person.
+                      description: Deadline for the review by another user.
                       type: string
                       format: date-time
                     reviewed:
-                      description: Review of the change. Empty until another person approves the plan.
+                      description: Review of the change. Empty until another user approves the plan.
                       type: object
                       properties:
                         by:
@@ -10070,11 +10122,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -10130,7 +10182,7 @@ spec:
     - name: State
       type: string
       jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      description: Reason of the condition Ready.
+      description: Reason of the Ready condition.
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
@@ -10155,7 +10207,7 @@ spec:
                 pattern: ^[A-Z]{3}$
                 maxLength: 3
               source:
-                description: Where the prices came from. It is for readers, and decides nothing.
+                description: Where the prices came from. Informational only.
                 type: object
                 properties:
                   name:
@@ -10205,15 +10257,17 @@ spec:
                       - Reserved
                     hourly:
                       description: Price per hour.
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     from:
-                      description: 'First moment at which the price applies. Default: no start.'
+                      description: 'When the price starts to apply. Default: no start.'
                       type: string
                       format: date-time
                     until:
-                      description: 'First moment at which the price no longer applies. Default: no end.'
+                      description: 'When the price stops applying (exclusive). Default: no end.'
                       type: string
                       format: date-time
                   required:
@@ -10226,7 +10280,7 @@ spec:
                 maxItems: 4096
                 x-kubernetes-list-type: atomic
               instanceTypes:
-                description: "GPUs of each instance type. If a provider makes a pool's nodes, the pool's GPU class and number of GPUs must match this list. Maximum: 1024 entries."
+                description: "GPUs of each instance type. If a provider creates a pool's nodes, the pool's GPU class and number of GPUs must match this list. Maximum: 1024 entries."
                 type: array
                 items:
                   type: object
@@ -10258,13 +10312,13 @@ spec:
                       maxLength: 317
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
                     cpus:
-                      description: Number of its CPUs, for the share that a pod takes. Interlock knows those of AWS. From 1 to 4096.
+                      description: Number of its CPUs, for the share that a pod uses. Built in for AWS. From 1 to 4096.
                       type: integer
                       format: int64
                       minimum: 1
                       maximum: 4096
                     memoryGiB:
-                      description: Its memory in GiB, for the share that a pod takes. Interlock knows that of AWS. From 1 to 1048576.
+                      description: Its memory in GiB, for the share that a pod uses. Built in for AWS. From 1 to 1048576.
                       type: integer
                       format: int64
                       minimum: 1
@@ -10278,7 +10332,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               devices:
-                description: 'What resources and device classes of pods are, in GPUs. For those that Interlock does not know, and for shared GPUs. Maximum: 256 entries.'
+                description: 'GPU equivalents of pod resources and device classes, for those that Interlock does not know and for shared GPUs. Maximum: 256 entries.'
                 type: array
                 items:
                   type: object
@@ -10289,10 +10343,12 @@ spec:
                       minLength: 1
                       maxLength: 317
                     gpus:
-                      description: 'GPUs that one of it takes: 0 for a network card, 0.25 for a quarter of a GPU.'
-                      type: string
+                      description: 'GPUs that one unit represents: 0 for a network card, 0.25 for a quarter of a GPU.'
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                   required:
                   - name
                   - gpus
@@ -10313,24 +10369,32 @@ spec:
                       maxLength: 253
                     input:
                       description: Price of a million input tokens.
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     cachedInput:
                       description: "Price of a million input tokens from the provider's cache. Default: input."
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     cacheWrite:
                       description: "Price of a million input tokens that are written to the provider's cache. Default: input."
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                     output:
                       description: Price of a million output tokens.
-                      type: string
                       pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
+                      x-kubernetes-int-or-string: true
+                      minimum: 0
+                      maximum: 999999999999
                   required:
                   - model
                   - input
@@ -10341,7 +10405,7 @@ spec:
                 - model
             required:
             - currency
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -10377,11 +10441,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -10433,7 +10497,7 @@ spec:
     - name: Spent
       type: string
       jsonPath: .status.spent
-      description: Money spent in the period.
+      description: Spend in the period.
     - name: Committed
       type: string
       jsonPath: .status.committed
@@ -10471,7 +10535,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: The reserved and spent money of one policy's budget in one period.
+        description: Reserved amounts and spend for one policy's budget in one period.
         properties:
           apiVersion:
             type: string
@@ -10511,7 +10575,7 @@ spec:
               message: end must be later than start
             - rule: self == oldSelf
               message: policy, currency and period of a ledger cannot change; create a new ledger
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -10529,7 +10593,7 @@ spec:
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
               spent:
-                description: Money spent in the period.
+                description: Spend in the period.
                 type: string
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
@@ -10574,14 +10638,14 @@ spec:
                     maxItems: 1502
                     x-kubernetes-list-type: atomic
                   unpricedPools:
-                    description: 'Pools that the forecast leaves out because they have no price, as namespace/name. Maximum: 100 entries.'
+                    description: 'Pools that the forecast excludes because they have no price, as namespace/name. Maximum: 100 entries.'
                     type: array
                     items:
                       type: string
                     maxItems: 100
                     x-kubernetes-list-type: atomic
               ungoverned:
-                description: 'Only in the ledger of the whole cluster: running GPU nodes that no pool governs. No other field includes them.'
+                description: 'Only in the cluster-wide ledger: running GPU nodes that no pool governs. No other field includes them.'
                 type: object
                 properties:
                   nodes:
@@ -10611,7 +10675,7 @@ spec:
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
               days:
-                description: 'Money spent on each day of the period. Maximum: 32 entries.'
+                description: 'Spend on each day of the period. Maximum: 32 entries.'
                 type: array
                 items:
                   type: object
@@ -10622,7 +10686,7 @@ spec:
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
                     remainder:
-                      description: Rest in 3600ths of a millionth. From 0 to 3599.
+                      description: Remainder in 3600ths of a millionth. From 0 to 3599.
                       type: integer
                       format: int64
                       minimum: 0
@@ -10636,7 +10700,7 @@ spec:
                 maxItems: 32
                 x-kubernetes-list-type: atomic
               daily:
-                description: 'Only in the ledger of the whole cluster: the days of each pool and agent. Maximum: 200 entries.'
+                description: 'Only in the cluster-wide ledger: daily spend by pool and agent. Maximum: 200 entries.'
                 type: array
                 items:
                   type: object
@@ -10660,7 +10724,7 @@ spec:
                       maxItems: 32
                       x-kubernetes-list-type: atomic
                     remainders:
-                      description: 'Rest of each amount in 3600ths of a millionth. Maximum: 32 entries.'
+                      description: 'Remainder of each amount in 3600ths of a millionth. Maximum: 32 entries.'
                       type: array
                       items:
                         type: integer
@@ -10673,7 +10737,7 @@ spec:
                 maxItems: 200
                 x-kubernetes-list-type: atomic
               accounts:
-                description: Money spent by each pool, agent and task.
+                description: Spend by pool, agent and task.
                 type: array
                 items:
                   type: object
@@ -10703,7 +10767,7 @@ spec:
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                         remainder:
-                          description: Rest in 3600ths of a millionth. From 0 to 3599.
+                          description: Remainder in 3600ths of a millionth. From 0 to 3599.
                           type: integer
                           format: int64
                           minimum: 0
@@ -10724,7 +10788,7 @@ spec:
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                         remainder:
-                          description: Rest in 3600ths of a millionth. From 0 to 3599.
+                          description: Remainder in 3600ths of a millionth. From 0 to 3599.
                           type: integer
                           format: int64
                           minimum: 0
@@ -10745,7 +10809,7 @@ spec:
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                         remainder:
-                          description: Rest in 3600ths of a millionth. From 0 to 3599.
+                          description: Remainder in 3600ths of a millionth. From 0 to 3599.
                           type: integer
                           format: int64
                           minimum: 0
@@ -10762,7 +10826,7 @@ spec:
                   - month
                 x-kubernetes-list-type: atomic
               prices:
-                description: 'Only in the ledger of the whole cluster: the last known node prices, which apply while the PriceBooks have none. Maximum: 1024 entries.'
+                description: 'Only in the cluster-wide ledger: the last known node prices, which apply while the PriceBooks have none. Maximum: 1024 entries.'
                 type: array
                 items:
                   type: object
@@ -10874,7 +10938,7 @@ spec:
                       - kind
                       - name
                     gpus:
-                      description: Most GPUs that it may have outside of pools.
+                      description: Maximum number of GPUs that it may have outside of pools.
                       type: integer
                       format: int64
                     hourly:
@@ -10888,7 +10952,7 @@ spec:
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
                     running:
-                      description: Hourly cost of its present replicas. It counts as spent.
+                      description: Hourly cost of its current replicas. It counts as spent.
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
@@ -10900,16 +10964,16 @@ spec:
                       type: integer
                       format: int64
                     unknownGPUs:
-                      description: Why its GPUs are not known any more.
+                      description: Why its GPUs have become unknown.
                       type: string
                     unknownPrice:
-                      description: Why its price is not known any more.
+                      description: Why its price has become unknown.
                       type: string
                     agent:
-                      description: Agent that raised it last, and pays for it.
+                      description: Agent that last scaled it up, and is charged for it.
                       type: string
                     task:
-                      description: Task that raised it last.
+                      description: Task that last scaled it up.
                       type: string
                     taskUID:
                       description: UID of this task.
@@ -10918,7 +10982,7 @@ spec:
                       description: Change of this task. Until it is done, the admitted size counts.
                       type: string
                     reservedUntil:
-                      description: 'For a write of an agent: until when the admitted size counts, if the API server does not store it.'
+                      description: 'For a write by an agent: until when the admitted size counts, if the API server does not store it.'
                       type: string
                       format: date-time
                     from:
@@ -11071,11 +11135,11 @@ spec:
                       description: 'For Scale: the target and its field.'
                       type: string
                     lowest:
-                      description: 'For Scale: the fewest replicas before it.'
+                      description: 'For Scale: the lowest replica count before it.'
                       type: integer
                       format: int64
                     highest:
-                      description: 'For Scale: the most replicas before it.'
+                      description: 'For Scale: the highest replica count before it.'
                       type: integer
                       format: int64
                   required:
@@ -11118,7 +11182,7 @@ spec:
                   - percent
                 x-kubernetes-list-type: atomic
               closings:
-                description: 'For a budget that charges what runs: when it has closed its pools, or expects to. Maximum: 256 entries.'
+                description: 'For a budget that charges for running nodes: when it closed its pools, or expects to. Maximum: 256 entries.'
                 type: array
                 items:
                   type: object
@@ -11130,10 +11194,10 @@ spec:
                       description: Namespace, agent or task of the amount. If empty, the total.
                       type: string
                     closed:
-                      description: Whether the time has come. Only a policy with enforcement Enforce then lowers its pools.
+                      description: Whether the closing time has been reached. Only a policy with enforcement Enforce then scales its pools down.
                       type: boolean
                     at:
-                      description: When the pools closed, or will if the same nodes go on running.
+                      description: When the pools closed, or will close if the same nodes keep running.
                       type: string
                       format: date-time
                     until:
@@ -11141,7 +11205,7 @@ spec:
                       type: string
                       format: date-time
                     amount:
-                      description: Amount of the budget at that time; a higher one opens the pools.
+                      description: Amount of the budget at that time; a higher one reopens the pools.
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
@@ -11150,7 +11214,7 @@ spec:
                       type: string
                       format: date-time
                     message:
-                      description: Explanation for people.
+                      description: Human-readable explanation.
                       type: string
                   required:
                   - window
@@ -11182,11 +11246,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer
@@ -11240,7 +11304,7 @@ spec:
     - name: Suspend
       type: boolean
       jsonPath: .spec.suspend
-      description: Whether no task is created.
+      description: Whether the schedule is suspended.
     - name: Last
       type: date
       jsonPath: .status.lastScheduleTime
@@ -11261,7 +11325,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: Creates AgentTasks on a schedule, as a CronJob creates Jobs. Policies decide on each task. Its requester is the user who last changed the ScheduledTask.
+        description: Creates AgentTasks on a schedule, as a CronJob creates Jobs. Policies evaluate each task. Its requester is the user who last changed the ScheduledTask.
         properties:
           apiVersion:
             type: string
@@ -11295,7 +11359,7 @@ spec:
                 - rule: self == 'UTC' || self.contains('/')
                   message: write UTC or an IANA time zone such as Europe/Berlin; abbreviations such as CET and EST do not define when clocks change
               startingDeadlineSeconds:
-                description: 'A task that could not be created in time is left out after this many seconds. Without it, the latest one is always created. Minimum: 10.'
+                description: 'A task that could not be created on time is skipped after this many seconds. If unset, the latest one is always created. Minimum: 10.'
                 type: integer
                 format: int64
                 minimum: 10
@@ -11391,11 +11455,11 @@ spec:
                               maxLength: 63
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             target:
-                              description: Object that the change is about.
+                              description: Object to change.
                               type: object
                               properties:
                                 apiVersion:
-                                  description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                                  description: API version of the target, such as apps/v1. Required for kinds other than Interlock's own.
                                   type: string
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
                                   maxLength: 317
@@ -11415,7 +11479,7 @@ spec:
                               - name
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
-                                message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                                message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
                             operation:
                               description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                               type: string
@@ -11438,7 +11502,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                             dependsOn:
-                              description: 'Changes of this task that must be done first. Maximum: 50 entries.'
+                              description: 'Changes of this task that must finish first. Maximum: 50 entries.'
                               type: array
                               items:
                                 type: string
@@ -11450,8 +11514,8 @@ spec:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                             verify:
                               description: 'Checks after this change. Later changes wait for them. Maximum: 4 entries.'
                               type: array
@@ -11489,7 +11553,7 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                       kind:
-                                        description: 'Kind of the object. Secrets are not possible. Maximum: 63 characters.'
+                                        description: 'Kind of the object. Secrets are not allowed. Maximum: 63 characters.'
                                         type: string
                                         minLength: 1
                                         maxLength: 63
@@ -11509,7 +11573,7 @@ spec:
                                     - name
                                     - expression
                                   job:
-                                    description: Job that must complete, instead of a query. Only possible in tasks.
+                                    description: Job that must complete, instead of a query. Only allowed in tasks.
                                     type: object
                                     properties:
                                       spec:
@@ -11525,14 +11589,18 @@ spec:
                                     - spec
                                   min:
                                     description: Lowest value that passes.
-                                    type: string
                                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                                     maxLength: 20
+                                    x-kubernetes-int-or-string: true
+                                    minimum: -999999999999
+                                    maximum: 999999999999
                                   max:
                                     description: Highest value that passes.
-                                    type: string
                                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                                     maxLength: 20
+                                    x-kubernetes-int-or-string: true
+                                    minimum: -999999999999
+                                    maximum: 999999999999
                                   noWorseThan:
                                     description: How much worse than before the change the value may be, as in 10%. Interlock measures the value before the change.
                                     type: string
@@ -11547,23 +11615,25 @@ spec:
                                     default: Lower
                                   slack:
                                     description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                                    type: string
                                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                                     maxLength: 20
+                                    x-kubernetes-int-or-string: true
+                                    minimum: 0
+                                    maximum: 999999999999
                                   for:
                                     description: 'How long the value must stay within the limits. Maximum: 24h.'
                                     type: string
                                     maxLength: 32
                                     x-kubernetes-validations:
-                                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                                   timeout:
                                     description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                                     type: string
                                     maxLength: 32
                                     x-kubernetes-validations:
-                                    - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                      message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
                                 required:
                                 - name
                                 x-kubernetes-validations:
@@ -11600,7 +11670,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       writes:
-                        description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each passes once. Interlock and interlock submit fill this field. Maximum: 50 entries.'
+                        description: 'Instead of changes: writes that the requester makes itself after the task is admitted. Each is allowed once. Interlock and interlock submit set this field. Maximum: 50 entries.'
                         type: array
                         items:
                           type: object
@@ -11616,7 +11686,7 @@ spec:
                               type: object
                               properties:
                                 apiVersion:
-                                  description: API version of the target, such as apps/v1. Required for other kinds than Interlock's own.
+                                  description: API version of the target, such as apps/v1. Required for kinds other than Interlock's own.
                                   type: string
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[a-z0-9]+$
                                   maxLength: 317
@@ -11636,7 +11706,7 @@ spec:
                               - name
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
-                                message: kind is GPUNodePool or AgentConfig; for another kind, set apiVersion, too, such as apps/v1
+                                message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
                             verb:
                               description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                               type: string
@@ -11654,7 +11724,7 @@ spec:
                               x-kubernetes-list-type: atomic
                               maxItems: 4096
                             baseDigest:
-                              description: 'Digest of the target for which the write was requested. Missing for Create. Maximum: 71 characters.'
+                              description: 'Digest of the target for which the write was requested. Omitted for Create. Maximum: 71 characters.'
                               type: string
                               maxLength: 71
                           required:
@@ -11671,21 +11741,25 @@ spec:
                         properties:
                           maxHourlyIncrease:
                             description: Maximum that the plan may add to the hourly cost.
-                            type: string
                             pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: 0
+                            maximum: 999999999999
                           maxTotal:
                             description: Maximum for the plan's worst-case cost.
-                            type: string
                             pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                             maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: 0
+                            maximum: 999999999999
                       lease:
-                        description: How long the change lasts. Then the pool returns to its own spec, which the task never changes.
+                        description: How long the change lasts. The pool then reverts to its own spec, which the task never changes.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       sandbox:
                         description: Sandbox in which the agent works on the task. It exists until the task has ended.
                         type: object
@@ -11700,8 +11774,8 @@ spec:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                              message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
                         required:
                         - warmPool
                       verify:
@@ -11741,7 +11815,7 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                                 kind:
-                                  description: 'Kind of the object. Secrets are not possible. Maximum: 63 characters.'
+                                  description: 'Kind of the object. Secrets are not allowed. Maximum: 63 characters.'
                                   type: string
                                   minLength: 1
                                   maxLength: 63
@@ -11761,7 +11835,7 @@ spec:
                               - name
                               - expression
                             job:
-                              description: Job that must complete, instead of a query. Only possible in tasks.
+                              description: Job that must complete, instead of a query. Only allowed in tasks.
                               type: object
                               properties:
                                 spec:
@@ -11777,14 +11851,18 @@ spec:
                               - spec
                             min:
                               description: Lowest value that passes.
-                              type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: -999999999999
+                              maximum: 999999999999
                             max:
                               description: Highest value that passes.
-                              type: string
                               pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: -999999999999
+                              maximum: 999999999999
                             noWorseThan:
                               description: How much worse than before the change the value may be, as in 10%. Interlock measures the value before the change.
                               type: string
@@ -11799,23 +11877,25 @@ spec:
                               default: Lower
                             slack:
                               description: 'For noWorseThan: a difference that always passes, for values near zero.'
-                              type: string
                               pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
                               maxLength: 20
+                              x-kubernetes-int-or-string: true
+                              minimum: 0
+                              maximum: 999999999999
                             for:
                               description: 'How long the value must stay within the limits. Maximum: 24h.'
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                             timeout:
                               description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
-                              - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                                message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                              - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
                           required:
                           - name
                           x-kubernetes-validations:
@@ -11832,7 +11912,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       onFailure:
-                        description: 'Treatment of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values. Default: Hold.'
+                        description: 'Handling of applied changes when a later change or a check fails. Hold keeps them. Rollback restores the earlier values. Default: Hold.'
                         type: string
                         enum:
                         - Rollback
@@ -11843,8 +11923,8 @@ spec:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]{1,9}(h|ms|m|s))+$')
-                          message: write hours, minutes and seconds without spaces, such as 30s or 1h30m; write a day as 24h
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
                       suspend:
                         description: 'Pauses the task until the value is false again. Default: false.'
                         type: boolean
@@ -11868,7 +11948,7 @@ spec:
                 maximum: 100
                 default: 3
               failedTasksHistoryLimit:
-                description: 'Number of other ended tasks that are kept. Default: 3. From 0 to 100.'
+                description: 'Number of other finished tasks that are kept. Default: 3. From 0 to 100.'
                 type: integer
                 format: int64
                 minimum: 0
@@ -11877,7 +11957,7 @@ spec:
             required:
             - schedule
             - taskTemplate
-            description: Requested state.
+            description: Desired state.
           status:
             type: object
             properties:
@@ -11911,7 +11991,7 @@ spec:
                 type: object
                 properties:
                   policies:
-                    description: Digest of the API server's rules that protect approvals on this object, and of their start.
+                    description: Digest of the admission policies that protect approvals on this object, and of their start time.
                     type: string
                   generation:
                     description: Generation of the object when Interlock first saw these policies in force.
@@ -11924,7 +12004,7 @@ spec:
                       type: string
                     x-kubernetes-list-type: set
                   requester:
-                    description: Digest of the requester's identity, once it is proven.
+                    description: Digest of the requester's identity, once it is verified.
                     type: string
                   syncAccount:
                     description: Sync account that made the pending edits that name no author.
@@ -11959,11 +12039,11 @@ spec:
                       - Unknown
                     reason:
                       type: string
-                      description: Reason for the status, for programs.
+                      description: Machine-readable reason for the status.
                       maxLength: 1024
                     message:
                       type: string
-                      description: Reason for the status, for people.
+                      description: Human-readable reason for the status.
                       maxLength: 32768
                     observedGeneration:
                       type: integer

@@ -72,7 +72,7 @@ package struct PendingTable {
         }
         if isWide {
             columns += [
-                Column(title: "REQUESTER") { $0.requester ?? "" },
+                Column(title: "USER") { $0.requester ?? "" },
                 Column(title: "PLAN") { DigestText.short($0.digest) },
                 Column(title: "CHANGE", cell: Self.change),
             ]
