@@ -41,12 +41,30 @@ def install_earlier(cluster):
         "interlock.dev/changed-generation": "1",
     }
     team.move_in(cluster, author)
+    _ask(cluster, "borrowed", team.REQUESTER)
+    _approve(cluster, "borrowed")
+    task = team.task("borrow", team.REQUESTER)
+    change = {"name": "more", "target": {"kind": "GPUNodePool", "name": "borrowed"}, "spec": {"replicas": 3}}
+    task["spec"] |= {"lease": "6h", "changes": [change]}
+    cluster.agent.create(task)
+    cluster.wait_for_phase(NAMESPACE, "borrow", "AwaitingApproval")
+    cluster.alice.approve(NAMESPACE, "agenttask/borrow")
+    cluster.wait_for_phase(NAMESPACE, "borrow", "Succeeded")
     _ask(cluster, "before-release", team.REQUESTER)
 
 
+def _lease_and_plan(cluster):
+    pool = cluster.admin.get(NAMESPACE, "gpunodepool/borrowed")["status"]
+    task = cluster.admin.get(NAMESPACE, "agenttask/before-release")["status"]
+    return pool["admitted"]["replicas"], [lease["until"] for lease in pool["overlays"]], task["plan"]["digest"]
+
+
 def upgrade_earlier(cluster):
+    before = _lease_and_plan(cluster)
+    expect("the leased size", before[0], 3)
     _deploy(cluster, "upgrade")
     _approve(cluster, "before-release")
+    expect("the size, the lease's end and the plan's digest", _lease_and_plan(cluster), before)
 
 
 def over_mcp(cluster):

@@ -16,8 +16,8 @@ from cluster import Cluster, Failure
 # All later checks need these.
 if operation.EARLIER:
     INSTALLING = [
-        ("the earlier release installs, and a task waits", operation.install_earlier),
-        ("helm upgrade from the earlier release ends by itself, and the task goes on", operation.upgrade_earlier),
+        ("the earlier release installs, a lease runs, and a task waits", operation.install_earlier),
+        ("helm upgrade from the earlier release keeps the lease and the task", operation.upgrade_earlier),
     ]
 else:
     INSTALLING = [("helm install, with journal, console and MCP", operation.install)]
