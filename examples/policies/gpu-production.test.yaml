@@ -18,7 +18,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100, namespace: checkout-prod}
       spec: {<<: *h100, replicas: 4}
-  expect: {decision: RequireApproval, rule: gpu-production/risky-or-dear, message: 2 approvals of group platform-approvers}
+  expect: {decision: RequireApproval, rule: gpu-production/risky-or-expensive, message: 2 approvals of group platform-approvers}
 
 - name: one L4 node more goes through by itself
   given:
@@ -84,4 +84,4 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100, namespace: checkout-prod}
       spec: *h100
-  expect: {decision: RequireApproval, rule: gpu-production/risky-or-dear}
+  expect: {decision: RequireApproval, rule: gpu-production/risky-or-expensive}

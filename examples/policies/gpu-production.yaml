@@ -18,7 +18,7 @@ spec:
     currency: USD
     maxHourly: "700"
   approvals:
-  - name: risky-or-dear
+  - name: risky-or-expensive
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50.0
     message: In production, changes that are risky or add more than 50 USD per hour require approval.
     quorum: 2

@@ -43,7 +43,7 @@ cases:
         region: eu-west-1
         encryption: {atRest: true}
         provider: {none: {}}
-  expect: {decision: RequireApproval, rule: gpu-guard/risky-or-dear, message: 2 approvals of group platform-approvers}
+  expect: {decision: RequireApproval, rule: gpu-guard/risky-or-expensive, message: 2 approvals of group platform-approvers}
 
 - name: six more nodes do not fit the budget
   given:

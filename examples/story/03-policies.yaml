@@ -42,7 +42,7 @@ spec:
     currency: USD
     maxHourly: "700"
   approvals:
-  - name: risky-or-dear
+  - name: risky-or-expensive
     message: In production, two people approve what is risky or adds more than 50 USD an hour.
     when: plan.impact in ['High', 'Destructive'] || cost.hourlyDelta > 50
     quorum: 2

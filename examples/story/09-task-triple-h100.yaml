@@ -1,6 +1,6 @@
 # State: AwaitingApproval, impact High, from 196.64 to 589.92 USD per hour (+393.28). After 2 approvals from group
 # platform-approvers: Succeeded, and pool h100-inference has 6 nodes.
-# Why: rule gpu-guard/risky-or-dear. The task needs the pool of 06-pool-h100-inference.yaml with its 2 nodes. An approval names the
+# Why: rule gpu-guard/risky-or-expensive. The task needs the pool of 06-pool-h100-inference.yaml with its 2 nodes. An approval names the
 # digest of this plan, so it does not count after a change of the task:
 #   interlock approve agenttask/triple-h100 -n checkout-prod -m "INC-4211, agreed in the incident channel"
 apiVersion: interlock.dev/v1alpha1

@@ -1,5 +1,5 @@
 # State: AwaitingApproval, impact Destructive. After 2 approvals from group platform-approvers: Succeeded, and the pool is deleted.
-# Why: rule gpu-guard/risky-or-dear. A change that saves money can still do damage. The task needs the pool of
+# Why: rule gpu-guard/risky-or-expensive. A change that saves money can still do damage. The task needs the pool of
 # 06-pool-h100-inference.yaml.
 apiVersion: interlock.dev/v1alpha1
 kind: AgentTask

@@ -42,9 +42,9 @@ import Testing
             ("*,!alice \(key)", "but not as alice"), ("alice.,al \(key)", "but not as alice"),
             ("!bob \(key)", "not among"), ("alice namespaces=\"file\" \(key)", "may not sign in the namespace"),
             ("alice namespaces=\"*,!plan@*\" \(key)", "may not sign in the namespace"),
-            ("alice valid-after=\"20261121120001Z\" \(key)", "from 2026-11-21T12:00:01Z on"),
-            ("alice valid-before=\"20261121115959Z\" \(key)", "until 2026-11-21T11:59:59Z"),
-            ("alice valid-before=\"20200229Z\" \(key)", "until 2020-02-29T00:00:00Z"),
+            ("alice valid-after=\"20261121120001Z\" \(key)", "not sign before 2026-11-21T12:00:01Z"),
+            ("alice valid-before=\"20261121115959Z\" \(key)", "not sign after 2026-11-21T11:59:59Z"),
+            ("alice valid-before=\"20200229Z\" \(key)", "not sign after 2020-02-29T00:00:00Z"),
         ])
     func refuses(_ text: String, _ words: String) throws {
         let refusal = try refusal(text)

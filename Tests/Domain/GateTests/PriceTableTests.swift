@@ -98,7 +98,7 @@ struct PriceTableTests {
         ),
         (
             "a negative price", [Fixture.book("a", [Fixture.price(gpuClass: h100, -1)])],
-            "spec.prices[0] of PriceBook a is negative (-1): correct its hourly"
+            "spec.prices[0] of PriceBook a is negative (-1): correct its hourly field"
         ),
         (
             "a price of nothing", [Fixture.book("a", [Fixture.price(1)])],

@@ -150,7 +150,7 @@ struct SentenceTests {
             Planned.pool("a", to: "{replicas: 3}"), Planned.pool("b", to: nil), Planned.deployment(to: nil),
             Planned.pool("same", to: "{}"),
         ]).summary
-        #expect(summary.sentence == "Delete pool b in shop, 2 nodes; and 2 more changes, with 1 deletion")
+        #expect(summary.sentence == "Delete pool b in shop, 2 nodes; and 2 more changes, including 1 deletion")
         #expect(summary.deletedNames == ["b", "web"])
         #expect(
             summary.undo.text

@@ -44,7 +44,7 @@ package struct ScanReport {
     private var groups: [String] {
         guard !scan.groups.isEmpty else { return [] }
         let numbers = ["NODES", "GPUS", "FREE", hourlyTitle, "LIMIT", "AT LIMIT"]
-        var table = Table(["GROUP", "MADE BY", "MACHINES"] + numbers)
+        var table = Table(["GROUP", "PROVIDER", "HARDWARE"] + numbers)
         table.numbers = Set(numbers)
         for group in scan.groups {
             let isRead = scan.allNodes != nil || group.nodes > 0
@@ -56,7 +56,7 @@ package struct ScanReport {
                     + [group.limitCells.gpus, group.limitCells.hourly])
         }
         let legend = "FREE: unallocated GPUs. LIMIT: in GPUs. AT LIMIT: hourly cost of the most expensive mix."
-        return lines(of: table, cutting: ["MACHINES", "MADE BY", "GROUP"]) + [terminal.styled(legend, .dim)]
+        return lines(of: table, cutting: ["HARDWARE", "PROVIDER", "GROUP"]) + [terminal.styled(legend, .dim)]
     }
 
     /// One line for all groups of which the same is true.

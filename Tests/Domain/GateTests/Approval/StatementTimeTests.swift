@@ -37,8 +37,8 @@ import Testing
             ("bob@example.com KEY", "not as alice@example.com"), ("*@example.com,!alice@* KEY", "not as alice"),
             ("* namespaces=\"git\" KEY", "may not sign in the namespace"), ("* namespaces=\"plan@*\" KEY", nil),
             ("* cert-authority KEY", "is not an allowed signing key"),
-            ("* valid-before=\"202611211230Z\" KEY", "until"),
-            ("* valid-after=\"202611211230Z\" KEY", "from"), ("* valid-after=\"202611211200Z\" KEY", nil),
+            ("* valid-before=\"202611211230Z\" KEY", "not sign after"),
+            ("* valid-after=\"202611211230Z\" KEY", "not sign before"), ("* valid-after=\"202611211200Z\" KEY", nil),
             ("", "is not an allowed signing key"),
         ])
     func readsAllowedSigners(_ line: String, _ words: String?) throws {

@@ -39,7 +39,7 @@ struct ApprovalFlowTests {
         Swap(testDescription: "the rule asks for fewer people", reason: "rule guard/people was edited") {
             assess([Fixture.policy { $0.approvals = [Fixture.rule { $0.requireJustification = true }] }])
         },
-        Swap(testDescription: "another policy asks, too", reason: "rule more/people decides RequireApproval now") {
+        Swap(testDescription: "another policy asks, too", reason: "rule more/people now decides RequireApproval") {
             assess([one, Fixture.policy("more") { $0.approvals = [Fixture.rule()] }])
         },
         Swap(

@@ -83,13 +83,14 @@ struct AuthorAttackTests {
             $0.signers(key.signer("alice@example.com"))
             try $0.addSignature(key, as: "alice@example.com")
         },
-        Attack("the requester's key under somebody else's name", "bob@example.com is alice@example.com, who asked") {
+        Attack("the requester's key under somebody else's name", "bob@example.com is alice@example.com, who requested")
+        {
             let key = StatementSigner()
             $0.requester = "alice@example.com"
             $0.signers(key.signer("alice@example.com"), key.signer("bob@example.com"))
             try $0.addSignature(key, as: "bob@example.com")
         },
-        Attack("the requester's key under a pattern of names", "bob@example.com is alice@example.com, who asked") {
+        Attack("the requester's key under a pattern of names", "bob@example.com is alice@example.com, who requested") {
             let key = StatementSigner()
             $0.requester = "alice@example.com"
             $0.allowedSigners("*@example.com \(key.publicKey)")

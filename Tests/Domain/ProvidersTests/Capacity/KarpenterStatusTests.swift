@@ -49,7 +49,7 @@ struct KarpenterStatusTests {
         Case(testDescription: "no NodePool yet", target: nil, reason: "Provisioning", missing: 3),
         Case(
             testDescription: "nothing begun for a minute", reason: "Provisioning", missing: 3,
-            says: "feature gate StaticCapacity", waited: 60),
+            says: "StaticCapacity feature gate", waited: 60),
         Case(
             testDescription: "no Karpenter runs", target: target("", isStatic: false), reason: "Provisioning",
             says: "check that Karpenter is running"),

@@ -19,6 +19,7 @@ struct ApprovingLiveTests {
         var admin: ClusterSession
         var alice: ClusterSession
         var agent: ClusterSession
+        var server: DevCluster
     }
 
     private func withCluster(_ body: (People) async throws -> Void) async throws {
@@ -33,7 +34,8 @@ struct ApprovingLiveTests {
             try await cluster.createNamespace("shop")
             try await cluster.apply(GuardPolicy.make("gpu-guard") { $0.approvals = [.make("gpu-class")] })
             try await Self.letApproversApprove(clients[0])
-            result = .success(try await body(People(admin: sessions[0], alice: sessions[1], agent: sessions[2])))
+            result = .success(
+                try await body(People(admin: sessions[0], alice: sessions[1], agent: sessions[2], server: server)))
         } catch {
             result = .failure(error)
         }
@@ -226,9 +228,15 @@ struct ApprovingLiveTests {
             #expect(try await output("--by", "alic").contains("There are decisions by alice."))
             let document = try JSONValue(parsing: try await output("-A", "-o", "json"))
             #expect(document["items"]?.arrayValue?.compactMap { $0["by"] } == ["alice"] && document["note"] != nil)
-            await #expect(throws: ClientError.self) {
-                try await HistoryCommand.parse([]).show(people.agent, on: RecordedOutput().terminal)
+            func forbid(_ plural: String) throws {
+                let refusal = Status(code: 403, reason: "Forbidden", message: "\(plural) is forbidden")
+                try people.server.inject(Fault(plural: plural, effect: .answer(refusal), count: .max))
             }
+            try forbid("agenttasks")
+            let partial = try JSONValue(parsing: try await output("-o", "json"))
+            #expect(partial["unreadable"]?.arrayValue?.compactMap { $0["kind"] } == ["AgentTask"])
+            for plural in ["gpunodepools", "agentconfigs"] { try forbid(plural) }
+            await #expect(throws: ClientError.self) { try await output() }
         }
     }
 

@@ -15,7 +15,7 @@ struct HelpTextTests {
 
     @Test(
         "help in a pipe has whole example lines, as long as they are",
-        arguments: ["approve", "break-glass", "check", "install", "pending", "statement"])
+        arguments: ["approve", "break-glass", "check", "history", "install", "statement"])
     func examples(of name: String) async throws {
         let help = try await Command.run(
             try ControllerUnderTest.program(), [name, "--help"], environment: ["PATH": "/usr/bin:/bin"])
