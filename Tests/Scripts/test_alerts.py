@@ -20,7 +20,8 @@ class Alerts(unittest.TestCase):
     def test_each_alert_has_a_case_and_is_in_the_manual(self) -> None:
         alerts = set(re.findall(r"alert: (\w+)", RULES))
         self.assertEqual(alerts, set(re.findall(r'alertname="(\w+)"', CASES.read_text())))
-        self.assertEqual(alerts, set(re.findall(r"`(Interlock\w+)`", (ROOT / "docs/guides/operate/monitoring.md").read_text())))
+        guide = (ROOT / "docs/guides/operate/monitoring.md").read_text()
+        self.assertEqual(alerts, set(re.findall(r"`(Interlock\w+)`", guide)))
 
     def test_each_reason_to_be_stuck_has_an_alert(self) -> None:
         source = (ROOT / "Sources/Domain/Summaries/Stuck/StuckItem.swift").read_text()
