@@ -46,7 +46,7 @@ extension ContractSuite {
                     return
                 }
                 let task = try await place.cluster.expectPhase(.denied, of: key)
-                #expect(task.status.message?.contains("agent-bot may not get configmaps") == true)
+                #expect(task.status.message?.contains("agent-bot is not allowed to get configmaps") == true)
                 #expect(try await place.admittedReplicas() == 2)
             }
         }
