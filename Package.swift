@@ -122,10 +122,12 @@ let package = Package(
 
         Layer.domain.library("Evidence", ["Cryptography", "JSON", "KubeCore", "SSHSignature", "Text"]),
         Layer.domain.library("InterlockAPI", ["JSON", "KubeCore", "Text"], settings: quickly),
+        Layer.domain.library("Findings", ["InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
         Layer.domain.library(
             "Gate",
             [
-                "CDataFiles", "CEL", "Cryptography", "InterlockAPI", "JSON", "KubeCEL", "KubeCore", "Machines",
+                "CDataFiles", "CEL", "Cryptography", "Findings", "InterlockAPI", "JSON", "KubeCEL", "KubeCore",
+                "Machines",
                 "SSHSignature", "Text", "TimeZones", "YAML", hashTree,
             ]),
         Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
@@ -144,7 +146,8 @@ let package = Package(
         Layer.operator.library(
             "Controllers",
             [
-                "AWS", "ClusterAccess", "Cryptography", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
+                "AWS", "ClusterAccess", "Cryptography", "Evidence", "Findings", "Gate", "HTTP", "HTTPServer",
+                "InterlockAPI",
                 "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Previews",
                 "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", lifecycle, log, metrics,
             ], settings: quickly),
@@ -184,7 +187,8 @@ let package = Package(
         Layer.tools.library(
             "InterlockCheck",
             [
-                "Controllers", "DevCluster", "Differences", "Evidence", "Gate", "InterlockAPI", "InterlockClient",
+                "Controllers", "DevCluster", "Differences", "Evidence", "Findings", "Gate", "InterlockAPI",
+                "InterlockClient",
                 "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Previews", "Summaries", "Terraform",
                 "Text", "YAML", system,
             ], settings: quickly),
@@ -301,12 +305,16 @@ let package = Package(
         Layer.domain.tests(
             "GateTests",
             [
-                "Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "SSHSignature",
+                "Cryptography", "Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds",
+                "SSHSignature",
                 "Text", "TimeZones", "YAML",
             ], exclude: ["Workloads/Kinds"]),
         Layer.domain.tests(
             "InterlockAPITests", ["InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds", "YAML"]),
         Layer.domain.tests("SummariesTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries", "YAML"]),
+        Layer.domain.tests(
+            "FindingsTests", ["Findings", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot"],
+            exclude: ["sentences.txt"]),
         Layer.domain.tests("MachinesTests", ["InterlockAPI", "JSON", "Machines", "RepositoryRoot", "Seeds"]),
         Layer.domain.tests(
             "ProvidersTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "RepositoryRoot", "Seeds"]),
@@ -317,10 +325,11 @@ let package = Package(
             "ControllersTests",
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
+                "InterlockCheck",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
                 "Previews", "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature",
-                "Summaries", "Text", lifecycle, log, metrics,
-            ]),
+                "Summaries", "Text", "ToolFixtures", "YAML", lifecycle, log, metrics,
+            ], exclude: ["Released/Fixtures"]),
         Layer.operator.tests("KueueTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(
             "InterlockTestKitTests", ["Controllers", "HTTP", "InterlockAPI", "InterlockTestKit", "JSON", "KubeCore"]),
@@ -388,7 +397,8 @@ let package = Package(
             "Contract",
             [
                 "CEL", "Controllers", "Cryptography", "DevCluster", "Gate", "HTTPServer", "InterlockAgentTools",
-                "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockTestKit", "JSON", "KubeClient",
+                "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockDemo", "InterlockTestKit", "JSON",
+                "KubeClient",
                 "KubeCore", "KubeRuntime", "Kueue", "MCP", "Programs", "Providers", "RepositoryRoot", "Seeds", "YAML",
                 log,
             ]),

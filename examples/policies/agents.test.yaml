@@ -20,7 +20,7 @@ cases:
       kind: AgentConfig
       metadata: {name: assistant}
       spec: {<<: *assistant, retrieval: [{index: runbooks, region: eu}]}
-  expect: {decision: Deny, rule: agents/requireEncryptionAtRest, message: runbooks}
+  expect: {decision: Deny, rule: agents/requireEncryptionAtRest, code: IndexNotEncrypted}
 
 - name: an agent with a shell is denied
   given:
@@ -28,7 +28,7 @@ cases:
       kind: AgentConfig
       metadata: {name: assistant}
       spec: {<<: *assistant, retrieval: [], tools: [shell-exec]}
-  expect: {decision: Deny, rule: agents/tools, message: shell-exec}
+  expect: {decision: Deny, rule: agents/tools, code: NameDenied}
 
 - name: a model that nobody approved is denied
   given:

@@ -16,7 +16,7 @@ cases:
   expect:
     decision: RequireApproval
     rule: committee/destructive
-    message: 2 approvals of group checkout-owners and the approval of group finance
+    code: ApprovalRequired
 
 - name: at night nothing changes
   given:
@@ -25,7 +25,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100, namespace: checkout-prod}
       spec: *h100
-  expect: {decision: Deny, rule: committee/freeze, message: nights}
+  expect: {decision: Deny, rule: committee/nights, code: Frozen}
 
 - name: elsewhere the policy says nothing, and the baseline asks for approval of a new pool
   given:

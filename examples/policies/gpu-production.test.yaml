@@ -18,7 +18,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100, namespace: checkout-prod}
       spec: {<<: *h100, replicas: 4}
-  expect: {decision: RequireApproval, rule: gpu-production/risky-or-expensive, message: 2 approvals of group platform-approvers}
+  expect: {decision: RequireApproval, rule: gpu-production/risky-or-expensive, code: ApprovalRequired}
 
 - name: one L4 node more goes through by itself
   given:
@@ -52,7 +52,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: l4, namespace: checkout-prod}
       spec: {<<: *l4, region: us-east-1}
-  expect: {decision: Deny, rule: gpu-production/regions, message: us-east-1 is not allowed by regions}
+  expect: {decision: Deny, rule: gpu-production/regions, code: NameNotAllowed}
 
 - name: four times the nodes at once are denied
   given:

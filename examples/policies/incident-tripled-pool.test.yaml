@@ -20,7 +20,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100-checkout, namespace: checkout}
       spec: {<<: *h100, replicas: 6}
-  expect: {decision: Deny, rule: checkout-gpus/maxScaleFactor, message: from 2 to 6 nodes}
+  expect: {decision: Deny, rule: checkout-gpus/maxScaleFactor, code: ScaleFactorTooLarge}
 
 - name: one node more goes through by itself
   given:

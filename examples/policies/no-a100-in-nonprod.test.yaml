@@ -17,7 +17,7 @@ cases:
   expect:
     decision: Deny
     rule: no-a100-in-nonprod/gpuClasses
-    message: nvidia-a100-40gb is denied
+    code: NameDenied
 
 - name: one more node of another class is fine
   given:

@@ -12,7 +12,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: l4, namespace: checkout-prod}
       spec: {<<: *l4, replicas: 3}
-  expect: {decision: Deny, rule: quarter-end/freeze, message: "2027-01-02T00:00:00Z"}
+  expect: {decision: Deny, rule: quarter-end/freeze, code: Frozen}
 
 - name: when it is over the same change goes through
   given:

@@ -20,7 +20,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: l4-batch, namespace: checkout-dev}
       spec: {<<: *l4, gpuClass: nvidia-a100-40gb, instanceType: p4d.24xlarge, gpusPerNode: 8}
-  expect: {decision: Deny, rule: no-a100-in-nonprod/gpuClasses, message: nvidia-a100-40gb is denied}
+  expect: {decision: Deny, rule: no-a100-in-nonprod/gpuClasses, code: NameDenied}
 
 - name: outside production only a deletion needs somebody's approval
   given:
@@ -43,7 +43,7 @@ cases:
         region: eu-west-1
         encryption: {atRest: true}
         provider: {none: {}}
-  expect: {decision: RequireApproval, rule: gpu-guard/risky-or-expensive, message: 2 approvals of group platform-approvers}
+  expect: {decision: RequireApproval, rule: gpu-guard/risky-or-expensive, code: ApprovalRequired}
 
 - name: six more nodes do not fit the budget
   given:
@@ -55,7 +55,7 @@ cases:
       kind: GPUNodePool
       metadata: {name: h100-inference, namespace: checkout-prod}
       spec: {<<: *h100, replicas: 8}
-  expect: {decision: Deny, rule: gpu-guard/budget.maxHourly, message: set by budget.maxHourly}
+  expect: {decision: Deny, rule: gpu-guard/budget.maxHourly, code: RateOverBudget}
 
 - name: production stays in its regions
   given:

@@ -38,7 +38,7 @@ cases:
     others:
     - {apiVersion: v1, kind: Namespace, metadata: {name: search-dev, labels: {team: search}}}
     - &trial {<<: *chat, metadata: {name: trial, namespace: search-dev}, spec: {replicas: 14, template: *pod}}
-  expect: {decision: Deny, rule: team-workloads/budget.maxHourly, message: team search}
+  expect: {decision: Deny, rule: team-workloads/budget.maxHourly, code: RateOverBudget}
 
 - name: those of another team do not
   given:

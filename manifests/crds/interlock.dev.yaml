@@ -390,7 +390,7 @@ spec:
                       - Delete
                       - Connect
                     patch:
-                      description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. Maximum: 4096 entries.'
+                      description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. If sealed is set, values that can be secret are placeholders. Maximum: 4096 entries.'
                       type: array
                       items:
                         type: object
@@ -401,6 +401,24 @@ spec:
                       description: 'Digest of the target for which the write was requested. Omitted for Create. Maximum: 71 characters.'
                       type: string
                       maxLength: 71
+                    sealed:
+                      description: The whole patch, encrypted for the users who can read the target.
+                      type: object
+                      properties:
+                        data:
+                          description: 'The encrypted patch. Maximum: 1572864 characters.'
+                          type: string
+                          maxLength: 1572864
+                        keys:
+                          description: 'Its key, encrypted with the target before and after the write. For Create, with the ConfigMap kube-root-ca.crt of the namespace. Maximum: 2 entries.'
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 256
+                          x-kubernetes-list-type: atomic
+                          maxItems: 2
+                      required:
+                      - data
                   required:
                   - name
                   - target
@@ -626,6 +644,7 @@ spec:
                 enum:
                 - Planning
                 - Denied
+                - Outdated
                 - AwaitingApproval
                 - Applying
                 - Verifying
@@ -760,8 +779,79 @@ spec:
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
+                    description: SHA-256 digest of the terms of the plan. An approval refers to it.
                     type: string
+                  terms:
+                    description: What an approval of this plan agrees to.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan with these terms.
+                        type: string
+                      intent:
+                        description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                        type: string
+                      rules:
+                        description: Rules that apply, each with its decision and content.
+                        type: array
+                        items:
+                          type: string
+                        x-kubernetes-list-type: atomic
+                      currency:
+                        description: Currency of the rates.
+                        type: string
+                      hourlyBefore:
+                        description: Hourly cost of the targets before the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyAfter:
+                        description: Hourly cost of the targets after the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyIncrease:
+                        description: Most that the change adds per hour, including announced prices.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyOverlap:
+                        description: Hourly cost of old nodes beside their replacements.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unlimited:
+                        description: True if nothing limits the total cost.
+                        type: boolean
+                      costUnknown:
+                        description: True if the cost is unknown.
+                        type: boolean
+                      drains:
+                        description: Busy nodes that the changes drain.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            change:
+                              description: Name of the change.
+                              type: string
+                            count:
+                              description: Maximum number of busy nodes.
+                              type: integer
+                              format: int64
+                            nodes:
+                              description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - change
+                          - count
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - digest
+                    - intent
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
                     type: string
@@ -815,6 +905,11 @@ spec:
                         maxLength: 20
                       hourlyDelta:
                         description: Hourly cost that the change adds. Negative if it saves money.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      peakHourlyDelta:
+                        description: Highest hourly cost that the change adds, if an announced price raises it soon.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -1060,6 +1155,11 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
+                        hourlyIncrease:
+                          description: What a direct write adds per hour. It does not pass at a higher price.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
                         routine:
                           description: Routine operations that the change consists of, such as Restart.
                           type: array
@@ -1151,6 +1251,77 @@ spec:
                           description: When the digest changed.
                           type: string
                           format: date-time
+                        terms:
+                          description: Terms of that plan. Its approvals count for a later plan that stays within them.
+                          type: object
+                          properties:
+                            digest:
+                              description: Digest of the plan with these terms.
+                              type: string
+                            intent:
+                              description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                              type: string
+                            rules:
+                              description: Rules that apply, each with its decision and content.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            currency:
+                              description: Currency of the rates.
+                              type: string
+                            hourlyBefore:
+                              description: Hourly cost of the targets before the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyAfter:
+                              description: Hourly cost of the targets after the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyIncrease:
+                              description: Most that the change adds per hour, including announced prices.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyOverlap:
+                              description: Hourly cost of old nodes beside their replacements.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unlimited:
+                              description: True if nothing limits the total cost.
+                              type: boolean
+                            costUnknown:
+                              description: True if the cost is unknown.
+                              type: boolean
+                            drains:
+                              description: Busy nodes that the changes drain.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  change:
+                                    description: Name of the change.
+                                    type: string
+                                  count:
+                                    description: Maximum number of busy nodes.
+                                    type: integer
+                                    format: int64
+                                  nodes:
+                                    description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                    type: array
+                                    items:
+                                      type: string
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - change
+                                - count
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - digest
+                          - intent
                       required:
                       - digest
                       - reason
@@ -1364,8 +1535,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -1416,8 +1594,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -1457,6 +1642,12 @@ spec:
                         from:
                           description: Approvers, as text.
                           type: string
+                        names:
+                          description: 'Names of the approvers: groups, users and signers.'
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
                         obstacle:
                           description: Why no approval can count now, such as an unknown requester.
                           type: string
@@ -1528,6 +1719,9 @@ spec:
                         outdated:
                           description: Why the plan changed after this approval.
                           type: string
+                        used:
+                          description: True if the approval has admitted a change. Its proof is then not checked again.
+                          type: boolean
                       required:
                       - by
                       - answer
@@ -1542,6 +1736,80 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: set
+                  terms:
+                    description: Terms of the plans that the approvals and denials name.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        digest:
+                          description: Digest of the plan with these terms.
+                          type: string
+                        intent:
+                          description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                          type: string
+                        rules:
+                          description: Rules that apply, each with its decision and content.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        currency:
+                          description: Currency of the rates.
+                          type: string
+                        hourlyBefore:
+                          description: Hourly cost of the targets before the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyAfter:
+                          description: Hourly cost of the targets after the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyIncrease:
+                          description: Most that the change adds per hour, including announced prices.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyOverlap:
+                          description: Hourly cost of old nodes beside their replacements.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        unlimited:
+                          description: True if nothing limits the total cost.
+                          type: boolean
+                        costUnknown:
+                          description: True if the cost is unknown.
+                          type: boolean
+                        drains:
+                          description: Busy nodes that the changes drain.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              change:
+                                description: Name of the change.
+                                type: string
+                              count:
+                                description: Maximum number of busy nodes.
+                                type: integer
+                                format: int64
+                              nodes:
+                                description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - change
+                            - count
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - digest
+                      - intent
+                    x-kubernetes-list-type: atomic
                   proof:
                     description: Evidence that the approvals on this object are authentic.
                     type: object
@@ -2004,6 +2272,22 @@ spec:
                           type: string
                       required:
                       - name
+                    attempt:
+                      description: 'For a direct write: the attempt that holds the approval until its outcome is known.'
+                      type: object
+                      properties:
+                        name:
+                          description: Name of the object, which the API server may have generated.
+                          type: string
+                        resourceVersion:
+                          description: 'For Update: the only version on which it can be stored.'
+                          type: string
+                        generation:
+                          description: Generation of that version, if the write increases it.
+                          type: integer
+                          format: int64
+                      required:
+                      - name
                   required:
                   - name
                   - phase
@@ -2146,6 +2430,22 @@ spec:
                             currency:
                               description: Currency of the cost.
                               type: string
+                          required:
+                          - name
+                        attempt:
+                          description: 'For a direct write: the attempt that holds the approval until its outcome is known.'
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the object, which the API server may have generated.
+                              type: string
+                            resourceVersion:
+                              description: 'For Update: the only version on which it can be stored.'
+                              type: string
+                            generation:
+                              description: Generation of that version, if the write increases it.
+                              type: integer
+                              format: int64
                           required:
                           - name
                       required:
@@ -6222,6 +6522,9 @@ spec:
                     cause:
                       description: Why Interlock removes it, and how to keep it.
                       type: string
+                    trigger:
+                      description: Why Interlock removes it, without the advice. It is the cause once the drain has begun.
+                      type: string
                     chosenByProvider:
                       description: True if the provider chooses the node when the notice ends. This one is then only the worst case.
                       type: boolean
@@ -6521,8 +6824,79 @@ spec:
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
+                    description: SHA-256 digest of the terms of the plan. An approval refers to it.
                     type: string
+                  terms:
+                    description: What an approval of this plan agrees to.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan with these terms.
+                        type: string
+                      intent:
+                        description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                        type: string
+                      rules:
+                        description: Rules that apply, each with its decision and content.
+                        type: array
+                        items:
+                          type: string
+                        x-kubernetes-list-type: atomic
+                      currency:
+                        description: Currency of the rates.
+                        type: string
+                      hourlyBefore:
+                        description: Hourly cost of the targets before the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyAfter:
+                        description: Hourly cost of the targets after the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyIncrease:
+                        description: Most that the change adds per hour, including announced prices.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyOverlap:
+                        description: Hourly cost of old nodes beside their replacements.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unlimited:
+                        description: True if nothing limits the total cost.
+                        type: boolean
+                      costUnknown:
+                        description: True if the cost is unknown.
+                        type: boolean
+                      drains:
+                        description: Busy nodes that the changes drain.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            change:
+                              description: Name of the change.
+                              type: string
+                            count:
+                              description: Maximum number of busy nodes.
+                              type: integer
+                              format: int64
+                            nodes:
+                              description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - change
+                          - count
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - digest
+                    - intent
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
                     type: string
@@ -6576,6 +6950,11 @@ spec:
                         maxLength: 20
                       hourlyDelta:
                         description: Hourly cost that the change adds. Negative if it saves money.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      peakHourlyDelta:
+                        description: Highest hourly cost that the change adds, if an announced price raises it soon.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -6821,6 +7200,11 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
+                        hourlyIncrease:
+                          description: What a direct write adds per hour. It does not pass at a higher price.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
                         routine:
                           description: Routine operations that the change consists of, such as Restart.
                           type: array
@@ -6912,6 +7296,77 @@ spec:
                           description: When the digest changed.
                           type: string
                           format: date-time
+                        terms:
+                          description: Terms of that plan. Its approvals count for a later plan that stays within them.
+                          type: object
+                          properties:
+                            digest:
+                              description: Digest of the plan with these terms.
+                              type: string
+                            intent:
+                              description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                              type: string
+                            rules:
+                              description: Rules that apply, each with its decision and content.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            currency:
+                              description: Currency of the rates.
+                              type: string
+                            hourlyBefore:
+                              description: Hourly cost of the targets before the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyAfter:
+                              description: Hourly cost of the targets after the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyIncrease:
+                              description: Most that the change adds per hour, including announced prices.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyOverlap:
+                              description: Hourly cost of old nodes beside their replacements.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unlimited:
+                              description: True if nothing limits the total cost.
+                              type: boolean
+                            costUnknown:
+                              description: True if the cost is unknown.
+                              type: boolean
+                            drains:
+                              description: Busy nodes that the changes drain.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  change:
+                                    description: Name of the change.
+                                    type: string
+                                  count:
+                                    description: Maximum number of busy nodes.
+                                    type: integer
+                                    format: int64
+                                  nodes:
+                                    description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                    type: array
+                                    items:
+                                      type: string
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - change
+                                - count
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - digest
+                          - intent
                       required:
                       - digest
                       - reason
@@ -7125,8 +7580,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -7177,8 +7639,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -7218,6 +7687,12 @@ spec:
                         from:
                           description: Approvers, as text.
                           type: string
+                        names:
+                          description: 'Names of the approvers: groups, users and signers.'
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
                         obstacle:
                           description: Why no approval can count now, such as an unknown requester.
                           type: string
@@ -7289,6 +7764,9 @@ spec:
                         outdated:
                           description: Why the plan changed after this approval.
                           type: string
+                        used:
+                          description: True if the approval has admitted a change. Its proof is then not checked again.
+                          type: boolean
                       required:
                       - by
                       - answer
@@ -7303,6 +7781,80 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: set
+                  terms:
+                    description: Terms of the plans that the approvals and denials name.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        digest:
+                          description: Digest of the plan with these terms.
+                          type: string
+                        intent:
+                          description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                          type: string
+                        rules:
+                          description: Rules that apply, each with its decision and content.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        currency:
+                          description: Currency of the rates.
+                          type: string
+                        hourlyBefore:
+                          description: Hourly cost of the targets before the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyAfter:
+                          description: Hourly cost of the targets after the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyIncrease:
+                          description: Most that the change adds per hour, including announced prices.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyOverlap:
+                          description: Hourly cost of old nodes beside their replacements.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        unlimited:
+                          description: True if nothing limits the total cost.
+                          type: boolean
+                        costUnknown:
+                          description: True if the cost is unknown.
+                          type: boolean
+                        drains:
+                          description: Busy nodes that the changes drain.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              change:
+                                description: Name of the change.
+                                type: string
+                              count:
+                                description: Maximum number of busy nodes.
+                                type: integer
+                                format: int64
+                              nodes:
+                                description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - change
+                            - count
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - digest
+                      - intent
+                    x-kubernetes-list-type: atomic
                   proof:
                     description: Evidence that the approvals on this object are authentic.
                     type: object
@@ -9162,8 +9714,79 @@ spec:
                 type: object
                 properties:
                   digest:
-                    description: SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it.
+                    description: SHA-256 digest of the terms of the plan. An approval refers to it.
                     type: string
+                  terms:
+                    description: What an approval of this plan agrees to.
+                    type: object
+                    properties:
+                      digest:
+                        description: Digest of the plan with these terms.
+                        type: string
+                      intent:
+                        description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                        type: string
+                      rules:
+                        description: Rules that apply, each with its decision and content.
+                        type: array
+                        items:
+                          type: string
+                        x-kubernetes-list-type: atomic
+                      currency:
+                        description: Currency of the rates.
+                        type: string
+                      hourlyBefore:
+                        description: Hourly cost of the targets before the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyAfter:
+                        description: Hourly cost of the targets after the change.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyIncrease:
+                        description: Most that the change adds per hour, including announced prices.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      hourlyOverlap:
+                        description: Hourly cost of old nodes beside their replacements.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unlimited:
+                        description: True if nothing limits the total cost.
+                        type: boolean
+                      costUnknown:
+                        description: True if the cost is unknown.
+                        type: boolean
+                      drains:
+                        description: Busy nodes that the changes drain.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            change:
+                              description: Name of the change.
+                              type: string
+                            count:
+                              description: Maximum number of busy nodes.
+                              type: integer
+                              format: int64
+                            nodes:
+                              description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - change
+                          - count
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - digest
+                    - intent
                   reviewDigest:
                     description: 'For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs.'
                     type: string
@@ -9217,6 +9840,11 @@ spec:
                         maxLength: 20
                       hourlyDelta:
                         description: Hourly cost that the change adds. Negative if it saves money.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      peakHourlyDelta:
+                        description: Highest hourly cost that the change adds, if an announced price raises it soon.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -9462,6 +10090,11 @@ spec:
                         autoscaled:
                           description: True if an autoscaler sets the replicas. The digests then exclude them.
                           type: boolean
+                        hourlyIncrease:
+                          description: What a direct write adds per hour. It does not pass at a higher price.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
                         routine:
                           description: Routine operations that the change consists of, such as Restart.
                           type: array
@@ -9553,6 +10186,77 @@ spec:
                           description: When the digest changed.
                           type: string
                           format: date-time
+                        terms:
+                          description: Terms of that plan. Its approvals count for a later plan that stays within them.
+                          type: object
+                          properties:
+                            digest:
+                              description: Digest of the plan with these terms.
+                              type: string
+                            intent:
+                              description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                              type: string
+                            rules:
+                              description: Rules that apply, each with its decision and content.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            currency:
+                              description: Currency of the rates.
+                              type: string
+                            hourlyBefore:
+                              description: Hourly cost of the targets before the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyAfter:
+                              description: Hourly cost of the targets after the change.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyIncrease:
+                              description: Most that the change adds per hour, including announced prices.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            hourlyOverlap:
+                              description: Hourly cost of old nodes beside their replacements.
+                              type: string
+                              pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                              maxLength: 20
+                            unlimited:
+                              description: True if nothing limits the total cost.
+                              type: boolean
+                            costUnknown:
+                              description: True if the cost is unknown.
+                              type: boolean
+                            drains:
+                              description: Busy nodes that the changes drain.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  change:
+                                    description: Name of the change.
+                                    type: string
+                                  count:
+                                    description: Maximum number of busy nodes.
+                                    type: integer
+                                    format: int64
+                                  nodes:
+                                    description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                    type: array
+                                    items:
+                                      type: string
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - change
+                                - count
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - digest
+                          - intent
                       required:
                       - digest
                       - reason
@@ -9766,8 +10470,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -9818,8 +10529,15 @@ spec:
                           - ClosedTarget
                           - HighImpact
                           - Request
+                        code:
+                          description: Why the rule decided this, for programs, such as TooManyGPUs.
+                          type: string
+                        values:
+                          description: Values that belong to the code, such as the limit.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         message:
-                          description: Why the rule decided this.
+                          description: Why the rule decided this, for people. Its wording can change.
                           type: string
                         content:
                           description: Digest of the required approvals, if the rule requires any.
@@ -9859,6 +10577,12 @@ spec:
                         from:
                           description: Approvers, as text.
                           type: string
+                        names:
+                          description: 'Names of the approvers: groups, users and signers.'
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
                         obstacle:
                           description: Why no approval can count now, such as an unknown requester.
                           type: string
@@ -9930,6 +10654,9 @@ spec:
                         outdated:
                           description: Why the plan changed after this approval.
                           type: string
+                        used:
+                          description: True if the approval has admitted a change. Its proof is then not checked again.
+                          type: boolean
                       required:
                       - by
                       - answer
@@ -9944,6 +10671,80 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: set
+                  terms:
+                    description: Terms of the plans that the approvals and denials name.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        digest:
+                          description: Digest of the plan with these terms.
+                          type: string
+                        intent:
+                          description: Digest of the object, the agent, the purpose, the lease and all changed values.
+                          type: string
+                        rules:
+                          description: Rules that apply, each with its decision and content.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        currency:
+                          description: Currency of the rates.
+                          type: string
+                        hourlyBefore:
+                          description: Hourly cost of the targets before the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyAfter:
+                          description: Hourly cost of the targets after the change.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyIncrease:
+                          description: Most that the change adds per hour, including announced prices.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        hourlyOverlap:
+                          description: Hourly cost of old nodes beside their replacements.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        unlimited:
+                          description: True if nothing limits the total cost.
+                          type: boolean
+                        costUnknown:
+                          description: True if the cost is unknown.
+                          type: boolean
+                        drains:
+                          description: Busy nodes that the changes drain.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              change:
+                                description: Name of the change.
+                                type: string
+                              count:
+                                description: Maximum number of busy nodes.
+                                type: integer
+                                format: int64
+                              nodes:
+                                description: Nodes that every plan with this digest has listed. Any other node gets the full notice.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - change
+                            - count
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - digest
+                      - intent
+                    x-kubernetes-list-type: atomic
                   proof:
                     description: Evidence that the approvals on this object are authentic.
                     type: object
@@ -11716,7 +12517,7 @@ spec:
                               - Delete
                               - Connect
                             patch:
-                              description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. Maximum: 4096 entries.'
+                              description: 'JSON patch from the target to the requested object, with the operations add, remove and replace. If sealed is set, values that can be secret are placeholders. Maximum: 4096 entries.'
                               type: array
                               items:
                                 type: object
@@ -11727,6 +12528,24 @@ spec:
                               description: 'Digest of the target for which the write was requested. Omitted for Create. Maximum: 71 characters.'
                               type: string
                               maxLength: 71
+                            sealed:
+                              description: The whole patch, encrypted for the users who can read the target.
+                              type: object
+                              properties:
+                                data:
+                                  description: 'The encrypted patch. Maximum: 1572864 characters.'
+                                  type: string
+                                  maxLength: 1572864
+                                keys:
+                                  description: 'Its key, encrypted with the target before and after the write. For Create, with the ConfigMap kube-root-ca.crt of the namespace. Maximum: 2 entries.'
+                                  type: array
+                                  items:
+                                    type: string
+                                    maxLength: 256
+                                  x-kubernetes-list-type: atomic
+                                  maxItems: 2
+                              required:
+                              - data
                           required:
                           - name
                           - target

@@ -95,6 +95,11 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]
+# Its readers can see the values of an object that an agent asks to create. It contains only a public certificate.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [kube-root-ca.crt]
+  verbs: [get]
 ---
 # For emergencies: `interlock approve --break-glass` needs the verb breakglass instead of approve, and a policy whose breakGlass
 # names the user.
@@ -115,6 +120,11 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
   verbs: [get, list, watch]
+# Its readers can see the values of an object that an agent asks to create. It contains only a public certificate.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [kube-root-ca.crt]
+  verbs: [get]
 ---
 # Without the verb update, the admission policy interlock-halters lets it write only policies that do nothing but halt.
 # For: on-call engineers

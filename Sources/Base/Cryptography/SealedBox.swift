@@ -9,8 +9,14 @@ package enum SealedBox {
     package static func newKey() -> [UInt8] { randomBytes(keyLength) }
 
     /// Nil if the key has the wrong length.
-    package static func seal(_ plain: [UInt8], key: [UInt8]) -> [UInt8]? {
-        let nonce = randomBytes(nonceLength)
+    ///
+    /// - Parameter isRepeatable: whether the same text and key give the same box. The nonce then comes from both, so
+    ///   different texts still never share one.
+    package static func seal(_ plain: [UInt8], key: [UInt8], isRepeatable: Bool = false) -> [UInt8]? {
+        let nonce =
+            isRepeatable
+            ? Array(AuthenticationCode.sha256(plain, secret: Digest.sha256(key)).prefix(nonceLength))
+            : randomBytes(nonceLength)
         var tag = [UInt8](repeating: 0, count: tagLength)
         return crypt(plain, key: key, nonce: nonce, tag: &tag, encrypts: true).map { nonce + $0 + tag }
     }

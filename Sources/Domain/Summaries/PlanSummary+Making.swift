@@ -54,7 +54,7 @@ extension PlanSummary {
         cost = plan.knownCost.map { Cost($0, of: plan, term: term, explanation) } ?? Cost(ofJobsOnPools: explanation)
         // A plan of an earlier release has no reason.
         let needsPrice = plan.changes.contains {
-            $0.kind == .gpuNodePool || $0.effect?.contains("unknown number") == true
+            $0.kind == .gpuNodePool || $0.hasUnknownGPUsInEarlierRelease
         }
         unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no cost estimate" : nil)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }

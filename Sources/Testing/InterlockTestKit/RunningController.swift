@@ -14,6 +14,18 @@ extension TestCluster {
         clock: any Clock<Duration> = ContinuousClock(), now: @escaping @Sendable () -> Timestamp = { .systemNow() },
         logger: Logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }, _ body: () async throws -> Result
     ) async throws -> Result {
+        try await withController(
+            access: access, configuration: configuration, clock: clock, now: now, logger: logger,
+            using: { _ in try await body() })
+    }
+
+    /// For tests that call the controller itself, as the API server calls its webhook.
+    package func withController<Result: Sendable>(
+        access: (any ClusterClient)? = nil, configuration: InterlockController.Configuration? = nil,
+        clock: any Clock<Duration>, now: @escaping @Sendable () -> Timestamp,
+        logger: Logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+        using body: (InterlockController) async throws -> Result
+    ) async throws -> Result {
         let caches = ControllerCaches(self.controller.sources, patience: patience)
         let controller = InterlockController(
             access: access ?? self.controller.access, sources: caches, events: self.controller.events,
@@ -24,7 +36,7 @@ extension TestCluster {
         _ = await controller.waitUntilSynced()
         if configuration == nil, expectedAdmission != nil { try await expectApprovalsBelieved() }
         let result = try await ControllerCaches.$running.withValue(ControllerCaches.running + [caches]) {
-            try await body()
+            try await body(controller)
         }
         running.cancel()
         await running.value

@@ -55,7 +55,7 @@ package struct CheckInput: Sendable {
         if !policies.isEmpty, judge.policyCount == 0, !set.findings.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(
-                Finding(
+                CheckFinding(
                     level: .invalid, rule: "check/policies",
                     message: "there is no GuardPolicy in the files of --policy",
                     place: SourcePlace(source: policies[0].name)))

@@ -62,6 +62,12 @@ struct Interlock: AsyncParsableCommand {
             in: Terminal.withoutColourFlag(Array(CommandLine.arguments.dropFirst())), of: self)
         do {
             if let message = unknownCommand(in: arguments[...]) { throw CommandExit.error(message) }
+            if arguments.first == ObjectNames.request {
+                // ArgumentParser throws its proposals, as it does the help.
+                try ObjectNames.$found.withValue(await ObjectNames.completions(for: arguments)) {
+                    _ = try parseAsRoot(arguments)
+                }
+            }
             var command = try parseAsRoot(arguments)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()

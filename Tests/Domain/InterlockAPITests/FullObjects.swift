@@ -3,6 +3,9 @@ enum FullObjects {
     static let yaml = task + policy + pool + agent + prices + ledger + schedule
 
     static let digest = "sha256:" + String(repeating: "3f", count: 32)
+    private static let terms = """
+        {digest: "\(digest)", intent: "\(digest)", rules: [a], currency: USD, hourlyBefore: "1", hourlyAfter: "2", hourlyIncrease: "1", hourlyOverlap: "1", unlimited: true, costUnknown: true, drains: [{change: c, count: 1, nodes: [a]}]}
+        """
 
     static let metadata = """
           name: full
@@ -28,7 +31,7 @@ enum FullObjects {
             impact: Destructive
             unknownCost: why
             cost: {currency: USD, hourlyBefore: "196.64", hourlyAfter: "589.92", hourlyDelta: "393.28", hourlyOverlap: "196.64",
-              worstCase: "1573.12", note: why}
+              worstCase: "1573.12", peakHourlyDelta: "400", note: why}
             changes:
             - name: more-h100
               kind: AgentConfig
@@ -56,12 +59,14 @@ enum FullObjects {
               requestDigest: \(digest)
               beforeDigest: \(digest)
               autoscaled: true
+              hourlyIncrease: "1.50"
               owners: [{manager: helm, tool: Helm, restores: OnApply, fields: [/spec/replicas], object: MachinePool mp, remedy: remove it}]
             reviewDigest: \(digest)
+            terms: \(terms)
             source: {generation: 4, syncedBy: Argo CD Application argocd/gpus, revision: 4f2c, author: alice, problem: none}
             purpose: {objective: 82faac279f05db28, justification: cab501b9a740ede1}
             previous:
-            - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z"}
+            - {digest: \(digest), reason: "/spec/replicas was 4 and is 6", at: "2026-11-21T10:07:59Z", terms: \(terms)}
             explanation:
               digest: \(digest)
               cause: it deletes an agent
@@ -80,14 +85,14 @@ enum FullObjects {
           verdict:
             decision: RequireApproval
             rules:
-            - {policy: gpu-guard, rule: risky-or-dear, decision: Warn, kind: Expression, message: "two people must approve",
+            - {policy: gpu-guard, rule: risky-or-dear, decision: Warn, kind: Expression, message: "two people must approve", code: RuleViolated, values: {expression: "false"},
                content: \(digest)}
             warnings:
             - {policy: trial, rule: regions, decision: Deny, kind: Bound,
-               message: "us is denied by regions of policy trial", content: \(digest)}
+               message: "us is denied by regions of policy trial", code: NameDenied, values: {name: us}, content: \(digest)}
           approvals:
             needed:
-            - {rule: gpu-guard/risky-or-dear, seat: owners, quorum: 2, have: 1, from: group platform-approvers,
+            - {rule: gpu-guard/risky-or-dear, seat: owners, quorum: 2, have: 1, from: group platform-approvers, names: [platform-approvers],
                obstacle: the requester is unknown}
             given:
             - by: alice
@@ -104,6 +109,8 @@ enum FullObjects {
               counts: true
               reason: it is for another plan
               outdated: /spec/replicas was 4 and is 6
+              used: true
+            terms: [\(terms)]
             used: ["\(digest)"]
             proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)", syncAccount: flux, settledPlan: "\(digest)"}
           breakGlass:
@@ -136,7 +143,7 @@ enum FullObjects {
           - {name: prompt, digest: "\(digest)", uri: "https://example.com/p"}
           writes:
           - {name: web, target: {apiVersion: apps/v1, kind: Deployment, name: web}, verb: Update, baseDigest: "\(digest)",
-             patch: [{op: replace, path: /spec/replicas, value: 3}]}
+             patch: [{op: replace, path: /spec/replicas, value: 3}], sealed: {data: AAAA, keys: [AAAA]}}
           changes:
           - name: more-h100
             target: {apiVersion: apps/v1, kind: Deployment, name: devops-assistant}
@@ -217,6 +224,7 @@ enum FullObjects {
           lease: {from: "2026-11-21T10:08:59Z", until: "2026-11-21T16:08:59Z", endedAt: "2026-11-21T16:09:00Z"}
           steps:
           - {name: more-h100, phase: Waiting, attempts: 3, startedAt: "2026-11-21T10:08:59Z", message: not ready,
+             attempt: {name: web, resourceVersion: "7", generation: 2},
              job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", ranFrom: "2026-11-21T10:09:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
           checks:
           - name: gpu-guard/errors
@@ -237,6 +245,7 @@ enum FullObjects {
             startedAt: "2026-11-21T10:18:59Z"
             steps:
             - {name: more-h100, phase: Failed, attempts: 1, startedAt: "2026-11-21T10:08:59Z", message: changed since,
+             attempt: {name: web, resourceVersion: "7", generation: 2},
              job: {name: j, exitCode: 3, message: m, reason: r, startedAt: "2026-11-21T10:08:59Z", ranFrom: "2026-11-21T10:09:59Z", endedAt: "2026-11-21T10:18:59Z", cost: "12.50", currency: USD}}
 
         """
@@ -464,7 +473,7 @@ enum FullObjects {
           - {nodes: 2, instanceType: t, gpuClass: c, gpusPerNode: 8, capacityType: Spot, region: r, zone: z, draining: true}
           leaving:
           - {name: node, uid: u, reason: Outdated, since: "2026-11-21T10:08:59Z", drainAt: "2026-11-21T10:09:59Z", heldBy: h,
-             cause: c, admittedUntil: "2026-11-21T10:09:59Z", noticeUntil: "2026-11-21T10:09:59Z", pods: [ml/train], podCount: 1,
+             cause: c, trigger: t, admittedUntil: "2026-11-21T10:09:59Z", noticeUntil: "2026-11-21T10:09:59Z", pods: [ml/train], podCount: 1,
              hourlyCost: "98.32", chosenByProvider: true}
           deletionApproved: true
           admittedHourlyCost: "589.92"

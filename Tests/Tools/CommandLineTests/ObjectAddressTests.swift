@@ -7,7 +7,7 @@ import Testing
 @Suite("Objects as people name them")
 struct ObjectAddressTests {
     private func read(_ words: [String]) throws -> String {
-        let address = try ObjectArguments.parseInCommand(words).address()
+        let address = try ObjectArguments.parse(words).address()
         return "\(address.kinds.map(\.rawValue).joined(separator: "|")) \(address.namespace ?? "-") \(address.name)"
     }
 
@@ -32,7 +32,7 @@ struct ObjectAddressTests {
             [], [""], ["pod", "x"], ["gpool/h100", "x"], ["gpool", "a", "b"], ["gpool/"], ["pool//x"], ["pool/a/b/c"],
         ])
     func otherWords(words: [String]) {
-        #expect(throws: (any Error).self) { try ObjectArguments.parseInCommand(words) }
+        #expect(throws: (any Error).self) { try ObjectArguments.parse(words) }
     }
 
     @Test(

@@ -75,7 +75,7 @@ struct ModelServerTests {
             clock: clock)
         let allowed = CheckedChange(
             kind: "AgentTask", namespace: "n", name: "t", place: SourcePlace(source: ""), answer: .allowed)
-        var planner = Planner(
+        var planner = ModelPlanner(
             objective: "faster", agent: "helper", namespace: "n",
             ask: { try await client.answer(to: $0, progress: $1) },
             judge: { $0.pool?.replicas ?? .max <= 4 ? .passes(allowed) : .fails("at most 4 nodes") })

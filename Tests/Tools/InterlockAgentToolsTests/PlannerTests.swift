@@ -32,7 +32,7 @@ struct PlannerTests {
     }
 
     /// A gate that allows at most 4 nodes, and nothing but to scale.
-    private static func judge(_ task: RequestedTask) -> Planner.Judgement {
+    private static func judge(_ task: RequestedTask) -> ModelPlanner.Judgement {
         guard let pool = task.pool else { return .fails("only pools can be scaled") }
         guard pool.replicas <= 4 else { return .fails("at most 4 nodes") }
         return .passes(
@@ -40,9 +40,10 @@ struct PlannerTests {
                 kind: "AgentTask", namespace: "n", name: "t", place: SourcePlace(source: ""), answer: .allowed))
     }
 
-    private func run(_ model: ScriptedModel, _ edit: (inout Planner) -> Void = { _ in }) async throws -> Planner.Result
+    private func run(_ model: ScriptedModel, _ edit: (inout ModelPlanner) -> Void = { _ in }) async throws
+        -> ModelPlanner.Result
     {
-        var planner = Planner(
+        var planner = ModelPlanner(
             objective: "p95 under 800 ms", agent: "helper", namespace: "n",
             ask: { question, _ in model.answer(question.messages) },
             judge: Self.judge)

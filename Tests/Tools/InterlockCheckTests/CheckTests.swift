@@ -134,7 +134,7 @@ struct CheckTests {
 
     @Test("Warn and Audit deny nothing")
     func advisories() {
-        for (word, level) in [("Warn", Finding.Level.warning), ("Audit", .note)] {
+        for (word, level) in [("Warn", CheckFinding.Level.warning), ("Audit", .note)] {
             let policy = CheckFixture.noA100 + "  enforcement: \(word)\n"
             let report = CheckFixture.report(
                 CheckFixture.pool(gpuClass: "nvidia-a100-40gb"), policies: [policy, CheckFixture.namespaces])

@@ -54,6 +54,7 @@ data:
       Succeeded = "Healthy",
       RollingBack = "Progressing",
       Denied = "Degraded",
+      Outdated = "Degraded",
       RolledBack = "Degraded",
       Failed = "Degraded",
       Stalled = "Degraded",

@@ -14,7 +14,7 @@
 {{/* The arguments that values ask for, as YAML. The Deployment has them in an annotation, to tell them from those of other tools. */}}
 {{- define "interlock.valueArgs" -}}
 {{- $values := .Values -}}
-{{- $set := dict "--prometheus-url" $values.prometheus.url "--otlp-endpoint" $values.traces.endpoint "--console-url" $values.console.url -}}
+{{- $set := dict "--prometheus-url" $values.prometheus.url "--otlp-endpoint" $values.traces.endpoint "--console-url" $values.console.url "--cluster-name" $values.clusterName -}}
 {{- with $values.prometheus -}}
 {{- /* Grafana Cloud's users are numbers, which Helm would print as 1.234567e+06. */ -}}
 {{- $user := kindIs "string" .user | ternary .user (int64 .user) -}}

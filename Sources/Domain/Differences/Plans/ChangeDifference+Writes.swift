@@ -7,11 +7,12 @@ import Text
 extension ChangeDifference {
     /// The difference of a write that the requester makes itself. It can have fields outside of `spec`.
     init(write planned: PlannedChange, sources: PlanSources) {
-        let requested = sources.task?["writes"]?.arrayValue?.first { $0["name"] == .string(planned.name) }
         // A task that cannot be decoded, or whose write does not fit the target, is shown as the status has it.
-        if let requested = requested.flatMap({ try? RequestedWrite(json: $0) }),
-            let write = try? ObjectWrite(requested, on: sources.object), write.isPlanned(as: planned)
-        {
+        let stored = sources.task?["writes"]?.arrayValue?.first { $0["name"] == .string(planned.name) }.flatMap {
+            try? RequestedWrite(json: $0)
+        }
+        let opened = stored?.opened(with: sources.object ?? sources.keyHolder)
+        if let opened, let write = try? ObjectWrite(opened, on: sources.object), write.isPlanned(as: planned) {
             self.init(change: planned.name, before: write.before.map(Self.tidied), after: write.after.map(Self.tidied))
             return
         }
@@ -20,18 +21,22 @@ extension ChangeDifference {
         let tree = FieldTree(known.fields, depth: 0, requested: nil)
         let shown = known.fields.isEmpty ? [] : tree.comparisons(mark, isComplete: known.omitted == 0)
         self.init(change: planned.name, lines: LineWriter.lines(of: shown))
-        if known.omitted > 0 || known.lacksAfter, let patch = known.requested {
+        let isSealed = stored?.sealed != nil
+        let patch: JSONValue? =
+            isSealed && known.requested != nil ? opened.map { .array($0.patch.map(JSONValue.object)) } : known.requested
+        if known.omitted > 0 || known.lacksAfter, let patch {
             let note = Comparison(mark: .changed, content: .note("the complete write, as a JSON patch"))
             lines += LineWriter.lines(of: [note]) + LineWriter.lines(of: Comparison.of(nil, ["patch": patch]))
         }
         let gaps = PlanGaps(planned: planned, known: known, sources: sources)
         let isOutdated = sources.absence == .changed && planned.uid != nil
         let isWhole =
-            planned.operation == .delete || known.requested != nil || (known.omitted == 0 && !known.lacksAfter)
+            planned.operation == .delete || patch != nil || (known.omitted == 0 && !known.lacksAfter && !isSealed)
         isVerified = isWhole && !isOutdated
         let missing =
             "the task or \(planned.kind.name) \(planned.target) has changed since this plan was made; wait for the next plan"
-        gap = (isVerified ? gaps.ofBefore : missing).map { TerminalText.line($0) }
+        let isWithheld = isSealed && opened == nil && !isOutdated
+        gap = (isVerified ? gaps.ofBefore : isWithheld ? gaps.ofSealed : missing).map { TerminalText.line($0) }
     }
 
     /// Without the empty lists and maps that every object has for the gate.

@@ -41,6 +41,13 @@ struct PlanGaps {
         return planned.operation == .delete ? start : start + ". All new values are shown"
     }
 
+    /// Why the values of a direct write cannot be decrypted.
+    var ofSealed: String {
+        sources.absence == .admitted
+            ? "some new values of \(title), because the object has changed again since"
+            : "some new values of \(title) can be secret, and \(cause)"
+    }
+
     private var cause: String {
         switch sources.absence {
         case .notRead: "only the status was read"

@@ -22,6 +22,8 @@ package struct PlanSources: Sendable {
     package var before: [JSONValue] = []
     /// The whole target as it is now.
     package var object: JSONValue?
+    /// For a direct write that creates its target: the object with the key for its values.
+    package var keyHolder: JSONValue?
     /// For a direct edit: the content that it is to get.
     package var after: JSONValue?
     /// The earlier values that an admitted task keeps for a rollback.

@@ -4,8 +4,8 @@ import KubeCore
 extension Gate {
     /// Decides whether the plan of `assessment` is admitted now, given the approvals on its object.
     ///
-    /// A denied verdict is never admitted, and a plan that requires no approval always is. An approval is valid for one
-    /// digest, can be used once, and counts once per person and rule. It expires after the rule's `validFor`, measured
+    /// A denied verdict is never admitted, and a plan that requires no approval always is. An approval counts while the plan
+    /// stays within the terms that it names, can be used once, and counts once per person and rule. It expires after the rule's `validFor`, measured
     /// from when it was first seen or signed. A denial by an approver stops the plan as long as its annotation exists.
     /// A break-glass overrides the approvals and freezes of the policies that allow its author to use it. The order of
     /// annotations does not matter. See `docs/decisions/0020`.
@@ -13,14 +13,17 @@ extension Gate {
     /// - Parameters:
     ///   - requester: nil if the requester is unknown; a rule with separation of duties then accepts no approval.
     ///   - earlier: approvals from the object's status. One that has not changed keeps its time.
+    ///   - terms: those that the status keeps for these approvals.
     ///   - used: marks of approvals that admitted a change already (see `UsedApproval`).
     ///   - signers: the files that policies name as `allowedSigners`.
-    public static func decide(
+    package static func decide(
         _ assessment: Assessment, requester: String?, notes: [ApprovalAnnotation], earlier: [GivenApproval],
-        used: Set<String> = [], trust: ApprovalTrust, signers: SignerFiles = .none, now: Timestamp
+        terms: [PlanTerms] = [], used: Set<String> = [], trust: ApprovalTrust, signers: SignerFiles = .none,
+        now: Timestamp
     ) -> GateDecision {
         let count = ApprovalCount(
-            assessment, requester: requester, annotations: notes, earlier: earlier, used: used, trust: trust,
+            assessment, requester: requester, annotations: notes, earlier: earlier, terms: terms, used: used,
+            trust: trust,
             signers: signers, now: now)
         return AdmissionRules(assessment, count).decision
     }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import JSON
 
@@ -63,14 +64,17 @@ extension Gate {
         }
         if !holding.isEmpty { return .held(holding.map(\.message).joined(separator: "; ")) }
         guard case .rollback(let tolerated) = purpose else { return nil }
-        let newer = violations(of: request, \.after, in: context).filter { !tolerated.contains(digest(of: $0)) }
+        let newer = violations(of: request, \.after, in: context).filter {
+            !tolerated.contains(digest(of: $0.violation))
+                && !tolerated.contains(digest(of: EarlierDigests.violation(of: $0)))
+        }
         return newer.isEmpty ? nil : .refused(newer.map(\.message).joined(separator: "; "))
     }
 
     /// The bounds that the targets already violate before the request. A rollback may return to that state, because
     /// doing so adds no new risk. See `docs/decisions/0005`.
     public static func toleratedViolations(before request: ChangeRequest, in context: GateContext) -> [String] {
-        violations(of: request, \.before, in: context).map(digest)
+        violations(of: request, \.before, in: context).map { digest(of: $0.violation) }
     }
 
     /// The rules that deny the state of the targets either before or after the request.
@@ -91,10 +95,5 @@ extension Gate {
             .compactMap { PolicyScope($0, of: input) }.flatMap { PolicyReview(ofAdmitted: $0, input).rules }
     }
 
-    /// Admissions store this digest, and it covers the message. Rewording a message of `PolicyReview(ofAdmitted:)`, such
-    /// as that of a `.target` or `.size` check, would block the rollback of tasks that an earlier release admitted.
-    private static func digest(of verdict: RuleVerdict) -> String {
-        let parts: JSONValue = [.string(verdict.policy), .string(verdict.rule), .string(verdict.message)]
-        return String(ContentDigest.sha256(parts).suffix(16))
-    }
+    private static func digest(of violation: JSONValue) -> String { String(ContentDigest.sha256(violation).suffix(16)) }
 }

@@ -49,11 +49,14 @@ extension ApprovalCount {
                 need.quorum = seat.quorum
                 need.have = have
                 need.from = requirement.approvers(of: seat)
+                need.names = seat.from == ApproverSet() ? [need.from] : seat.from.listed.map(\.name)
                 need.obstacle = have < seat.quorum ? reasonAgainstAll(requirement, seat) : nil
                 return need
             }
         }
         status.given = listed
+        let named = Set(status.given.filter { $0.method != .unverified || $0.counts }.map(\.digest))
+        status.terms = known.all.filter { named.contains(DigestDigits.whole($0.digest)) }
         return status
     }
 

@@ -10,6 +10,7 @@ struct ApprovalCount {
     let signerFiles: SignerFiles
     let now: Timestamp
     let duties: SeparationOfDuties
+    let known: KnownTerms
     var people: IdentityMap
     private(set) var approvals: [ParsedApproval]
     /// For each requirement, the seats that each person can take.
@@ -32,7 +33,7 @@ struct ApprovalCount {
 
     init(
         _ assessment: Assessment, requester: String?, annotations: [ApprovalAnnotation], earlier: [GivenApproval],
-        used: Set<String>, trust: ApprovalTrust, signers: SignerFiles, now: Timestamp
+        terms: [PlanTerms] = [], used: Set<String>, trust: ApprovalTrust, signers: SignerFiles, now: Timestamp
     ) {
         requirements = assessment.requirements
         offers = assessment.breakGlass
@@ -40,12 +41,13 @@ struct ApprovalCount {
         self.trust = trust
         signerFiles = signers
         self.now = now
+        known = KnownTerms(of: assessment.plan, named: terms)
         let sets = assessment.requirements.flatMap { $0.seats.map(\.from) }
         let parser = ApprovalParser(
             digest: assessment.plan.digest, uid: assessment.uid, previous: assessment.plan.previous, trust: trust,
             now: now, earlier: earlier, used: used, signers: sets.flatMap(\.signers),
             files: sets.flatMap(\.allowedSigners).withoutRepetition, signerFiles: signers,
-            reviewDigest: assessment.plan.reviewDigest)
+            reviewDigests: assessment.reviewDigests, known: known, isApprovalNeeded: !assessment.requirements.isEmpty)
         // Sorted, so that the result does not depend on the order of annotations.
         approvals = Set(annotations).sorted(by: ApprovalAnnotation.precedes).map(parser.parse)
         people = IdentityMap(assessment.identities)
@@ -216,7 +218,7 @@ struct ApprovalCount {
         given.groups = named.named(in: groups).withoutRepetition.sorted()
     }
 
-    private static let noneNeeded = "no approval is needed"
+    static let noneNeeded = "no approval is needed"
 
     private static func list(_ reasons: [String]) -> String { reasons.withoutRepetition.joined(separator: "; ") }
 }

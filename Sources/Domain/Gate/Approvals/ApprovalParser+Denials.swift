@@ -11,7 +11,7 @@ extension ApprovalParser {
         let given = approval.given
         let before = earlier.first {
             $0.answer == .deny && $0.counts && $0.source == given.source && $0.by.utf8.elementsEqual(given.by.utf8)
-                && $0.digest == DigestDigits.whole(digest)
+                && isDenied(by: $0)
         }
         guard let before else { return approval.undecided = undecided }
         approval.given = before
@@ -20,11 +20,15 @@ extension ApprovalParser {
         approval.hasCounted = true
     }
 
+    private func isDenied(by denial: GivenApproval) -> Bool {
+        denial.digest == DigestDigits.whole(digest) || known.digest(beginning: denial.digest, carrying: .deny) != nil
+    }
+
     /// Like `keepDenial`, for a signature from a key that no rule lists.
     ///
     /// Any user can create such a signature, so it delays the plan only while an allowed signers file is missing.
     func keepDenialOfUnknownSigner(_ approval: inout ParsedApproval) {
-        guard approval.given.digest == DigestDigits.whole(digest) else { return }
+        guard isDenied(by: approval.given) else { return }
         let missing = signerFiles.missing(among: files)
         if missing != nil { approval.author = .unknownSigner }
         keepDenial(&approval, undecided: missing?.message)

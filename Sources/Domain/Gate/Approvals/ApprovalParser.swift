@@ -17,15 +17,36 @@ struct ApprovalParser {
     let signers: [Signer]
     let files: [AllowedSignersReference]
     let signerFiles: SignerFiles
-    /// Nil if no signature from a pull request can count.
-    var reviewDigest: String?
+    /// Empty if no signature from a pull request can count.
+    var reviewDigests: [String] = []
+    var known: KnownTerms = KnownTerms()
+    var isApprovalNeeded: Bool = true
+
+    private static let usedReason: String =
+        "was already used to admit a change and cannot be reused; approve again with a different justification"
 
     func parse(_ annotation: ApprovalAnnotation) -> ParsedApproval {
         var approval = annotation.form == .signature ? parseSignature(annotation) : parseText(annotation)
         checkUse(&approval)
         if approval.isValid, annotation.form == .annotation { checkAuthor(of: annotation, &approval) }
+        if annotation.form == .signature { keepProof(&approval) }
         approval.given.reason = approval.reason
         return approval
+    }
+
+    /// A signature that has admitted a change stays proven. It may remain in Git for years, while its key is retired and
+    /// later plans have other rules or none.
+    private func keepProof(_ approval: inout ParsedApproval) {
+        let proven = earlier.first {
+            $0.source == approval.given.source && $0.method != .unverified
+                && ($0.isUsed == true || used.contains(UsedApproval.mark(of: $0)))
+        }
+        guard let proven else { return }
+        approval = ParsedApproval()
+        approval.given = proven
+        approval.given.counts = false
+        approval.given.isUsed = true
+        approval.reason = Self.usedReason
     }
 
     /// Runs before the author's permission is checked, because the API server is not queried for approvals that were
@@ -33,8 +54,8 @@ struct ApprovalParser {
     private func checkUse(_ approval: inout ParsedApproval) {
         guard approval.isValid, approval.given.answer != .deny, used.contains(UsedApproval.mark(of: approval.given))
         else { return }
-        approval.reason =
-            "was already used to admit a change and cannot be reused; approve again with a different justification"
+        approval.reason = Self.usedReason
+        approval.given.isUsed = true
     }
 
     // MARK: Text in the author's own key
@@ -81,9 +102,14 @@ struct ApprovalParser {
         }
     }
 
-    /// Checks that the approval is for this plan. If it is, the status stores the full digest.
+    /// Checks that the approval holds for this plan. If it does, the status stores the full digest.
     private func checkDigest(_ approval: inout ParsedApproval) {
-        guard DigestDigits.begin(digest, approval.given.digest) else { return markOutdated(&approval) }
+        guard DigestDigits.begin(digest, approval.given.digest) else {
+            guard let seen = known.digest(beginning: approval.given.digest, carrying: approval.given.answer) else {
+                return markOutdated(&approval)
+            }
+            return approval.given.digest = DigestDigits.whole(seen)
+        }
         // An attacker can craft plans whose digests share a prefix. An ambiguous prefix never approves, but it does
         // deny this plan.
         let isAmbiguous = previous.contains {
@@ -112,9 +138,12 @@ struct ApprovalParser {
 
     private func parseSignature(_ annotation: ApprovalAnnotation) -> ParsedApproval {
         var approval = ParsedApproval()
-        let reviewed = annotation.manifestStatement?.answer == .approve ? reviewDigest ?? "" : nil
+        let inManifest = annotation.manifestStatement.flatMap { $0.answer == .approve ? $0 : nil }
+        let isInManifest = inManifest != nil
+        let reviewed = inManifest.flatMap(plan(reviewedIn:))
+        let about = inManifest.map { reviewed == nil ? "" : $0.digest } ?? plan(signedIn: annotation)
         let answer = SignedStatement.verify(
-            annotation.text, about: reviewed ?? digest, task: reviewed == nil ? uid : PlanStatement.manifest,
+            annotation.text, about: about, task: isInManifest ? PlanStatement.manifest : uid,
             signers: signers, allowedSigners: signerFiles.lists(files),
             now: now)
         switch answer {
@@ -123,26 +152,46 @@ struct ApprovalParser {
             describe(statement.statement, in: &approval)
             approval.given.method = statement.isSecurityKey ? .securityKey : .signature
             approval.given.key = statement.keyFingerprint
-            if reviewed != nil { checkReview(annotation, &approval) }
+            if let reviewed { checkReview(annotation, of: reviewed, &approval) }
         case .failure(let error):
             approval.given.by = annotation.key
             approval.given.source = ContentDigest.sha256(.string(annotation.text))
             if let statement = error.statement { describe(statement, in: &approval) }
             approval.given.method = error.isOfProvenAuthor ? .signature : .unverified
             approval.reason = error.description
-            if error.cause == .plan, reviewed == nil { markOutdated(&approval) }
-            if error.cause == .plan, reviewed != nil {
+            if error.cause == .plan, !isInManifest { markOutdated(&approval) }
+            if error.cause == .plan, isInManifest {
                 approval.reason =
                     "was signed for a different plan: the diff, the price, the rules or the busy nodes have changed"
             }
+            // Only the rules that require approval list signers, so without them no key is known.
+            if error.cause == .signer, !isApprovalNeeded { approval.reason = ApprovalCount.noneNeeded }
             if error.cause == .signer { keepDenialOfUnknownSigner(&approval) }
         }
         return approval
     }
 
+    /// The digest that a statement about this object must name: its own if it holds for this plan.
+    private func plan(signedIn annotation: ApprovalAnnotation) -> String {
+        do {
+            let statement = try SignedStatement(annotation.text).statement
+            return known.digest(beginning: DigestDigits.whole(statement.digest), carrying: statement.answer) ?? digest
+        } catch {
+            // The verification reports it.
+            return digest
+        }
+    }
+
+    /// The plan for which a statement from a pull request counts: this one, or an earlier one whose terms cover it.
+    private func plan(reviewedIn statement: PlanStatement) -> String? {
+        if reviewDigests.contains(statement.digest) { return digest }
+        return earlier.first { $0.source == SignatureSource.text(of: statement) }
+            .flatMap { known.digest(beginning: $0.digest, carrying: .approve) }
+    }
+
     /// No UID ties such a signature to this object, so the caller must have checked that no earlier object used it.
-    private func checkReview(_ annotation: ApprovalAnnotation, _ approval: inout ParsedApproval) {
-        approval.given.digest = DigestDigits.whole(digest)
+    private func checkReview(_ annotation: ApprovalAnnotation, of plan: String, _ approval: inout ParsedApproval) {
+        approval.given.digest = DigestDigits.whole(plan)
         switch annotation.authorCheck {
         case .allowed: break
         case .refused(let reason), .unproven(let reason): approval.reason = reason

@@ -8,10 +8,13 @@ extension ApprovalRequirement {
     }
 
     /// Display text: `2 approvals of group owners and the approval of user bob`.
-    package var title: String {
+    package var title: String { title(anybody: nil) }
+
+    /// - Parameter anybody: the words for the approvers of a seat that names none.
+    package func title(anybody: String?) -> String {
         seats.map { seat in
             let what = seat.quorum == 1 ? "the approval" : "\(seat.quorum) approvals"
-            return "\(what) of \(approvers(of: seat))"
+            return "\(what) of \((seat.from == ApproverSet() ? anybody : nil) ?? approvers(of: seat))"
         }.joined(separator: " and ")
     }
 

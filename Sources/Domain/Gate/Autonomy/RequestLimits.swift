@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 import Text
@@ -120,18 +121,22 @@ package struct RequestExcess: Sendable, Hashable {
     package let verdict: RuleVerdict
 
     fileprivate init(_ term: RequestLimits.Term, open: Int) {
-        self.init(
-            term, fact: "has \(NumberText.count(open, "open task"))", retryAt: nil,
-            remedy: "retry after some of them have finished or been deleted")
+        self.init(term, retryAt: nil) {
+            .tooManyOpenTasks(
+                requester: $0, namespace: term.account.namespace, found: open, limit: term.most,
+                isBuiltIn: term.policy == nil)
+        }
     }
 
     fileprivate init(_ term: RequestLimits.Term, retryAt: Timestamp) {
-        self.init(
-            term, fact: "has made \(NumberText.count(term.most, "request")) within a minute", retryAt: retryAt,
-            remedy: "retry at \(retryAt) or later")
+        self.init(term, retryAt: retryAt) {
+            .tooManyRequests(
+                requester: $0, namespace: term.account.namespace, limit: term.most, retryAt: retryAt,
+                isBuiltIn: term.policy == nil)
+        }
     }
 
-    private init(_ term: RequestLimits.Term, fact: String, retryAt: Timestamp?, remedy: String) {
+    private init(_ term: RequestLimits.Term, retryAt: Timestamp?, finding: (_ requester: String) -> Finding) {
         let who =
             switch term.account.owner {
             case .agent(let name): "agent \(name.shown)"
@@ -139,12 +144,9 @@ package struct RequestExcess: Sendable, Hashable {
             case .requester(nil): "the group of unverified requesters"
             }
         let rule = "autonomy.\(term.limit.field)"
-        let source = term.policy.map { "policy \($0) allows" } ?? "the built-in limit is"
         (limit, enforcement, self.retryAt) = (term.limit, term.enforcement, retryAt)
         verdict = RuleVerdict(
             policy: term.policy ?? RuleName.baseline, rule: rule, kind: .request, decision: .deny,
-            message: """
-                \(who) \(fact) in namespace \(term.account.namespace), and \(source) \(term.most) (\(rule)); \(remedy)
-                """)
+            finding: finding(who))
     }
 }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -13,33 +14,17 @@ struct BoundLimit: Sendable {
 }
 
 /// The input that the gate compares with a limit.
-///
-/// A check returns the reason for a denial. Its last argument is the bound's name for that message, such as
-/// `maxGPUs of policy gpu-guard`.
 enum BoundCheck: Sendable {
     /// The request as a whole.
-    case request(@Sendable (ChangeRequest, String) -> String?)
+    case request(@Sendable (ChangeRequest) -> Finding?)
     /// The state of a target after the change. Violations are also reported for admitted objects.
-    case target(@Sendable (DecodedChange, String) -> [TargetDenial])
+    case target(@Sendable (DecodedChange) -> [Finding])
     /// The size of a pool that scales up. Violations are also reported for admitted pools.
-    case size(@Sendable (PoolGrowth, String) -> String?)
+    case size(@Sendable (PoolGrowth) -> Finding?)
     /// How fast a pool scales up.
-    case growth(@Sendable (PoolGrowth, String) -> String?)
+    case growth(@Sendable (PoolGrowth) -> Finding?)
     /// The total over all pools that the policy matches.
     case total(TotalCheck)
-}
-
-/// Why a bound denies a target.
-struct TargetDenial: Sendable, ExpressibleByStringInterpolation {
-    let message: String
-    /// The name that is denied; nil if the denial is about a field as a whole.
-    var value: String?
-}
-
-extension TargetDenial {
-    init(stringLiteral message: String) {
-        self.init(message: message)
-    }
 }
 
 /// A limit on a sum over pools.
@@ -49,15 +34,15 @@ struct TotalCheck: Sendable {
     let per: BudgetDivision
     /// The total above which `overrun` looks up the largest scope; nil if it never does.
     let ceiling: Int128?
-    let findings: @Sendable (PolicyTotal, String) -> [Finding]
+    let findings: @Sendable (PolicyTotal) -> [Outcome]
     /// Why committed pools exceed the limit already; nil if they do not.
     let overrun: @Sendable (PolicyLedger) -> String?
 
-    enum Finding: Sendable {
-        case denied(String)
+    enum Outcome: Sendable {
+        case denied(Finding)
         /// The size or cost of another workload is unknown, so the request is held until it is known.
-        case held(String)
+        case held(Finding)
         /// The total is unknown. `isUncounted` is true if the next update of the spend ledger will provide it.
-        case unknown(String, isUncounted: Bool)
+        case unknown(Finding, isUncounted: Bool)
     }
 }

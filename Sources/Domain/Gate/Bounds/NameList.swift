@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 
 /// Names that a bound allows and denies, with `*` for any text.
@@ -18,17 +19,18 @@ struct NameList: Sendable {
     let syntax: NameSyntax?
 
     /// Why a name is denied; nil if it is allowed.
-    func denial(of name: String, by bound: String) -> String? {
-        if matches(deny, name) { return "\(name) is denied by \(bound)" }
+    func denial(of name: String, in target: String? = nil, isWarmPool: Bool = false) -> Finding? {
+        if matches(deny, name) { return .nameDenied(name: name, alias: nil, target: target, isWarmPool: isWarmPool) }
         // Fast path: the common case does not need to look up the aliases of a GPU class.
         if deny.isEmpty, allow.isEmpty || matches(allow, name) { return nil }
         let aliases = comparison == .gpuClass ? GPUClassNames.all(of: name).dropFirst() : []
         if let alias = aliases.first(where: deny.matchesName) {
-            return "\(name), which is \(alias), is denied by \(bound)"
+            return .nameDenied(name: name, alias: alias, target: target, isWarmPool: isWarmPool)
         }
         if allow.isEmpty || matches(allow, name) || aliases.contains(where: allow.matchesName) { return nil }
-        let rest = allow.count > 8 ? " and \(allow.count - 8) more" : ""
-        return "\(name) is not allowed by \(bound), which allows \(allow.prefix(8).joined(separator: ", "))\(rest)"
+        return .nameNotAllowed(
+            name: name, allowed: Array(allow.prefix(8)), omitted: max(0, allow.count - 8), target: target,
+            isWarmPool: isWarmPool)
     }
 
     /// Why the policy cannot be used with this list.

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 
 extension PolicyBound {
@@ -14,18 +15,13 @@ extension PolicyBound {
         per scope: BudgetDivision
     ) -> PolicyBound {
         PolicyBound(name, limit, kind: .gpuTotal, limits: LimitedField.size + [.pool("gpusPerNode")]) { limit, _ in
-            let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total, bound in
+            let check = TotalCheck(measure: .count(count), per: scope, ceiling: Int128(limit)) { total in
                 if total.raise > 0, let problem = total.problem {
-                    return [total.unknownFinding("the \(count.unit) limited by \(bound) are unknown: \(problem)")]
+                    return [total.unknown(.totalGPUsUnknown(cause: problem))]
                 }
                 guard total.raise > 0, total.after > Int128(limit) else { return [] }
-                return [
-                    .denied(
-                        """
-                        \(total.after) \(count.unit) in \(total.title) exceed the limit of \(limit) set by \(bound); before the \
-                        change, the total is \(total.before)
-                        """)
-                ]
+                let (before, after) = (Int(clamping: total.before), Int(clamping: total.after))
+                return [.denied(.tooManyGPUs(scope: total.title, before: before, found: after, limit: limit))]
             } overrun: { ledger in
                 guard let largest = ledger.largest(.count(count), per: scope, above: Int128(limit)) else { return nil }
                 let place = largest.scope.title.map { " in \($0)" } ?? ""

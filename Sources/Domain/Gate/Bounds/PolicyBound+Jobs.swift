@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -17,15 +18,12 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["Jobs with more than \(limit) GPUs"], problems: problems(of: limit, atLeast: 0),
                 checks: [
-                    .target { change, bound in
+                    .target { change in
                         guard let job = change.job else { return [] }
                         guard let gpus = job.gpus else {
-                            return [
-                                "the GPU count of \(change.title) is unknown, and \(bound) limits it: \(job.problem ?? "")"
-                            ]
+                            return [.jobGPUsUnknown(target: change.title, cause: job.problem ?? "")]
                         }
-                        return gpus > limit
-                            ? ["\(gpus) GPUs of \(change.title) exceed the limit of \(limit) set by \(bound)"] : []
+                        return gpus > limit ? [.jobHasTooManyGPUs(target: change.title, found: gpus, limit: limit)] : []
                     }
                 ])
         },
@@ -33,15 +31,13 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["Jobs that may run longer than \(limit)"], problems: [],
                 checks: [
-                    .target { change, bound in
+                    .target { change in
                         guard let job = change.job else { return [] }
                         guard let duration = job.duration else {
-                            return ["\(change.title) must set spec.activeDeadlineSeconds, because \(bound) limits it"]
+                            return [.fieldRequired(target: change.title, field: "spec.activeDeadlineSeconds")]
                         }
                         return duration > limit
-                            ? [
-                                "\(change.title) may run for \(duration), which exceeds the limit of \(limit) set by \(bound)"
-                            ] : []
+                            ? [.jobRunsTooLong(target: change.title, found: duration, limit: limit)] : []
                     }
                 ])
         },
@@ -49,24 +45,19 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["Jobs whose GPUs may cost more than \(limit)"], problems: [],
                 checks: [
-                    .target { change, bound in
+                    .target { change in
                         guard let job = change.job else { return [] }
                         guard let cost = job.cost else {
-                            return [
-                                "the cost of \(change.title) is unknown, and \(bound) limits it: \(job.problem ?? "")"
-                            ]
+                            return [.jobCostUnknown(target: change.title, cause: job.problem ?? "")]
                         }
-                        return cost > limit
-                            ? [
-                                "the GPUs of \(change.title) may cost \(cost), which exceeds the limit of \(limit) set by \(bound)"
-                            ] : []
+                        return cost > limit ? [.jobCostsTooMuch(target: change.title, found: cost, limit: limit)] : []
                     }
                 ])
         },
         PolicyBound("warmPools", \.warmPools, kind: .warmPool, limits: [.task("spec.sandbox")]) { bounds, _ in
             nameLimit(bounds, of: "sandboxes from warm pool") { list in
-                .request { request, bound in
-                    request.warmPool.flatMap { list.denial(of: $0, by: bound) }.map { "warm pool \($0)" }
+                .request { request in
+                    request.warmPool.flatMap { list.denial(of: $0, isWarmPool: true) }
                 }
             }
         },
@@ -80,8 +71,8 @@ extension PolicyBound {
     ) -> PolicyBound {
         PolicyBound(name, bounds, limits: changes) { bounds, _ in
             nameLimit(bounds, of: subject) { list in
-                .target { change, bound in
-                    names(change).compactMap { list.denial(of: $0, by: bound).map { "\(change.title): \($0)" } }
+                .target { change in
+                    names(change).compactMap { list.denial(of: $0, in: change.title) }
                 }
             }
         }
@@ -97,9 +88,9 @@ extension PolicyBound {
     }
 
     @Sendable
-    private static func withoutDigest(_ change: DecodedChange, _ bound: String) -> [TargetDenial] {
+    private static func withoutDigest(_ change: DecodedChange) -> [Finding] {
         (change.pods?.images ?? []).filter { !$0.contains("@sha256:") }.map {
-            "image \($0) of \(change.title) has no digest, as \(bound) requires; write it as \($0)@sha256:…"
+            .imageWithoutDigest(target: change.title, image: $0)
         }
     }
 }

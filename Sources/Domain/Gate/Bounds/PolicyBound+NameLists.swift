@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 
 extension PolicyBound {
@@ -55,15 +56,16 @@ extension PolicyBound {
             let list = NameList(allow: bounds.allow, deny: bounds.deny, comparison: comparison, syntax: syntax)
             let denied = list.deny.isEmpty ? [] : ["\(subject) \(list.deny.joined(separator: " or "))"]
             let others = list.allow.isEmpty ? [] : ["\(subject) other than \(list.allow.joined(separator: " or "))"]
-            let check = BoundCheck.target { change, bound in
+            let check = BoundCheck.target { change in
                 // The value of a field that is not known is a placeholder.
                 guard let names = names(change), change.unproven(fields) == nil else { return [] }
                 if mustBeSet, names.isEmpty, case .target(_, let field)? = fields.first {
-                    return ["\(change.title) must set spec.\(field), because \(bound) limits it"]
+                    guard change.change.standIn != nil, field == "zones" else {
+                        return [.fieldRequired(target: change.title, field: "spec.\(field)")]
+                    }
+                    return [.requirementMissing(target: change.title, label: "topology.kubernetes.io/zone")]
                 }
-                return names.compactMap { name in
-                    list.denial(of: name, by: bound).map { TargetDenial(message: $0, value: name) }
-                }
+                return names.compactMap { list.denial(of: $0) }
             }
             return BoundLimit(denies: denied + others, problems: list.problems, checks: [check], names: list)
         }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 
 extension PolicyBound {
@@ -8,11 +9,11 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["more than \(limit) changes in one task"], problems: problems(of: limit, atLeast: 1),
                 checks: [
-                    .request { request, bound in
+                    .request { request in
                         // A Terraform plan lists every resource, and most of them are no GPU capacity.
                         let count = request.changes.count { $0.kind != .cloudResource && $0.through == nil }
                         return count > limit
-                            ? "\(count) changes in one task exceed the limit of \(limit) set by \(bound)" : nil
+                            ? .tooManyChanges(found: count, limit: limit) : nil
                     }
                 ])
         },
@@ -20,14 +21,14 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["leases longer than \(limit)"], problems: [],
                 checks: [
-                    .request { request, bound in
+                    .request { request in
                         request.lease.flatMap { lease in
-                            lease > limit ? "a lease of \(lease) exceeds the limit of \(limit) set by \(bound)" : nil
+                            lease > limit ? .leaseTooLong(target: nil, found: lease, limit: limit) : nil
                         }
                     },
-                    .target { change, bound in
+                    .target { change in
                         guard let lease = change.pool?.lease, lease > limit else { return [] }
-                        return ["a lease of \(lease) of \(change.title) is longer than the \(limit) of \(bound)"]
+                        return [.leaseTooLong(target: change.title, found: lease, limit: limit)]
                     },
                 ])
         },
@@ -45,15 +46,14 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["agents whose model costs more than \(limit) per million tokens"], problems: [],
                 checks: [
-                    .target { change, bound in
+                    .target { change in
                         (change.agent?.endpoints ?? []).compactMap { endpoint in
-                            let title = "endpoint \(endpoint.name) of \(change.title)"
                             guard let price = endpoint.price else {
-                                return "\(title) must set its price, because \(bound) limits it"
+                                return .modelWithoutPrice(target: change.title, endpoint: endpoint.name)
                             }
-                            return price > limit
-                                ? "\(title) costs \(price) for a million tokens, more than the \(limit) of \(bound)"
-                                : nil
+                            guard price > limit else { return nil }
+                            return .modelTooExpensive(
+                                target: change.title, endpoint: endpoint.name, found: price, limit: limit)
                         }
                     }
                 ])
@@ -66,22 +66,19 @@ extension PolicyBound {
     }
 
     @Sendable
-    private static func unencrypted(_ change: DecodedChange, _ bound: String) -> [TargetDenial] {
+    private static func unencrypted(_ change: DecodedChange) -> [Finding] {
         switch change.content {
         case .pool(_, let pool?):
             if pool.encryption?.atRest == true || change.unproven("encryption.atRest") != nil { return [] }
-            return ["\(change.title) must set spec.encryption.atRest to true, as \(bound) requires"]
+            return [.poolNotEncrypted(target: change.title)]
         case .agent(_, let agent?):
             return agent.retrieval.filter { !$0.encryptedAtRest }.map {
-                TargetDenial(
-                    message:
-                        "retrieval index \($0.index) of \(change.title) is not encrypted at rest, as \(bound) requires",
-                    value: $0.index)
+                .indexNotEncrypted(target: change.title, index: $0.index)
             }
         case .cloudResource(_, let resource?):
             return resource.stores.filter { $0.isEncryptedAtRest == false }.map { store in
                 let part = store.part.map { " (\($0))" } ?? ""
-                return "\(store.kind) \(change.change.target)\(part) is not encrypted at rest, as \(bound) requires"
+                return .storeNotEncrypted(store: "\(store.kind) \(change.change.target)\(part)")
             }
         case .pool, .agent, .cloudResource, .object, .unreadable: return []
         }

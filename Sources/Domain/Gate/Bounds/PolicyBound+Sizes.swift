@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -8,11 +9,12 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["more than \(limit) nodes in one pool"], problems: problems(of: limit, atLeast: 0),
                 checks: [
-                    .size { pool, bound in
+                    .size { pool in
                         let nodes = pool.inNodes
                         guard nodes.grows, nodes.after > limit else { return nil }
-                        return "\(nodes.after) nodes in \(pool.title) are more than the \(limit) of \(bound)"
-                            + pool.conversion
+                        return .tooManyNodes(
+                            target: pool.title, found: nodes.after, limit: limit, gpus: pool.gpus,
+                            smallestType: pool.smallestType)
                     }
                 ])
         },
@@ -20,19 +22,13 @@ extension PolicyBound {
             BoundLimit(
                 denies: ["more than \(limit) nodes added to a pool \(span(bounds.scaleWindow))"],
                 problems: problems(of: limit, atLeast: 0),
-                checks: [
-                    .growth { pool, bound in
-                        let nodes = pool.inNodes
-                        return stepDenial(limit, ScaleWindow(bounds.scaleWindow, of: nodes), nodes, bound)
-                            .map { $0 + pool.conversion }
-                    }
-                ])
+                checks: [.growth { stepDenial(limit, ScaleWindow(bounds.scaleWindow, of: $0.inNodes), $0) }])
         },
         PolicyBound("maxScaleFactor", \.maxScaleFactor, kind: .poolSize, limits: LimitedField.size) { factor, bounds in
             BoundLimit(
                 denies: ["more than \(factor) times the nodes of a pool \(span(bounds.scaleWindow))"],
                 problems: factor < FixedDecimal(1) ? ["must be at least 1, not \(factor)"] : [],
-                checks: [.growth { factorDenial(factor, ScaleWindow(bounds.scaleWindow, of: $0), $0, $1) }])
+                checks: [.growth { factorDenial(factor, ScaleWindow(bounds.scaleWindow, of: $0), $0) }])
         },
     ]
 
@@ -41,34 +37,28 @@ extension PolicyBound {
         return window.milliseconds == 0 ? "in one change" : "within \(window)"
     }
 
-    private static func stepDenial(_ limit: Int, _ window: ScaleWindow, _ pool: PoolGrowth, _ bound: String) -> String?
-    {
-        let added = Int128(pool.after) - Int128(window.fewest)
-        guard pool.grows, added > Int128(limit) else { return nil }
-        let room = pool.after - min(pool.after, max(0, limit))
-        return "\(pool.title) scales up by \(added) nodes, which exceeds the limit of \(limit) set by \(bound)"
-            + window.explanation(from: window.fewest, to: pool.after, allowedFrom: room, orNone: true)
+    private static func stepDenial(_ limit: Int, _ window: ScaleWindow, _ pool: PoolGrowth) -> Finding? {
+        let nodes = pool.inNodes
+        guard nodes.grows, nodes.after - window.fewest > limit else { return nil }
+        let room = nodes.after - min(nodes.after, max(0, limit))
+        let earlier = window.earlierSize(window.fewest, allowedFrom: room, orNone: true)
+        return .scaleStepTooLarge(
+            target: pool.title, from: window.fewest, to: nodes.after, limit: limit, window: earlier?.window,
+            allowedAt: earlier?.until, gpus: pool.gpus, smallestType: pool.smallestType)
     }
 
-    private static func factorDenial(
-        _ factor: FixedDecimal, _ window: ScaleWindow, _ pool: PoolGrowth, _ bound: String
-    ) -> String? {
+    private static func factorDenial(_ factor: FixedDecimal, _ window: ScaleWindow, _ pool: PoolGrowth) -> Finding? {
         guard pool.grows else { return nil }
-        if window.isFewestRunningUnknown {
-            return """
-                \(pool.title) was scaled so often within \(window.length) that its smallest size is unknown, so \(bound) \
-                cannot be checked; try again after a period without changes
-                """
-        }
+        if window.isFewestRunningUnknown { return .scaleHistoryIncomplete(target: pool.title, window: window.length) }
         // A scale factor is meaningless for a pool that had no nodes, so only `maxScaleStep` limits it.
         guard let fewest = window.fewestRunning else { return nil }
         let (nodes, scale) = (Int128(pool.after) * Int128(FixedDecimal.scale), Int128(factor.millionths))
         guard nodes > Int128(fewest) * scale else { return nil }
         let room = scale > 0 ? (nodes + scale - 1) / scale : Int128(Int.max)
         let allowed = Int128(fewest) * scale / Int128(FixedDecimal.scale)
-        return """
-            \(pool.title) scales up from \(fewest) to \(pool.after) \(pool.unit), but the factor of \(factor) set by \(bound) allows at most \
-            \(allowed)\(window.explanation(from: fewest, to: pool.after, allowedFrom: Int(clamping: room), orNone: false))
-            """
+        let earlier = window.earlierSize(fewest, allowedFrom: Int(clamping: room), orNone: false)
+        return .scaleFactorTooLarge(
+            target: pool.title, from: fewest, to: pool.after, unit: pool.unit, limit: factor,
+            allowed: Int(clamping: allowed), window: earlier?.window, allowedAt: earlier?.until)
     }
 }

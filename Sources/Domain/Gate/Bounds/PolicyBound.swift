@@ -89,18 +89,14 @@ public struct PolicyBound: Sendable {
 final class SetBound: Sendable {
     let bound: PolicyBound
     let limit: BoundLimit
-    /// As messages name it: `maxGPUs of policy gpu-guard`.
-    let title: String
-
-    private init(_ bound: PolicyBound, limit: BoundLimit, of policy: String) {
+    private init(_ bound: PolicyBound, limit: BoundLimit) {
         self.bound = bound
         self.limit = limit
-        title = "\(bound.name) of \(CompiledPolicy.title(of: policy))"
     }
 
     static func all(of policy: GuardPolicy) -> [SetBound] {
         PolicyBound.all.compactMap { bound in
-            bound.limit(policy.spec).map { SetBound(bound, limit: $0, of: policy.metadata.name) }
+            bound.limit(policy.spec).map { SetBound(bound, limit: $0) }
         }
     }
 }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -9,6 +10,7 @@ struct PolicyTotal {
     let policy: CompiledPolicy
     let scope: SpendScope
     let context: GateContext
+    private let request: ChangeRequest
     /// With the prices that are known for later dates.
     private(set) var forecastBefore = CostForecast([], from: [])
     private(set) var forecastAfter = CostForecast([], from: [])
@@ -30,6 +32,7 @@ struct PolicyTotal {
 
     init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, input: GateInput) {
         (self.policy, self.measure, self.scope, context) = (policy, measure, scope, input.context)
+        request = input.request
         let ledger = context.commitments.ledger(of: policy)
         var others = context.commitments.forecast(measure, of: scope, ledger)
         var unpriced = ledger.unpriced
@@ -67,7 +70,7 @@ struct PolicyTotal {
         if let index = endings.firstIndex(where: { $0 > 0 }),
             let (key, problem) = context.commitments.ending(index, without: changed, ledger)
         {
-            note(context.commitments.dates[index], Self.message(key, problem))
+            note(context.commitments.dates[index], message(key, problem))
         }
         problem = problem ?? unknown
     }
@@ -79,7 +82,7 @@ struct PolicyTotal {
         if case .count = measure { return nil }
         for entry in pools {
             guard let assumed = entry.assumed else {
-                return entry.cost.problems.min { $0.message < $1.message }.map { Self.message(entry.pool.key, $0) }
+                return entry.cost.problems.min { $0.message < $1.message }.map { message(entry.pool.key, $0) }
             }
             total.add(assumed.forecast(measure, of: scope))
             total.add(entry.forecast(measure, of: scope), times: -1)
@@ -106,9 +109,9 @@ struct PolicyTotal {
         forecastAfter.add(pool.after.forecast(measure, of: scope))
         increase += pool.increase(of: measure)
         guard measure == .cost else { return }
-        problem = problem ?? pool.after.cost.problems.first.map { Self.message(pool.key, $0) }
+        problem = problem ?? pool.after.cost.problems.first.map { message(pool.key, $0) }
         for (date, later) in zip(context.commitments.dates.dropFirst(), pool.after.laterCosts) {
-            if let problem = later.ending { note(date, Self.message(pool.key, problem)) }
+            if let problem = later.ending { note(date, message(pool.key, problem)) }
         }
     }
 
@@ -116,10 +119,10 @@ struct PolicyTotal {
         if ending.map({ date < $0.from }) ?? true { ending = (date, message) }
     }
 
-    /// The finding for a total that has a `problem`. A request cannot fix another workload, so in that case it is held
+    /// The outcome for a total that has a `problem`. A request cannot fix another workload, so in that case it is held
     /// instead of denied.
-    func unknownFinding(_ message: String) -> TotalCheck.Finding {
-        problem == otherWorkloadProblem ? .held(message) : .denied(message)
+    func unknown(_ finding: Finding) -> TotalCheck.Outcome {
+        problem == otherWorkloadProblem ? .held(finding) : .denied(finding)
     }
 
     /// The pools that are added up, for display.
@@ -134,7 +137,8 @@ struct PolicyTotal {
     /// What the request adds, with reservations.
     var raise: Int128 { after - before }
 
-    private static func message(_ key: ObjectKey, _ problem: PriceProblem) -> String {
-        "GPUNodePool \(key): \(problem.message)"
+    private func message(_ key: ObjectKey, _ problem: PriceProblem) -> String {
+        let standIn = key.namespace == request.namespace ? request.standIns[key.name] : nil
+        return "\(standIn?.title ?? "GPUNodePool \(key)"): \(standIn?.missingPrice ?? problem.message)"
     }
 }

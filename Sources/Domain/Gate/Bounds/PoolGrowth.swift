@@ -44,12 +44,9 @@ struct PoolGrowth: Sendable {
 
     var grows: Bool { after > before }
 
-    /// The suffix that explains the node count in a message, for a pool that is sized in GPUs.
-    var conversion: String {
-        guard let choices = machines?.after else { return "" }
-        guard let smallest = choices.smallest, let type = smallest.instanceType else {
-            return "; each GPU counts as a node while the machines are not known"
-        }
-        return "; its \(after) GPUs can be \(inNodes.after) nodes of \(type.shown)"
-    }
+    /// The size after the change; nil unless the pool is sized in GPUs.
+    var gpus: Int? { machines?.after == nil ? nil : after }
+
+    /// The instance type from which `inNodes` calculates; nil if the machines are unknown.
+    var smallestType: String? { machines?.after?.smallest?.instanceType?.shown }
 }

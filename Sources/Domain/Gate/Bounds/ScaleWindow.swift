@@ -35,16 +35,16 @@ struct ScaleWindow: Sendable {
     /// Whether the history may be too short to know `fewestRunning`.
     let isFewestRunningUnknown: Bool
 
-    /// The suffix of a denial that measures from an earlier size. It states that size and when the new size will be
-    /// allowed.
+    /// For a denial that measures from an earlier size: the window, and when that size leaves it. Nil if `fewest` is the
+    /// current size.
     ///
     /// - Parameters:
     ///   - room: the earlier size from which the growth would be allowed.
     ///   - isRunning: whether zero nodes count as an earlier size.
-    func explanation(from fewest: Int, to size: Int, allowedFrom room: Int, orNone isRunning: Bool) -> String {
-        guard fewest != before else { return "" }
-        let end = end(ofFewerThan: room, orNone: isRunning).map { ", and can scale up to \(size) after \($0)" } ?? ""
-        return "; it had \(fewest) within the last \(length)\(end)"
+    func earlierSize(_ fewest: Int, allowedFrom room: Int, orNone isRunning: Bool) -> (
+        window: DurationString, until: Timestamp?
+    )? {
+        fewest == before ? nil : (length, end(ofFewerThan: room, orNone: isRunning))
     }
 
     /// When the last size below `count` leaves the window, assuming no further changes; nil if the current size is

@@ -11,7 +11,7 @@ package struct ForeseenEnd: Sendable, Hashable {
     /// For a lease, the notice period of the nodes that it added.
     package var notice: Duration = .zero
     /// What happens, and how to keep a node.
-    package var cause: String
+    package var cause: DrainCause
 }
 
 extension GPUNodePoolStatus {
@@ -22,14 +22,17 @@ extension GPUNodePoolStatus {
         _ = rest.endLeases(of: Set(ending.map(\.taskUID)), at: now)
         var ends = ending.compactMap { lease in
             lease.term.map {
-                (term: $0, cause: "the lease of AgentTask \(lease.task) ends; to keep the node, extend its spec.lease")
+                (
+                    term: $0,
+                    cause: DrainCause("the lease of AgentTask \(lease.task) ends", remedy: "extend its spec.lease")
+                )
             }
         }
         if let own = ownLease, own.isEnding(at: now) {
             var scaleDown = ScaleDown()
             scaleDown.reason = .leaseEnded
             rest = rest.scaledDown(by: scaleDown, since: own.until, at: now) ?? rest
-            ends.append((own, "the pool's own lease ends; to keep the node, edit the pool's spec"))
+            ends.append((own, DrainCause("the pool's own lease ends", remedy: "edit the pool's spec")))
         }
         guard let first = ends.min(by: { $0.term.until < $1.term.until }), let size = rest.admitted?.desiredReplicas,
             size < admitted?.desiredReplicas ?? 0
@@ -62,7 +65,7 @@ extension GPUNodePoolStatus {
             budgetClosing.until = place == 0 ? at : nil
             let after = place == 0 ? closed(by: budgetClosing, at: now) : scaledDown(by: budgetClosing, at: now)
             guard let size = after?.admitted?.desiredReplicas, size < admitted.desiredReplicas else { return nil }
-            let cause = "the budget of policy \(policy.name) runs out; to keep the node, increase the budget"
+            let cause = DrainCause("the budget of policy \(policy.name) runs out", remedy: "increase the budget")
             return ForeseenEnd(at: at, size: size, cause: cause)
         }
         return ends.min { ($0.at, $0.size) < ($1.at, $1.size) }

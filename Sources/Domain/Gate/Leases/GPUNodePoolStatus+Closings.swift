@@ -90,3 +90,24 @@ extension GPUNodePoolStatus {
         }
     }
 }
+
+extension GPUNodePoolStatus {
+    /// Whether a budget has closed the pool that would not close it now, because its policy was corrected or removed.
+    ///
+    /// The ledger reopens such a pool at its next count. Until then, the stored status must not remove a node, least of
+    /// all after a restart.
+    ///
+    /// - Parameter closings: of a policy's ledger for this month; nil if the ledger is unknown.
+    package func hasOutdatedClosing(under policies: PolicySet, closings: (CompiledPolicy) -> [BudgetClosing]?) -> Bool {
+        scaleDowns.filter { $0.isBudgetClosing && $0.until != nil }.contains { scaleDown in
+            guard let policy = policies.policies.first(where: { $0.name == scaleDown.policy }), policy.isEnforced,
+                let budget = policy.spec?.budget
+            else { return true }
+            return !(closings(policy) ?? []).contains { closing in
+                let limit: Money? =
+                    closing.window == BudgetWindow.Kind.day.rawValue ? budget.maxDaily : budget.maxMonthly
+                return limit.map(closing.staysClosed) == true
+            }
+        }
+    }
+}

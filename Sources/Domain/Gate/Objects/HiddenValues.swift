@@ -14,7 +14,9 @@ package struct HiddenValues: Sendable {
     /// The values in the task.
     private let requested: Set<JSONValue>
     /// The values of the target outside of open fields.
-    private let hiddenValues: [JSONValue]
+    private var hiddenValues: [JSONValue]
+    /// The values of a direct write do not come from a task that its requester wrote for others to read.
+    private var isDirect: Bool = false
 
     /// - Parameters:
     ///   - content: the spec or data of the target.
@@ -31,6 +33,13 @@ package struct HiddenValues: Sendable {
         self.init(
             in: change.kind == .cloudResource ? nil : change.before, of: change.kind,
             requested: FieldSummary.requestedContent(of: change.name, in: request.task?["spec"]))
+        guard let direct = change.direct else { return }
+        isDirect = true
+        let others = direct.otherFields.flatMap { field in
+            [field.from, field.to].flatMap { Self.leaves(of: $0 ?? .null, at: OpenFields.allSteps(of: field.path)) }
+        }
+        hiddenValues += (Self.leaves(of: change.after ?? .null, at: [kind.contentField]) + others)
+            .filter { !OpenFields.contain(written: $0.path, of: change.kind) }.map(\.value)
     }
 
     package var isEmpty: Bool { hiddenValues.isEmpty }
@@ -62,7 +71,7 @@ package struct HiddenValues: Sendable {
             field.fromDigest = nil
             field.isFromHidden = true
         }
-        if let to = whole.to, hides(new: to, at: path) {
+        if let to = whole.to, isDirect ? hides(written: to, at: listed.path) : hides(new: to, at: path) {
             field.to = .string(Self.placeholder)
             field.toDigest = nil
             field.isToHidden = true
@@ -78,6 +87,12 @@ package struct HiddenValues: Sendable {
             guard !requested.contains(value), !OpenFields.contain(path, of: kind) else { return false }
             return kind == .configMap || path.contains("env") || path.first == "values"
                 || (path.contains { Int($0) != nil } && value.stringValue != nil && hiddenValues.contains(value))
+        }
+    }
+
+    private func hides(written value: JSONValue, at pointer: String) -> Bool {
+        Self.leaves(of: value, at: OpenFields.allSteps(of: pointer)).contains { path, value in
+            !requested.contains(value) && OpenFields.masking(value, at: path, of: kind) != value
         }
     }
 
@@ -101,6 +116,11 @@ extension PlanStatus {
             for (place, whole) in zip(0..<listed, DecodedChange(change).differences) {
                 planned.differences[place] = hidden.hiding(planned.differences[place], whole: whole)
             }
+            guard change.direct == nil else {
+                if request.seals(change) { planned.uid = planned.uid.map(WithheldUID.digest) }
+                changes[index] = planned
+                continue
+            }
             var remainder = planned.remainder ?? ChangeRemainder()
             let further = remainder.differences.count
             remainder.differences.removeAll { field in
@@ -112,5 +132,13 @@ extension PlanStatus {
             if remainder != ChangeRemainder() { planned.remainder = remainder }
             changes[index] = planned
         }
+    }
+}
+
+extension ChangeRequest {
+    fileprivate func seals(_ change: TargetChange) -> Bool {
+        task?[path: "spec", "writes"]?.arrayValue?.contains {
+            $0["name"] == .string(change.name) && $0["sealed"] != nil
+        } == true
     }
 }

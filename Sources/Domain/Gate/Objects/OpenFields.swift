@@ -27,6 +27,11 @@ enum OpenFields {
         "ports", "port", "containerPort", "targetPort", "hostPort", "protocol", "volumes", "volumeMounts", "mountPath",
         "readOnly", "configMap", "secret", "secretName", "defaultMode", "emptyDir", "medium", "sizeLimit",
         "persistentVolumeClaim", "claimName",
+        // Defaults of the API server
+        "podReplacementPolicy", "podManagementPolicy", "persistentVolumeClaimRetentionPolicy", "whenDeleted",
+        "whenScaled",
+        "successfulJobsHistoryLimit", "failedJobsHistoryLimit", "sessionAffinity", "ipFamilies", "ipFamilyPolicy",
+        "internalTrafficPolicy", "externalTrafficPolicy",
     ]
 
     /// Everything below these is open, whatever its keys are.
@@ -50,9 +55,37 @@ enum OpenFields {
         contain(steps(of: pointer), of: kind)
     }
 
-    static func steps(of pointer: String) -> [String] {
-        pointer.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false).dropFirst(2)
+    static func steps(of pointer: String) -> [String] { Array(allSteps(of: pointer).dropFirst()) }
+
+    static func allSteps(of pointer: String) -> [String] {
+        pointer.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false).dropFirst()
             .map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// For a direct write, which can also change metadata, or have options.
+    ///
+    /// - Parameter path: the steps from the root of the object.
+    static func contain(written path: [String], of kind: TargetKind) -> Bool {
+        switch (path.first, path.dropFirst().first) {
+        case ("spec", _):
+            path.last?.hasSuffix("restartedAt") == true && path.dropLast().last == "annotations"
+                || contain(path.dropFirst(), of: kind)
+        case ("metadata", "labels"), ("metadata", "finalizers"), ("metadata", "ownerReferences"), ("deleteOptions", _),
+            ("exec", "container"), ("attach", "container"), ("portforward", "ports"), ("proxy", "port"):
+            true
+        default: false
+        }
+    }
+
+    /// A value of a direct write, with placeholders outside of the open fields. A flag cannot hold a secret.
+    static func masking(_ value: JSONValue, at path: [String], of kind: TargetKind) -> JSONValue {
+        switch value {
+        case .object(let members):
+            .object(JSONObject(members.map { ($0.key, masking($0.value, at: path + [$0.key], of: kind)) }))
+        case .array(let elements): .array(elements.map { masking($0, at: path + ["*"], of: kind) })
+        case .null, .bool: value
+        case .integer, .double, .string: contain(written: path, of: kind) ? value : .string(HiddenValues.placeholder)
+        }
     }
 
     private static func isElement(_ step: String) -> Bool {

@@ -22,7 +22,9 @@ package struct Reversal: Sendable, Hashable {
         let title = "\(change.kind.name) \(change.target)"
         let advice = change.owners.first.map { "; \($0.title) manages it, so make the change in its source" } ?? ""
         if change.operation == .delete {
-            guard let live, live[path: "metadata", "uid"]?.stringValue != change.uid else { return nil }
+            guard let live, !WithheldUID.stored(change.uid, names: live[path: "metadata", "uid"]?.stringValue) else {
+                return nil
+            }
             (reason, message) = (.reverted, "the change was reverted: \(title) was recreated\(advice)")
             return
         }

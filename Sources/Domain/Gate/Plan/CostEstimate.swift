@@ -109,7 +109,10 @@ struct CostEstimate: Sendable {
         case .failure(let problem):
             // A change that changes nothing needs no price.
             if change.hasChanges {
-                problems.append(ChangeProblem("\(change.title): \(problem.message)", of: change.change))
+                problems.append(
+                    ChangeProblem(
+                        "\(change.title): \(change.change.standIn?.missingPrice ?? problem.message)", of: change.change)
+                )
             }
         }
     }
@@ -158,6 +161,14 @@ struct CostEstimate: Sendable {
         return sum.money
     }
 
+    /// The highest increase per hour at an announced price; nil if none within `window` is higher than today's.
+    private func peak(within window: DurationString) -> (from: Timestamp, delta: Money)? {
+        let later = deltas.dropFirst().filter { now < $0.from && $0.from < now + window.duration }
+        guard let highest = later.max(by: { $0.delta < $1.delta }) else { return nil }
+        let delta = Money(clamping: highest.delta + jobs.hourly)
+        return delta > max(.zero, hourlyDelta) ? (highest.from, delta) : nil
+    }
+
     /// For the plan; nil if no target has a price, or one is missing.
     func planCost(over window: DurationString) -> PlanCost? {
         guard hasCosts, isKnown, let currency else { return nil }
@@ -168,8 +179,12 @@ struct CostEstimate: Sendable {
         cost.hourlyDelta = hourlyDelta
         cost.hourlyOverlap = removal.overlap > 0 ? Money(clamping: removal.overlap) : nil
         cost.worstCase = worstCase(over: window)
-        // The note is part of the plan's digest. Rewording any of its phrases invalidates pending approvals.
-        let notes = [removal.note ?? assumption].compactMap(\.self) + remarks.prefix(3)
+        var notes = [removal.note ?? assumption].compactMap(\.self) + remarks.prefix(3)
+        if let peak = peak(within: window) {
+            cost.peakHourlyDelta = peak.delta
+            notes.append(
+                "with the price from \(peak.from.withoutFraction), it adds \(peak.delta.text) \(currency) per hour")
+        }
         cost.note = notes.isEmpty ? nil : notes.joined(separator: "; ")
         return cost
     }

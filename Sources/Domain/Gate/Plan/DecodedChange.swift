@@ -46,7 +46,7 @@ final class DecodedChange: @unchecked Sendable {
 
     init(_ change: TargetChange) {
         self.change = change
-        title = "\(change.kind.name) \(change.target)"
+        title = change.standIn?.title ?? "\(change.kind.name) \(change.target)"
         content = Self.content(of: change, title: title)
         let after = change.operation == .delete ? nil : change.after
         pods = change.kind.isOwn ? nil : ObjectPods(in: after, of: change.kind)

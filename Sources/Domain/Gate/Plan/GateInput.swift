@@ -60,6 +60,12 @@ final class GateInput: Sendable {
         return DecodedChange(change)
     }
 
+    /// What one change adds per hour; nil if it adds nothing.
+    func hourlyIncrease(of change: DecodedChange) -> Money? {
+        let own = changes.count == 1 ? estimate : CostEstimate(of: [change], prices: context.prices, at: context.now)
+        return own.hourlyDelta > .zero ? own.hourlyDelta : nil
+    }
+
     /// A task that changes this many objects has High impact, whatever each change is.
     private static let manyObjects = 10
 

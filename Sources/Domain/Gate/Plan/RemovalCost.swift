@@ -37,6 +37,6 @@ struct RemovalCost: Sendable {
         }
     }
 
-    /// What the worst case assumes, or why there is none. Its wording is part of the plan's digest.
+    /// What the worst case assumes, or why there is none.
     var note: String? { unlimited ?? assumptions.first }
 }

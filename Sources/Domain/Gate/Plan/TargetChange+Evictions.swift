@@ -29,10 +29,3 @@ extension PlannedEvictions {
     /// `drains up to 2 busy nodes`.
     var summary: String { "drains up to \(NumberText.count(nodes, "busy node"))" }
 }
-
-extension PlanStatus {
-    /// The busy nodes that the plan lists for one change.
-    package func drains(of change: String) -> [String] {
-        changes.first { $0.name == change }?.evictions?.nodeNames ?? []
-    }
-}

@@ -22,6 +22,18 @@ public struct WorkloadList: Sendable, Hashable {
     /// How long the API server can take to store a write after its admission. It gives up after 34 seconds.
     package static let writeTime: Duration = .seconds(45)
 
+    /// What one admission has added to the list.
+    package struct Hold: Sendable {
+        fileprivate var operations: [RecentOperation] = []
+        fileprivate var increases: [RecentIncrease] = []
+        fileprivate var entries: [(before: CountedWorkload?, held: CountedWorkload)] = []
+
+        package init() {}
+
+        package var isEmpty: Bool { operations.isEmpty && increases.isEmpty && entries.isEmpty }
+        package var addsWorkload: Bool { entries.contains { $0.before == nil } }
+    }
+
     /// What was found out about a counted workload.
     public struct Reading: Sendable {
         /// The workload, unchanged; nil if it does not exist.
@@ -50,21 +62,24 @@ public struct WorkloadList: Sendable, Hashable {
     /// Counts the workloads of a request that is being admitted, each with the larger of its two sizes, and its increases.
     ///
     /// - Parameter jobs: the names of the Jobs, by their changes.
-    public mutating func admit(
+    @discardableResult
+    package mutating func admit(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in context: GateContext
-    ) {
-        guard Self.mayRecord(request, under: context.policies) else { return }
+    ) -> Hold {
+        var hold = Hold()
+        guard Self.mayRecord(request, under: context.policies) else { return hold }
         let input = GateInput(request, in: context)
-        increases.record(input, isApproved: isApproved, jobs: jobs)
+        hold.increases = increases.record(input, isApproved: isApproved, jobs: jobs)
         let isAudited = context.policies.audits(request)
         // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
         let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
-        operations.record(judged.changes.flatMap { $0.routine?.records ?? [] }, isApproved: isApproved, at: context.now)
+        hold.operations = judged.changes.flatMap { $0.routine?.records ?? [] }
+        operations.record(hold.operations, isApproved: isApproved, at: context.now)
         // No rule stops an audited write when the list is full.
-        if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return }
+        if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed
         // A Job uses capacity on its pool even if it adds no cost.
-        guard changed.contains(where: \.grows) else { return }
+        guard changed.contains(where: \.grows) else { return hold }
         let now = context.now.withoutFraction
         for workload in changed where !workload.most.after.isUncountable {
             // A workload that the request scales down freed the budget for its other changes, so it is tracked from now
@@ -90,6 +105,22 @@ public struct WorkloadList: Sendable, Hashable {
                 entry.reservedUntil = entry.reservedUntil ?? other.reservedUntil
             }
             replace(workload.counted, by: entry, at: now)
+            hold.entries.append((workload.counted, entry))
+        }
+        return hold
+    }
+
+    /// Takes back what the admission of a write added, because the API server did not store the write.
+    package mutating func release(_ hold: Hold, at now: Timestamp) {
+        operations.release(hold.operations)
+        increases.release(hold.increases)
+        for (before, held) in hold.entries {
+            // An entry that a later write has replaced is that write's.
+            let current = entries.first {
+                $0.endedAt == nil && $0.title == held.title && $0.reservedUntil == held.reservedUntil
+                    && $0.unapproved == held.unapproved && $0.gpus == held.gpus
+            }
+            if let current { replace(current, by: before, at: now.withoutFraction) }
         }
     }
 

@@ -39,6 +39,8 @@ public struct ChangeRequest: Sendable, Hashable {
     var isAdmitted: Bool = false
     /// The commit of a direct edit. Only people read it.
     package var source: ChangeSource?
+    /// By the names of pools in the namespace, including those that the request does not change.
+    package var standIns: [String: StandIn] = [:]
 
     public init(
         uid: String, namespace: String, namespaceLabels: [String: String]?, requester: String?,
@@ -164,6 +166,7 @@ public struct TargetChange: Sendable, Hashable {
     package var direct: DirectChange?
     /// Owners that the target's managed fields do not show, such as those of a provider's object.
     package var knownOwners: [FieldOwner] = []
+    package var standIn: StandIn?
 
     public init(
         name: String, kind: TargetKind, target: String, targetUID: String? = nil, labels: [String: String] = [:],

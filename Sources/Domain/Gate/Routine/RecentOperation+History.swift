@@ -49,4 +49,19 @@ extension [RecentOperation] {
         // Scale entries are dropped first, because only they are recorded without a rate limit and can pile up.
         while count > RecentOperation.maximumKept { remove(at: firstIndex { $0.operation == .scale } ?? 0) }
     }
+
+    /// Takes back operations that `record` added. A Scale entry keeps its sizes, which the target did have.
+    mutating func release(_ added: [RecentOperation]) {
+        for operation in added {
+            let same = lastIndex {
+                $0.operation == operation.operation && $0.field == operation.field
+                    && $0.namespace == operation.namespace
+                    && $0.requester == operation.requester && $0.agent == operation.agent
+                    && ($0.field != nil || $0.at == operation.at) && $0.count >= operation.count
+            }
+            guard let same else { continue }
+            self[same].count -= operation.count
+            if self[same].field == nil { remove(at: same) }
+        }
+    }
 }

@@ -3,7 +3,8 @@ import KubeCore
 
 /// The pod templates that a Deployment, StatefulSet or DaemonSet has had.
 package struct WorkloadRevisions: Sendable {
-    /// The template before the present one; nil if there is none.
+    /// The template before the present one. Nil if there is none, or if the present one was restored: returning to a
+    /// template that somebody has rolled back is no undo.
     package let previous: JSONValue?
 
     /// The kind that has the revisions of a workload of this kind.
@@ -15,7 +16,7 @@ package struct WorkloadRevisions: Sendable {
 
     /// - Parameter objects: ReplicaSets or ControllerRevisions, of any owner.
     package init(_ objects: [JSONValue], ownedBy uid: String) {
-        let revisions = objects.compactMap { object -> (number: Int64, template: JSONValue)? in
+        let revisions = objects.compactMap { object -> Revision? in
             let owners = object[path: "metadata", "ownerReferences"]?.arrayValue ?? []
             let annotation = object[path: "metadata", "annotations", "deployment.kubernetes.io/revision"]?.stringValue
             guard owners.contains(where: { $0["controller"] == true && $0["uid"] == .string(uid) }),
@@ -25,9 +26,23 @@ package struct WorkloadRevisions: Sendable {
             template["$patch"] = nil
             template["metadata"]?["labels"]?["pod-template-hash"] = nil
             template["metadata"]?["creationTimestamp"] = nil
-            return (number, template)
+            return Revision(
+                number: number, template: template,
+                created: object[path: "metadata", "creationTimestamp"]?.stringValue ?? "",
+                isReused: object[path: "metadata", "annotations", "deployment.kubernetes.io/revision-history"] != nil)
         }
-        previous = revisions.sorted { $0.number < $1.number }.dropLast().last?.template
+        let latest = Array(revisions.sorted { $0.number < $1.number }.suffix(2))
+        // Kubernetes restores a template by giving its old revision the next number.
+        let isRestored = latest.count == 2 && (latest[1].isReused || latest[1].created < latest[0].created)
+        previous = latest.count == 2 && !isRestored ? latest[0].template : nil
+    }
+
+    private struct Revision {
+        let number: Int64
+        let template: JSONValue
+        /// In RFC 3339 and UTC, which sorts as text.
+        let created: String
+        let isReused: Bool
     }
 
     /// The time of a restart does not count: plans have a placeholder for it.

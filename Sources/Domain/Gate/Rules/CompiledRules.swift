@@ -28,15 +28,15 @@ struct CompiledRules: Sendable {
         var message: RuleProgram?
         /// The approval rule for the decision RequireApproval; nil if it names none.
         var approval: ApprovalRule?
-        /// A digest of both, for the digest of the plan.
-        var digest: String
+        /// Of the rule and its approval rule.
+        var content: RuleContent
     }
 
     /// A class, because a rule is large, and each review reads it.
     final class Approval: Sendable {
         let rule: ApprovalRule
         let when: RuleProgram
-        let digest: String
+        let content: RuleContent
         let requiresNoApproval: Bool
         /// The condition as a verdict quotes it.
         let quote: String
@@ -44,7 +44,7 @@ struct CompiledRules: Sendable {
         init(_ rule: ApprovalRule, when: RuleProgram) {
             self.rule = rule
             self.when = when
-            digest = ContentDigest.sha256(rule.terms)
+            content = RuleContent(rule)
             requiresNoApproval = rule.requiresNoApproval
             quote = String((PolicyReview.line(rule.when) ?? "").prefix(200))
         }
@@ -97,9 +97,9 @@ struct CompiledRules: Sendable {
                     PolicyProblem(field: field + ".approval", message: "spec.approvals has no rule \(name)"))
             }
             guard let program else { continue }
-            let digest = ContentDigest.sha256([rule.json, approval?.terms ?? .null])
+            let content = RuleContent(rule, approval: approval)
             validations.append(
-                Validation(rule: rule, program: program, message: message, approval: approval, digest: digest))
+                Validation(rule: rule, program: program, message: message, approval: approval, content: content))
         }
         for (index, rule) in spec.approvals.enumerated() {
             let field = "spec.approvals[\(index)].when"
@@ -152,14 +152,5 @@ struct CompiledRules: Sendable {
                 return nil
             }
         }
-    }
-}
-
-extension ApprovalRule {
-    /// The rule without its message, so that rewording the message does not invalidate approvals.
-    fileprivate var terms: JSONValue {
-        var rule = self
-        rule.message = nil
-        return rule.json
     }
 }

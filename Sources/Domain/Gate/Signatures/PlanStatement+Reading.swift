@@ -12,7 +12,7 @@ extension PlanStatement {
         guard text.utf8.count <= Self.maximumText else {
             throw StatementError(.form, "is longer than \(Self.maximumText) bytes")
         }
-        let members = try Self.members(of: text)
+        let (members, clusters) = try Self.members(of: text)
         func value(_ name: String) -> String { members[name] ?? "" }
         guard value("apiVersion") == Self.apiVersion, value("kind") == Self.kind else {
             throw StatementError(.form, "is not of kind \(Self.kind) in \(Self.apiVersion)")
@@ -23,7 +23,8 @@ extension PlanStatement {
         try self.init(
             answer: answer, digest: value("digest"), principal: value("principal"),
             justification: value("justification"), task: value("task"),
-            time: try Self.time(value("time"), "time"), expires: try Self.time(value("expires"), "expires"))
+            time: try Self.time(value("time"), "time"), expires: try Self.time(value("expires"), "expires"),
+            clusters: clusters)
         guard self.text.utf8.elementsEqual(text.utf8) else {
             throw StatementError(
                 .form,
@@ -35,8 +36,8 @@ extension PlanStatement {
         }
     }
 
-    /// The fields of a statement, all of them text, and no others.
-    private static func members(of text: String) throws(StatementError) -> [String: String] {
+    /// The fields of a statement, and no others.
+    private static func members(of text: String) throws(StatementError) -> ([String: String], clusters: [String]) {
         let json: JSONValue
         do throws(JSONError) {
             json = try JSONValue(parsing: text, limits: JSONLimits(maximumDepth: 4))
@@ -53,10 +54,11 @@ extension PlanStatement {
             }
             members[field] = value
         }
-        guard object.count == fields.count else {
-            throw StatementError(.form, "has fields other than \(fields.joined(separator: ", "))")
+        guard object.count == fields.count + (object["clusters"] == nil ? 0 : 1) else {
+            throw StatementError(.form, "has fields other than \(fields.joined(separator: ", ")) and clusters")
         }
-        return members
+        // Anything but a list of names fails the comparison with the canonical text.
+        return (members, (object["clusters"]?.arrayValue ?? []).compactMap(\.stringValue))
     }
 
     /// In UTC with `Z` and whole seconds, so that each time has one text.

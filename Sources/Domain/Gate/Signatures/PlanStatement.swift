@@ -18,6 +18,9 @@ public struct PlanStatement: Sendable, Hashable {
     /// When the statement was made and when an approval expires, in whole seconds.
     public let time: Timestamp
     public let expires: Timestamp
+    /// The names or IDs of the only clusters in which the statement counts; empty for all. Only a statement in a manifest
+    /// has any, because a UID exists in one cluster anyway.
+    package let clusters: [String]
 
     public static let apiVersion = "interlock.dev/v1alpha1"
     public static let kind = "ApprovalStatement"
@@ -28,13 +31,15 @@ public struct PlanStatement: Sendable, Hashable {
     public static let maximumJustification = 1_024
     public static let maximumPrincipal = 253
     public static let maximumTask = 64
+    package static let maximumClusters: Int = 16
     /// An approval that was not used for so long has to be given again.
     public static let maximumLifetime = Duration.seconds(7 * 86_400)
 
     public init(
         answer: ApprovalAnswer, digest: String, principal: String, justification: String, task: String,
-        time: Timestamp, expires: Timestamp
+        time: Timestamp, expires: Timestamp, clusters: [String] = []
     ) throws(StatementError) {
+        self.clusters = clusters
         self.answer = answer
         self.digest = digest
         self.principal = principal
@@ -67,6 +72,13 @@ public struct PlanStatement: Sendable, Hashable {
         guard !task.isEmpty, task.utf8.count <= Self.maximumTask, task.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
             throw StatementError(.form, "does not contain an object's UID")
         }
+        guard clusters.isEmpty || task == Self.manifest else {
+            throw StatementError(.form, "names clusters, which only a statement in a manifest can")
+        }
+        guard clusters.count <= Self.maximumClusters, clusters.allSatisfy(ClusterIdentity.isName) else {
+            throw StatementError(
+                .form, "must name at most \(Self.maximumClusters) clusters, each with \(ClusterIdentity.nameSyntax)")
+        }
         guard time < expires else { throw StatementError(.form, "expires before it was created") }
         guard expires - time <= Self.maximumLifetime else {
             throw StatementError(.form, "is valid for more than 7 days; sign one that expires sooner")
@@ -77,11 +89,13 @@ public struct PlanStatement: Sendable, Hashable {
     public var text: String { String(decoding: json.canonicalBytes(), as: UTF8.self) }
 
     public var json: JSONValue {
-        [
+        var json: JSONValue = [
             "apiVersion": .string(Self.apiVersion), "kind": .string(Self.kind), "decision": answer.json,
             "digest": .string(digest), "expires": expires.json, "justification": .string(justification),
             "principal": .string(principal), "task": .string(task), "time": time.json,
         ]
+        if !clusters.isEmpty { json["clusters"] = clusters.json }
+        return json
     }
 
     /// Compares byte by byte: different texts can look the same.

@@ -31,6 +31,10 @@ public struct Assessment: Sendable, Hashable {
     public var sumChangesAt: Timestamp?
     /// What a break-glass can override, for each policy that blocks the change.
     public var breakGlass: [BreakGlassOffer] = []
+    /// The content of the rules that require approval, by `policy/rule`.
+    var contents: [String: RuleContent] = [:]
+    /// The review digests that a signature in a manifest can name: today's, and that of Interlock 0.3.
+    var reviewDigests: [String] = []
 
     public init(
         plan: PlanStatus, verdict: VerdictStatus, requirements: [ApprovalRequirement] = [],

@@ -40,7 +40,7 @@ public enum Gate {
             requirements = requirements.map(\.askingOneForRequester)
         }
         for index in rules.indices where rules[index].decision == .requireApproval {
-            rules[index].content = findings.contents[rules[index].name.description]
+            rules[index].content = findings.contents[rules[index].name.description]?.digest
         }
         var verdict = VerdictStatus()
         verdict.decision = rules.map(\.decision).max() ?? .allow
@@ -51,6 +51,15 @@ public enum Gate {
             plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
             advisories: findings.advisories)
         assessment.uncounted = findings.uncounted
+        assessment.contents = findings.contents
+        assessment.reviewDigests =
+            assessment.plan.reviewDigest.map { digest in
+                [
+                    digest,
+                    EarlierDigests.forReview(
+                        of: request, cost: assessment.plan.cost, rules: rules, contents: findings.contents) ?? digest,
+                ]
+            } ?? []
         let ends =
             input.changes.flatMap { [$0.sum?.until ?? $0.workload?.sumChangesAt, $0.routine?.until] } + [
                 input.requesterSum?.until
@@ -82,7 +91,9 @@ public enum Gate {
             plan.changes[first].sum = [plan.changes[first].sum, total].compactMap(\.self).joined(separator: "; ")
         }
         if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
-        plan.digest = PlanDigest.of(input.request, cost: plan.cost, rules: rules)
+        let terms = PlanTerms(of: plan, intent: PlanDigest.intent(of: input.request), rules: rules)
+        plan.terms = terms
+        plan.digest = terms.digest
         plan.reviewDigest = PlanDigest.forReview(of: input.request, cost: plan.cost, rules: rules)
         plan.source = input.request.source
         plan.purpose = PlanDigest.ofPurpose(input.request)
@@ -100,6 +111,7 @@ public enum Gate {
         planned.effect = change.effect
         planned.routine = change.routine?.operations.map(\.operation) ?? []
         planned.verb = change.change.direct?.verb
+        if change.change.direct != nil { planned.hourlyIncrease = input.hourlyIncrease(of: change) }
         planned.owners = change.owners
         planned.evictions = change.change.evictions
         planned.unlisted = FieldSummary.named(change.unlisted)

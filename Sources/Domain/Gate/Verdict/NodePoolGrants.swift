@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import JSON
 import KubeCore
@@ -15,44 +16,41 @@ enum NodePoolGrants {
             let isNew = change.poolBefore?.provider.nodePool?.name != name
             guard isNew || change.widensPool else { return nil }
             let key = ObjectKey(namespace: input.request.namespace, name: change.change.target)
-            let message =
+            let finding =
                 missingGrant(of: name, to: key, input.context.policies)
                 ?? (isNew ? rival(of: key, for: name, input) : nil)
-            return message.map { denial($0, change: change.change.stepName) }
+            return finding.map { denial($0, change: change.change.stepName) }
         }
     }
 
     /// For a pool that is admitted already.
     static func violations(of object: AdmittedObject, _ policies: PolicySet) -> [RuleVerdict] {
         guard object.kind == .gpuNodePool, let name = object.spec[path: "provider", "nodePool", "name"]?.stringValue,
-            let message = missingGrant(of: name, to: object.key, policies)
+            let finding = missingGrant(of: name, to: object.key, policies)
         else { return [] }
-        return [denial(message, change: nil)]
+        return [denial(finding, change: nil)]
     }
 
-    private static func missingGrant(of name: String, to key: ObjectKey, _ policies: PolicySet) -> String? {
+    private static func missingGrant(of name: String, to key: ObjectKey, _ policies: PolicySet) -> Finding? {
         let grant = NodePoolGrant(name: name, pool: key.description)
         let listing = policies.policies.filter { $0.spec?.nodePools.contains(grant) == true }
         if listing.contains(where: \.problems.isEmpty) { return nil }
-        let lack = "no policy allows GPUNodePool \(key) to govern NodePool \(name.shown)"
-        if let broken = listing.first { return "\(lack), because policy \(broken.name) has an error; correct it" }
-        return
-            "\(lack); an administrator can add {name: \(name.shown), pool: \(key)} to spec.nodePools of a GuardPolicy"
+        return .nodePoolNotGranted(pool: key.description, nodePool: name.shown, invalidPolicy: listing.first?.name)
     }
 
     /// Another pool that governs the same NodePool. Two such pools would keep overwriting each other's limits.
-    private static func rival(of key: ObjectKey, for name: String, _ input: GateInput) -> String? {
+    private static func rival(of key: ObjectKey, for name: String, _ input: GateInput) -> Finding? {
         let inRequest = input.changes.filter { $0.pool?.provider.nodePool?.name == name }
             .map { ObjectKey(namespace: key.namespace, name: $0.change.target) }
         let others = input.context.commitments.pools(governing: name) + inRequest
         return others.first { $0 != key }.map {
-            "GPUNodePool \($0) governs NodePool \(name.shown), and only one pool can; delete that pool first"
+            .nodePoolTaken(nodePool: name.shown, pool: $0.description)
         }
     }
 
-    private static func denial(_ message: String, change: String?) -> RuleVerdict {
+    private static func denial(_ finding: Finding, change: String?) -> RuleVerdict {
         RuleVerdict(
-            policy: RuleName.baseline, rule: "nodePools", kind: .closedTarget, decision: .deny, message: message,
+            policy: RuleName.baseline, rule: "nodePools", kind: .closedTarget, decision: .deny, finding: finding,
             place: VerdictPlace(change: change, fields: ["provider.nodePool.name", "provider"]))
     }
 }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -12,11 +13,12 @@ enum OpenKinds {
             guard !kind.isOwn, !input.context.policies.audits(change.change, of: input.request) else { return [] }
             let place = VerdictPlace(change: change.change.stepName)
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
-            if let message = problem(with: change, input) { return [denial("kind", .closedTarget, message, at: place)] }
+            if let finding = problem(with: change, input) { return [denial("kind", .closedTarget, finding, at: place)] }
             guard matching.contains(where: { $0.policy.spec?.match.kinds.contains(kind) == true }) else {
                 if input.request.isManifest { return [] }
-                let title = change.change.through.map { "\(change.title), on which \($0) acts" } ?? change.title
-                return [denial("kind", .closedTarget, unlistedKindMessage(title, kind), at: place)]
+                let finding = Finding.kindNotAllowed(
+                    target: change.title, kind: kind.rawValue, through: change.change.through)
+                return [denial("kind", .closedTarget, finding, at: place)]
             }
             // A deny list alone allows nothing, because it cannot cover service accounts that are created later.
             if matching.contains(where: { $0.policy.spec?.bounds?.serviceAccounts?.allow.isEmpty == false }) {
@@ -26,7 +28,7 @@ enum OpenKinds {
             return (change.pods?.serviceAccounts ?? []).filter { !earlier.contains($0) }.map { account in
                 denial(
                     "serviceAccounts", .bound,
-                    "\(change.title) uses service account \(account), which no policy allows; add it to bounds.serviceAccounts of a policy",
+                    .serviceAccountNotAllowed(target: change.title, account: account),
                     at: VerdictPlace(taskField: "spec.changes", change: change.change.stepName)
                 )
             }
@@ -41,42 +43,35 @@ enum OpenKinds {
         return [
             denial(
                 "warmPools", .warmPool,
-                "no policy allows a sandbox from warm pool \(pool); an administrator can add it to bounds.warmPools.allow of a policy",
+                .warmPoolNotAllowed(warmPool: pool),
                 at: VerdictPlace(taskField: "spec.sandbox")
             )
         ]
     }
 
-    static func unlistedKindMessage(_ title: String, _ kind: TargetKind) -> String {
-        "no policy allows agents to change \(title); an administrator can add \(kind.rawValue) to spec.match.kinds of a GuardPolicy"
-    }
-
-    private static func problem(with change: DecodedChange, _ input: GateInput) -> String? {
+    private static func problem(with change: DecodedChange, _ input: GateInput) -> Finding? {
         let target = change.change
         if target.kind == .node, target.direct?.verb == .update {
             let operation = change.routine?.onlyOperation(of: change)
             return operation == .cordon || operation == .uncordon
-                ? nil : "\(change.title): agents can only cordon and uncordon nodes; a human must make other changes"
+                ? nil : .nodeChangeNotAllowed(target: change.title)
         }
         if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
-            return reason
+            return .targetProtected(cause: reason)
         }
         if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
-            return """
-                \(change.title): names that end in -agent or in ten hexadecimal digits are reserved for agent configuration; \
-                choose another name
-                """
+            return .nameReserved(target: change.title)
         }
         return ProtectedKinds.reason(
             target.kind, labels: target.labels, namespace: input.request.namespace,
             controllerNamespace: input.context.signers.namespace
-        ).map { "\(change.title): \($0)" }
+        ).map { .targetProtected(cause: "\(change.title): \($0)") }
     }
 
-    private static func denial(_ rule: String, _ kind: RuleKind, _ message: String, at place: VerdictPlace)
+    private static func denial(_ rule: String, _ kind: RuleKind, _ finding: Finding, at place: VerdictPlace)
         -> RuleVerdict
     {
-        RuleVerdict(policy: RuleName.baseline, rule: rule, kind: kind, decision: .deny, message: message, place: place)
+        RuleVerdict(policy: RuleName.baseline, rule: rule, kind: kind, decision: .deny, finding: finding, place: place)
     }
 }
 
@@ -84,14 +79,14 @@ extension PolicySet {
     /// Why a task cannot change a kind at all; nil if a policy may allow it.
     ///
     /// Asked before the target is read: the plan of a change shows values that the requester may not be allowed to read.
-    public func denial(of target: ChangeTarget, for request: ChangeRequest) -> String? {
+    package func denial(of target: ChangeTarget, through actor: String? = nil, for request: ChangeRequest) -> Finding? {
         let (kind, title) = (target.kind, "\(target.kind.name) \(target.name)")
         if kind.isOwn { return nil }
-        if let reason = ProtectedKinds.reason(kind) { return "\(title): \(reason)" }
+        if let reason = ProtectedKinds.reason(kind) { return .targetProtected(cause: "\(title): \(reason)") }
         let isOpen = policies.contains { policy in
             policy.enforcement == .enforce && policy.problems.isEmpty && policy.spec?.match.kinds.contains(kind) == true
                 && policy.spec?.match.answer(for: request) == .surely
         }
-        return isOpen ? nil : OpenKinds.unlistedKindMessage(title, kind)
+        return isOpen ? nil : .kindNotAllowed(target: title, kind: kind.rawValue, through: actor)
     }
 }

@@ -8,7 +8,7 @@ struct PolicyFindings {
     private(set) var rules: [RuleVerdict] = []
     private(set) var requirements: [ApprovalRequirement] = []
     private(set) var answered: Set<RuleEvaluator.Subject> = []
-    private(set) var contents: [String: String] = [:]
+    private(set) var contents: [String: RuleContent] = [:]
     private(set) var uncounted: [RuleVerdict] = []
     private(set) var breakGlass: [BreakGlassOffer] = []
     private(set) var autonomy: [AutonomyTerms] = []

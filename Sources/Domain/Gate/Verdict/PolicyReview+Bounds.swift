@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -7,7 +8,7 @@ extension PolicyReview {
         let (bounds, changes) = (policy.bounds, changes)
         for set in bounds {
             for case .request(let check) in set.limit.checks {
-                if let message = check(input.request, set.title) { deny(set.bound, message) }
+                if let finding = check(input.request) { deny(set.bound, finding) }
             }
         }
         for change in changes where change.extent.leavesTarget {
@@ -26,16 +27,13 @@ extension PolicyReview {
     mutating func reviewAdmittedBounds() {
         for change in scope.changes {
             for set in policy.bounds {
-                let title = set.title
                 for check in set.limit.checks {
                     switch check {
                     case .target(let denials):
-                        for denial in denials(change, title) {
-                            deny(set.bound, denial.message, in: change, value: denial.value)
-                        }
+                        for finding in denials(change) { deny(set.bound, finding, in: change) }
                     case .size(let denial):
                         let size = PoolGrowth(of: change, from: 0, at: input.context.now)
-                        if let message = size.flatMap({ denial($0, title) }) { deny(set.bound, message, in: change) }
+                        if let finding = size.flatMap(denial) { deny(set.bound, finding, in: change) }
                     case .request, .growth, .total: break
                     }
                 }
@@ -50,14 +48,12 @@ extension PolicyReview {
             // A pool that violates a bound may still become smaller.
             if change.extent.onlyRemovesNodes { return }
             reportUnproven(set, change)
-            for denial in denials(change, set.title) {
-                deny(set.bound, denial.message, in: change, value: denial.value)
-            }
+            for finding in denials(change) { deny(set.bound, finding, in: change) }
         case .size(let denial), .growth(let denial):
             reportUnproven(set, change)
             // One denial by each bound is enough.
             for growth in change.extent.growths {
-                if let message = denial(growth, set.title) { return deny(set.bound, message, in: change) }
+                if let finding = denial(growth) { return deny(set.bound, finding, in: change) }
             }
         }
     }
@@ -76,19 +72,18 @@ extension PolicyReview {
         if let problem = total.unknownIncrease {
             var place = set.bound.place(in: nil)
             place.change = problem.change
-            return deny(
-                set.bound.rule, "the change cannot be checked against \(set.title): \(problem.message)", at: place)
+            return deny(set.bound.rule, .notCheckable(target: nil, cause: problem.message), at: place)
         }
-        for finding in check.findings(total, set.title) {
-            switch finding {
-            case .denied(let message): deny(set.bound, message)
-            case .held(let message):
+        for outcome in check.findings(total) {
+            switch outcome {
+            case .denied(let finding): deny(set.bound, finding)
+            case .held(let finding):
                 deny(
-                    PolicyRule(name: set.bound.rule.name, kind: .unknownWorkload), message, at: set.bound.place(in: nil)
+                    PolicyRule(name: set.bound.rule.name, kind: .unknownWorkload), finding, at: set.bound.place(in: nil)
                 )
-            case .unknown(let message, let isUncounted):
+            case .unknown(let finding, let isUncounted):
                 if isUncounted { uncounted.insert(set.bound.rule) }
-                reportUnknown(set.bound, message)
+                reportUnknown(set.bound, finding)
             }
         }
     }
@@ -98,18 +93,24 @@ extension PolicyReview {
         guard !change.change.unproven.isEmpty, let first = change.unproven(set.bound.fields) else { return }
         for field in change.change.unproven where field.field == first.field {
             reportUnknown(
-                set.bound, "\(change.title) cannot be checked against \(set.title): \(field.reason)", in: change)
+                set.bound, .notCheckable(target: change.title, cause: field.reason), in: change)
         }
     }
 
-    private mutating func reportUnknown(_ bound: PolicyBound, _ message: String, in change: DecodedChange? = nil) {
-        add(bound.rule, input.request.allowsUnproven ? .warn : .deny, message, at: bound.place(in: change))
+    private mutating func reportUnknown(_ bound: PolicyBound, _ finding: Finding, in change: DecodedChange? = nil) {
+        add(bound.rule, input.request.allowsUnproven ? .warn : .deny, finding, at: bound.place(in: change))
     }
 
-    private mutating func deny(
-        _ bound: PolicyBound, _ message: String, in change: DecodedChange? = nil, value: String? = nil
-    ) {
-        deny(bound.rule, message, at: bound.place(in: change, value: value))
+    private mutating func deny(_ bound: PolicyBound, _ finding: Finding, in change: DecodedChange? = nil) {
+        // The name in a list that `interlock check` marks.
+        let value: String? =
+            switch finding {
+            case .nameDenied(let name, _, nil, false), .nameNotAllowed(let name, _, _, nil, false),
+                .indexNotEncrypted(_, let name):
+                name
+            default: nil
+            }
+        deny(bound.rule, finding, at: bound.place(in: change, value: value))
     }
 }
 

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 
 extension PolicyReview {
@@ -9,7 +10,7 @@ extension PolicyReview {
             for (index, change) in scope.placed where change.hasChanges {
                 for (subject, answer) in answers(of: validation, toChange: index, by: evaluator) {
                     review(validation, of: change, answer) {
-                        $0.message(of: validation, for: change, subject, by: evaluator)
+                        $0.finding(of: validation, for: change, subject, by: evaluator)
                     }
                 }
             }
@@ -28,31 +29,28 @@ extension PolicyReview {
 
     private mutating func review(
         _ validation: CompiledRules.Validation, of change: DecodedChange, _ answer: RuleEvaluator.Answer,
-        message: (PolicyReview) -> String
+        finding: (PolicyReview) -> Finding
     ) {
         let name = validation.rule.name
         let place = VerdictPlace(change: change.change.stepName)
         switch answer {
         case .isTrue, .foreign: return
         case .isFalse:
-            apply(validation, to: change, message(self))
+            apply(validation, to: change, finding(self))
         case .unproven(let reason):
             add(
                 .expression(name), input.request.allowsUnproven ? .warn : failure(of: validation),
-                "\(change.title) cannot be checked against rule \(name) of \(title): \(reason)", at: place)
+                .ruleUnproven(target: change.title, cause: reason), at: place)
         // As for bounds: a deletion leaves no object that could violate the rule, unless the policy is about deletions.
         case .gone where policy.spec?.match.operations.contains(.delete) != true: return
         case .broken(let reason), .gone(let reason):
             add(
                 .expression(name), failure(of: validation),
-                """
-                rule \(name) of \(title) could not be evaluated for \(change.title): \(reason); correct the rule, and \
-                use has() for fields that may be missing
-                """, at: place)
+                .ruleBroken(target: change.title, cause: reason), at: place)
         }
     }
 
-    private mutating func apply(_ validation: CompiledRules.Validation, to change: DecodedChange, _ message: String) {
+    private mutating func apply(_ validation: CompiledRules.Validation, to change: DecodedChange, _ finding: Finding) {
         let name = validation.rule.name
         let decision: Decision
         switch validation.rule.decision {
@@ -62,10 +60,10 @@ extension PolicyReview {
             let key = "\(policy.name)/\(name)"
             let requirement = validation.approval.map { ApprovalRequirement(key, $0) } ?? ApprovalRequirement(rule: key)
             decision = .requireApproval
-            require(requirement, content: validation.digest)
+            require(requirement, content: validation.content)
         }
         add(
-            .expression(name), decision, message, at: VerdictPlace(change: change.change.stepName),
+            .expression(name), decision, finding, at: VerdictPlace(change: change.change.stepName),
             subject: change.change.target)
     }
 
@@ -78,32 +76,26 @@ extension PolicyReview {
     mutating func reviewApprovals() {
         guard let evaluator = scope.evaluator else { return }
         for approval in policy.rules.approvals {
-            var reason: String?
+            let requirement = ApprovalRequirement("\(policy.name)/\(approval.rule.name)", approval.rule)
+            var finding: Finding?
             for (index, _) in scope.placed {
                 var subjects = scope.subjects(ofChange: index)
-                if reason != nil { subjects.removeAll(where: answered.contains) }
+                if finding != nil { subjects.removeAll(where: answered.contains) }
                 for (subject, answer) in zip(subjects, evaluator.answers(approval.when, of: subjects)) {
                     let applies = answer != .isFalse && answer != .foreign
                     if applies || approval.requiresNoApproval { skipBaseline(for: subject) }
-                    guard reason == nil, let why = Self.reason(for: approval, answer) else { continue }
-                    reason = why + evaluator.suffix(for: subject, of: approval.when)
+                    guard finding == nil, applies else { continue }
+                    // The journal tells verdicts apart by their findings, so this one has no values that change.
+                    // `Gate.explain` has those.
+                    finding = .approvalRequired(
+                        approvers: requirement.title, condition: approval.quote, cause: answer.failure?.cause,
+                        isBroken: answer.failure?.isBroken == true,
+                        machine: evaluator.machine(of: subject, for: approval.when))
                 }
             }
-            guard let reason else { continue }
-            let rule = approval.rule
-            let requirement = ApprovalRequirement("\(policy.name)/\(rule.name)", rule)
-            add(.expression(rule.name), .requireApproval, "\(title) requires \(requirement.title), because \(reason)")
-            require(requirement, content: approval.digest)
-        }
-    }
-
-    /// Why approval is required; nil if it is not. The journal distinguishes verdicts by this text, so it must not
-    /// contain changing values. `Gate.explain` provides the detailed explanation.
-    private static func reason(for approval: CompiledRules.Approval, _ answer: RuleEvaluator.Answer) -> String? {
-        switch answer {
-        case .isFalse, .foreign: nil
-        case .isTrue: approval.quote
-        case .unproven, .broken, .gone: answer.whyUnanswered
+            guard let finding else { continue }
+            add(.expression(approval.rule.name), .requireApproval, finding)
+            require(requirement, content: approval.content)
         }
     }
 
@@ -114,21 +106,22 @@ extension PolicyReview {
             for (index, change) in scope.placed {
                 for case (let subject, .isFalse) in answers(of: validation, toChange: index, by: evaluator) {
                     deny(
-                        .expression(validation.rule.name), message(of: validation, for: change, subject, by: evaluator))
+                        .expression(validation.rule.name), finding(of: validation, for: change, subject, by: evaluator))
                 }
             }
         }
     }
 
-    private func message(
+    private func finding(
         of validation: CompiledRules.Validation, for change: DecodedChange, _ subject: RuleEvaluator.Subject,
         by evaluator: RuleEvaluator
-    ) -> String {
+    ) -> Finding {
         let text = validation.message.flatMap { evaluator.text($0, of: subject) }
-        let machine = evaluator.suffix(for: subject, of: validation.program)
-        if let message = Self.line(text) ?? Self.line(validation.rule.message) { return message + machine }
-        let expression = (Self.line(validation.rule.expression) ?? "").prefix(200)
-        return "\(change.title) violates rule \(validation.rule.name) of \(title): \(expression)\(machine)"
+        let message = Self.line(text) ?? Self.line(validation.rule.message)
+        return .ruleViolated(
+            target: message == nil ? change.title : nil,
+            expression: String((Self.line(validation.rule.expression) ?? "").prefix(200)), message: message,
+            machine: evaluator.machine(of: subject, for: validation.program))
     }
 
     /// A text as one line of bounded length; nil for white space.

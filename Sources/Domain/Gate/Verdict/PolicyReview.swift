@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -17,8 +18,8 @@ struct PolicyReview {
     /// The targets that a message is about, for rules that are checked for each change.
     private(set) var subjects: [RuleVerdict: [String]] = [:]
     private(set) var requirements: [ApprovalRequirement] = []
-    /// A digest of each approval rule's content, by `policy/rule`.
-    private(set) var contents: [String: String] = [:]
+    /// The content of each approval rule, by `policy/rule`.
+    private(set) var contents: [String: RuleContent] = [:]
     /// The subjects for which one of the policy's approval rules decides who approves.
     private(set) var answered: Set<RuleEvaluator.Subject> = []
     /// Rules that deny only because the spend ledger is not up to date.
@@ -29,7 +30,7 @@ struct PolicyReview {
         reviewProblems()
         guard policy.isReadable else { return }
         if policy.content.halt {
-            deny(.halt, "\(title) halts every change that it matches; to allow them, set its spec.halt to false")
+            deny(.halt, .halted)
         }
         reviewFreezes()
         reviewBounds()
@@ -49,9 +50,6 @@ struct PolicyReview {
 
     var policy: CompiledPolicy { scope.policy }
 
-    /// As messages name the policy.
-    var title: String { policy.title }
-
     /// The changes that the policy matches, without those that change nothing.
     var changes: [DecodedChange] { scope.placed.compactMap { $0.change.hasChanges ? $0.change : nil } }
 
@@ -69,18 +67,18 @@ struct PolicyReview {
             policy: policy.name, terms: terms, freezes: frozen, isForAgent: input.request.agent != nil)
     }
 
-    mutating func deny(_ rule: PolicyRule, _ message: String, at place: VerdictPlace = VerdictPlace()) {
-        add(rule, .deny, message, at: place)
+    mutating func deny(_ rule: PolicyRule, _ finding: Finding, at place: VerdictPlace = VerdictPlace()) {
+        add(rule, .deny, finding, at: place)
     }
 
     /// Adds a verdict. The same message about several changes is one verdict.
     ///
     /// - Parameter subject: the target, for a message that need not name it.
     mutating func add(
-        _ rule: PolicyRule, _ decision: Decision, _ message: String, at place: VerdictPlace = VerdictPlace(),
+        _ rule: PolicyRule, _ decision: Decision, _ finding: Finding, at place: VerdictPlace = VerdictPlace(),
         subject: String? = nil
     ) {
-        let verdict = verdict(of: rule, decision, message, at: place)
+        let verdict = verdict(of: rule, decision, finding, at: place)
         if let subject { subjects[verdict, default: []].append(subject) }
         if listed.contains(verdict) { return }
         if decision == .deny, listedDenials[rule, default: 0] >= Self.maximumPerRule {
@@ -97,39 +95,33 @@ struct PolicyReview {
         if unlisted.isEmpty { return }
         let sorted = unlisted.sorted { ($0.key.name, $0.key.kind.rawValue) < ($1.key.name, $1.key.kind.rawValue) }
         for (rule, more) in sorted {
-            let message = "\(rule.name) of \(title) denies \(more.count) more that are not listed"
-            rules.append(verdict(of: rule, .deny, message, at: more.place))
+            rules.append(verdict(of: rule, .deny, .moreNotListed(count: more.count), at: more.place))
         }
     }
 
-    private func verdict(of rule: PolicyRule, _ decision: Decision, _ message: String, at place: VerdictPlace)
+    private func verdict(of rule: PolicyRule, _ decision: Decision, _ finding: Finding, at place: VerdictPlace)
         -> RuleVerdict
     {
         RuleVerdict(
-            policy: policy.name, rule: rule.name, kind: rule.kind, decision: decision, message: message, place: place)
+            policy: policy.name, rule: rule.name, kind: rule.kind, decision: decision, finding: finding, place: place)
     }
 
     private mutating func reviewProblems() {
         for problem in policy.problems {
-            deny(.valid, "\(title) blocks all matching changes until it is corrected: \(problem)")
+            deny(.valid, .invalidPolicy(cause: "\(problem)"))
         }
         guard let currency = policy.content.budget?.currency, let known = input.context.prices.currency,
             currency != known
         else { return }
-        deny(
-            .valid,
-            """
-            \(title) blocks all matching changes until it is corrected: spec.budget.currency: is \(currency), but the \
-            PriceBook is in \(known)
-            """)
+        deny(.valid, .wrongCurrency(budget: currency, prices: known))
     }
 
     private mutating func reviewFreezes() {
         for freeze in policy.freezes {
             switch freeze.end(at: input.context.now) {
-            case .at(let end)?: deny(.freeze, "\(title) freezes changes until \(end) (\(freeze.name))")
+            case .at(let end)?: deny(.freeze, .frozen(window: freeze.name, until: end, orLater: false))
             case .notBefore(let end)?:
-                deny(.freeze, "\(title) freezes changes until \(end) or later (\(freeze.name))")
+                deny(.freeze, .frozen(window: freeze.name, until: end, orLater: true))
             case nil: break
             }
         }
@@ -141,7 +133,7 @@ struct PolicyReview {
     }
 
     /// Requires approvals. A rule that several changes need is one requirement.
-    mutating func require(_ requirement: ApprovalRequirement, content: String) {
+    mutating func require(_ requirement: ApprovalRequirement, content: RuleContent) {
         guard contents.updateValue(content, forKey: requirement.rule) == nil else { return }
         requirements.append(requirement.ofPolicy)
     }

@@ -1,4 +1,5 @@
 import CEL
+import Findings
 import InterlockAPI
 import JSON
 import KubeCore
@@ -20,12 +21,16 @@ final class RuleEvaluator {
         case gone(String)
 
         /// Nil if it is known whether the rule applies.
-        var whyUnanswered: String? {
+        var failure: (cause: String, isBroken: Bool)? {
             switch self {
             case .isTrue, .isFalse, .foreign: nil
-            case .unproven(let why): "its condition cannot be evaluated yet: \(why)"
-            case .broken(let why), .gone(let why): "its condition could not be evaluated: \(why)"
+            case .unproven(let cause): (cause, false)
+            case .broken(let cause), .gone(let cause): (cause, true)
             }
+        }
+
+        var whyUnanswered: String? {
+            failure.map { FindingSentence.unanswered(because: $0.cause, isBroken: $0.isBroken) }
         }
     }
 
@@ -72,11 +77,15 @@ final class RuleEvaluator {
         }
     }
 
-    /// What a message adds to name the machine that it is about; empty if the expression is the same for all.
-    func suffix(for subject: Subject, of expression: CompiledRules.RuleProgram) -> String {
+    /// The machine that an answer is about; nil if the expression is the same for all.
+    func machine(of subject: Subject, for expression: CompiledRules.RuleProgram) -> String? {
         let pair = machines(of: subject)
-        guard !expression.reads.isEmpty, let machine = pair.after ?? pair.before else { return "" }
-        return " (with nodes of \(machine.title))"
+        return expression.reads.isEmpty ? nil : (pair.after ?? pair.before)?.title
+    }
+
+    /// What an explanation adds to name that machine.
+    func suffix(for subject: Subject, of expression: CompiledRules.RuleProgram) -> String {
+        FindingSentence.suffix(forMachine: machine(of: subject, for: expression))
     }
 
     private func machines(of subject: Subject) -> MachineChange.Pair {

@@ -6,6 +6,8 @@ extension ObjectWrite {
     /// Why a task's write cannot be planned.
     package struct Problem: Error, Sendable, Hashable {
         package let message: String
+        /// Whether the target is no longer what the write was requested for.
+        package var isOutdated: Bool = false
     }
 
     package func requested(named name: String) -> RequestedWrite {
@@ -16,28 +18,38 @@ extension ObjectWrite {
         return write
     }
 
-    /// - Parameter live: the target; nil if it does not exist.
-    package init(_ write: RequestedWrite, on live: JSONValue?) throws(Problem) {
+    /// - Parameters:
+    ///   - live: the target; nil if it does not exist.
+    ///   - keyHolder: for a sealed creation, the ConfigMap `RequestedWrite.keyHolderOfCreations`.
+    package init(_ write: RequestedWrite, on live: JSONValue?, keyHolder: JSONValue? = nil) throws(Problem) {
         let title = "\(write.target.kind.name) \(write.target.name)"
         guard live.map({ Self.baseDigest(of: $0, kind: write.target.kind) }) == write.baseDigest,
             (write.verb == .create) == (live == nil)
         else {
             let event = live == nil ? "was deleted" : write.verb == .create ? "was created" : "was changed"
-            throw Problem(message: "\(title) \(event) after this write was requested; request it again")
+            throw Problem(message: "\(title) \(event) after this write was requested", isOutdated: true)
+        }
+        guard let write = write.opened(with: live ?? keyHolder) else {
+            throw Problem(
+                message:
+                    "the sealed patch for \(title) cannot be opened, or differs from its patch; request the write again"
+            )
         }
         // The other operations would let a requester copy or test values that it may not read.
         guard write.patch.allSatisfy({ ["add", "remove", "replace"].contains($0["op"]) }) else {
             throw Problem(message: "the patch for \(title) may only have the operations add, remove and replace")
         }
         let base = write.verb == .delete ? nil : live.map { WrittenContent.of($0, kind: write.target.kind) }
-        let after: JSONValue
-        do {
-            after = try JSONPatch(.array(write.patch.map(JSONValue.object))).apply(to: base ?? [:])
-        } catch {
+        guard let after = Self.applying(write.patch, to: base ?? [:]) else {
             throw Problem(message: "the patch cannot be applied to \(title); request the write again")
         }
         self.init(
             write.verb, write.target, stored: live, after: write.verb == .delete && write.patch.isEmpty ? nil : after)
+    }
+
+    /// Nil if the patch does not fit. Its error could quote values of the target.
+    static func applying(_ patch: [JSONObject], to content: JSONValue) -> JSONValue? {
+        do { return try JSONPatch(.array(patch.map(JSONValue.object))).apply(to: content) } catch { return nil }
     }
 
     /// Without the replicas, which autoscalers move. The digest of the plan has them wherever they matter.
@@ -83,7 +95,22 @@ extension ObjectWrite {
 
 /// How a task finds out whether its requester has made a write.
 extension ObjectWrite {
-    /// Digests of the target before and after the write, for `progress`.
+    /// What the admission of a task keeps about this write, for `progress`.
+    package func admitted(as requested: RequestedWrite) -> AdmittedTarget {
+        var admitted = AdmittedTarget()
+        admitted.change = requested.name
+        admitted.kind = target.kind
+        admitted.apiVersion = target.apiVersion
+        admitted.name = target.name
+        admitted.operation = operation
+        admitted.uid = stored?[path: "metadata", "uid"]?.stringValue.map {
+            requested.sealed == nil ? $0 : WithheldUID.digest(of: $0)
+        }
+        (admitted.before, admitted.after) = marks
+        return admitted
+    }
+
+    /// Digests of the target before and after the write.
     package var marks: (before: String?, after: String?) {
         let scales = before?[path: "spec", "replicas"] != after?[path: "spec", "replicas"] && verb != .delete
         return (
@@ -109,8 +136,12 @@ extension ObjectWrite {
     package static func progress(of write: RequestedWrite, admitted: AdmittedTarget, live: JSONValue?) -> Progress {
         let kind = write.target.kind
         guard let live else { return write.verb == .create ? .unchanged : write.verb == .delete ? .written : .changed }
-        let isSame = admitted.uid == nil || live[path: "metadata", "uid"]?.stringValue == admitted.uid
-        if write.verb == .delete, !isSame || live[path: "metadata", "deletionTimestamp"] != nil { return .written }
+        let isSame =
+            admitted.uid == nil || WithheldUID.stored(admitted.uid, names: live[path: "metadata", "uid"]?.stringValue)
+        if write.verb == .delete {
+            let options: JSONValue? = applying(write.patch, to: [:])?["deleteOptions"]
+            if !isSame || shows(deletionWith: options, live) { return .written }
+        }
         guard isSame else { return .changed }
         let content =
             write.verb == .create ? WrittenContent.of(new: live, kind: kind) : WrittenContent.of(live, kind: kind)

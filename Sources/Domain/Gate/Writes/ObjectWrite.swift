@@ -7,6 +7,11 @@ package struct DirectChange: Sendable, Hashable {
     package var verb: WriteVerb
     /// The changed fields outside of `spec` and a ConfigMap's `data`, such as labels.
     package var otherFields: [FieldDifference] = []
+
+    package init(verb: WriteVerb, otherFields: [FieldDifference] = []) {
+        self.verb = verb
+        self.otherFields = otherFields
+    }
 }
 
 /// One write to an object of another kind than Interlock's own, as a user sends it to the API server.
@@ -46,10 +51,18 @@ package struct ObjectWrite: Sendable, Hashable {
         if options?["propagationPolicy"] == "Orphan" || options?["orphanDependents"] == true {
             unusual["propagationPolicy"] = "Orphan"
         }
-        if options?["gracePeriodSeconds"] == 0 { unusual["gracePeriodSeconds"] = 0 }
+        if options?["gracePeriodSeconds"] == 0, Self.hasGracePeriod(old) { unusual["gracePeriodSeconds"] = 0 }
         self.init(
             .delete, Self.target(of: old), stored: old,
             after: unusual.isEmpty ? nil : ["deleteOptions": .object(unusual)])
+    }
+
+    /// False for a pod that no kubelet has to stop. The API server itself sets the grace period of its deletion to 0.
+    private static func hasGracePeriod(_ object: JSONValue) -> Bool {
+        guard target(of: object).kind == .pod else { return true }
+        return object[path: "spec", "nodeName"]?.stringValue?.isEmpty == false
+            && !["Failed", "Succeeded"].contains(object[path: "status", "phase"])
+            && object[path: "spec", "terminationGracePeriodSeconds"] != 0
     }
 
     /// - Parameters:
@@ -96,10 +109,27 @@ package struct ObjectWrite: Sendable, Hashable {
     /// Whether nothing changes that Interlock judges.
     package var isEmpty: Bool { verb == .update && before == after }
 
+    /// Whether it deletes an object that is already marked for deletion in this way. The API server sends such a request
+    /// itself, between marking a pod and removing it.
+    package var isDeletionUnderWay: Bool {
+        guard verb == .delete, let stored else { return false }
+        return Self.shows(deletionWith: after?["deleteOptions"], stored)
+    }
+
+    /// - Parameter options: the unusual ones.
+    static func shows(deletionWith options: JSONValue?, _ object: JSONValue) -> Bool {
+        guard let metadata = object["metadata"], metadata["deletionTimestamp"]?.stringValue != nil else { return false }
+        let isImmediate: Bool = metadata["deletionGracePeriodSeconds"] ?? 0 == 0
+        let orphans: Bool = metadata["finalizers"]?.arrayValue?.contains("orphan") == true
+        return (options?["gracePeriodSeconds"] == nil || isImmediate)
+            && (options?["propagationPolicy"] == nil || orphans)
+    }
+
+    var operation: Operation { verb == .delete ? .delete : verb == .create && target.kind == .job ? .run : .apply }
+
     /// The change for the gate.
     package func change(named name: String) -> TargetChange {
         let (kind, field) = (target.kind, target.kind.contentField)
-        let operation: Operation = verb == .delete ? .delete : verb == .create && kind == .job ? .run : .apply
         var change = TargetChange(
             name: name, kind: kind, target: target.name, targetUID: stored?[path: "metadata", "uid"]?.stringValue,
             operation: operation, before: before.map { $0[field] ?? [:] },
@@ -142,7 +172,7 @@ package struct ObjectWrite: Sendable, Hashable {
     package func isPlanned(as planned: PlannedChange) -> Bool {
         let change = change(named: planned.name)
         guard planned.verb == verb, planned.kind == change.kind, planned.target == change.target,
-            planned.uid == change.targetUID
+            WithheldUID.stored(planned.uid, names: change.targetUID)
         else { return false }
         // The digest then leaves the replicas out.
         if planned.isAutoscaled == true, verb != .delete, change.before?["replicas"] != change.after?["replicas"] {

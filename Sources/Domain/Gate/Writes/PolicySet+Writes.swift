@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// Which policies govern the writes that agents make themselves.
 extension PolicySet {
@@ -24,6 +25,15 @@ extension PolicySet {
 
     func audits(_ request: ChangeRequest) -> Bool {
         !request.changes.isEmpty && request.changes.allSatisfy { $0.through != nil || audits($0, of: request) }
+    }
+
+    /// The kind that a policy lists for a resource. A review of a subresource names only the kind of that subresource.
+    package func listedKind(of resource: ResourceKind) -> TargetKind? {
+        policies.lazy.flatMap(\.content.match.kinds).first { kind in
+            let name: String = kind.name.lowercased()
+            return kind.group == resource.group
+                && [name, name + "s", name + "es", name.dropLast() + "ies"].contains(resource.plural)
+        }
     }
 
     /// A halt stops agents whatever the enforcement of its policy, as it does for their tasks at the API server.

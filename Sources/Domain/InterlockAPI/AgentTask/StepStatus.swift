@@ -18,6 +18,7 @@ public struct StepStatus: SchemaObject {
     public var startedAt: Timestamp?
     public var message: String?
     public var job: JobResult?
+    package var attempt: WriteAttempt?
 
     public init() {}
 
@@ -32,5 +33,7 @@ public struct StepStatus: SchemaObject {
         .optional("startedAt", \.startedAt, "When the first attempt started. The timeout counts from here."),
         .optional("message", \.message, "Why the change waits or failed."),
         .optional("job", \.job, "Job of a change with the operation Run."),
+        .optional(
+            "attempt", \.attempt, "For a direct write: the attempt that holds the approval until its outcome is known."),
     ]
 }

@@ -20,6 +20,7 @@ public struct LeavingNode: SchemaObject {
     public var drainAt: Timestamp?
     public var heldBy: String?
     public var cause: String?
+    package var trigger: String?
     public var isChosenByProvider: Bool?
     public var admittedUntil: Timestamp?
     public var noticeUntil: Timestamp?
@@ -41,6 +42,9 @@ public struct LeavingNode: SchemaObject {
             "drainAt", \.drainAt, "When Interlock drains it. Empty if it waits for pods or for the provider."),
         .optional("heldBy", \.heldBy, "What blocks its removal, such as a pod that cannot be evicted."),
         .optional("cause", \.cause, "Why Interlock removes it, and how to keep it."),
+        .optional(
+            "trigger", \.trigger,
+            "Why Interlock removes it, without the advice. It is the cause once the drain has begun."),
         .optional(
             "chosenByProvider", \.isChosenByProvider,
             "True if the provider chooses the node when the notice ends. This one is then only the worst case."),

@@ -5,6 +5,8 @@ public struct ApprovalNeed: SchemaObject {
     public var quorum = 1
     public var have = 0
     public var from = ""
+    /// Nil in the statuses of earlier releases.
+    package var names: [String]?
     public var obstacle: String?
 
     public init() {}
@@ -15,6 +17,7 @@ public struct ApprovalNeed: SchemaObject {
         .required("quorum", \.quorum, "Number of distinct approvers required."),
         .required("have", \.have, "Number of approvers who approved."),
         .required("from", \.from, "Approvers, as text."),
+        .optional("names", \.names, "Names of the approvers: groups, users and signers.", .atomicItems),
         .optional("obstacle", \.obstacle, "Why no approval can count now, such as an unknown requester."),
     ]
 }

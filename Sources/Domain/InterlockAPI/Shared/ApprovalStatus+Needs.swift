@@ -18,21 +18,16 @@ extension ApprovalNeed {
     }
 
     /// The approvers in few words: `platform-approvers or alice`.
-    package var approvers: String { Self.short(from) }
+    package var approvers: String { Self.short(names ?? namesOfEarlierRelease) }
 
     private static let maximumLength = 40
 
-    /// `group platform-approvers or user alice` as `platform-approvers or alice`.
-    private static func short(_ words: String) -> String {
-        let names = words.split(separator: " or ", omittingEmptySubsequences: true).map { part in
-            for noun in ["group ", "user ", "signer "] where part.hasPrefix(noun) { return part.dropFirst(noun.count) }
-            return part
-        }
+    private static func short(_ names: [String]) -> String {
         guard let first = names.first else { return "nobody" }
         let all = names.joined(separator: " or ")
         if all.count <= maximumLength { return all }
         let rest = names.count > 1 ? " or \(names.count - 1) more" : ""
         let room = maximumLength - rest.count
-        return (first.count <= room ? String(first) : String(first.prefix(max(1, room - 1))) + "…") + rest
+        return (first.count <= room ? first : String(first.prefix(max(1, room - 1))) + "…") + rest
     }
 }

@@ -38,3 +38,18 @@ extension AgentTaskStatus {
         if let message, message.hasPrefix("held: ") || message.hasPrefix("held until ") { held = true }
     }
 }
+
+extension ApprovalNeed {
+    /// From `group platform-approvers or user alice`.
+    var namesOfEarlierRelease: [String] {
+        from.split(separator: " or ").map { part in
+            let noun: String? = ["group ", "user ", "signer "].first(where: part.hasPrefix)
+            return String(part.dropFirst(noun?.count ?? 0))
+        }
+    }
+}
+
+extension PlannedChange {
+    /// For a plan without `unknownCost`: whether the GPUs of the workload are unknown.
+    package var hasUnknownGPUsInEarlierRelease: Bool { effect?.contains("unknown number") == true }
+}

@@ -25,6 +25,7 @@ public struct GivenApproval: SchemaObject {
     public var counts = false
     public var reason = ""
     public var outdated: String?
+    package var isUsed: Bool?
 
     public init() {}
 
@@ -46,6 +47,7 @@ public struct GivenApproval: SchemaObject {
         .required("counts", \.counts, "Whether the approval or denial counts for the current plan."),
         .optional("reason", \.reasonText, "Why the approval or denial does not count, for some or all rules."),
         .optional("outdated", \.outdated, "Why the plan changed after this approval."),
+        .optional("used", \.isUsed, "True if the approval has admitted a change. Its proof is then not checked again."),
     ]
 
     var justificationText: String? {

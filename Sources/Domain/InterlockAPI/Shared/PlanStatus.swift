@@ -8,6 +8,7 @@ public struct PlanCost: SchemaObject {
     public var hourlyAfter = Money.zero
     public var hourlyDelta = Money.zero
     public var hourlyOverlap: Money?
+    package var peakHourlyDelta: Money?
     public var worstCase: Money?
     public var note: String?
 
@@ -18,6 +19,9 @@ public struct PlanCost: SchemaObject {
         .required("hourlyBefore", \.hourlyBefore, "Hourly cost of the targets before the change."),
         .required("hourlyAfter", \.hourlyAfter, "Hourly cost of the targets after the change."),
         .required("hourlyDelta", \.hourlyDelta, "Hourly cost that the change adds. Negative if it saves money."),
+        .optional(
+            "peakHourlyDelta", \.peakHourlyDelta,
+            "Highest hourly cost that the change adds, if an announced price raises it soon."),
         .optional(
             "hourlyOverlap", \.hourlyOverlap, "Hourly cost of old nodes while they run beside their replacements."),
         .optional(
@@ -35,6 +39,7 @@ public struct PreviousPlan: SchemaObject {
     public var digest = ""
     public var reason = ""
     public var at: Timestamp?
+    package var terms: PlanTerms?
 
     public init() {}
 
@@ -48,6 +53,7 @@ public struct PreviousPlan: SchemaObject {
         .required("digest", \.digest, "Earlier digest of the plan."),
         .required("reason", \.reason, "Why the digest changed: fields, prices or rules."),
         .optional("at", \.at, "When the digest changed."),
+        .optional("terms", \.terms, "Terms of that plan. Its approvals count for a later plan that stays within them."),
     ]
 }
 
@@ -58,6 +64,8 @@ public struct PlanStatus: SchemaObject {
     public var cost: PlanCost?
     package var unknownCost: String?
     package var reviewDigest: String?
+    /// Nil in the statuses of earlier releases.
+    package var terms: PlanTerms?
     package var source: ChangeSource?
     public var changes: [PlannedChange] = []
     /// A short digest of each field in `purposes` that the task sets.
@@ -75,7 +83,8 @@ public struct PlanStatus: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required(
             "digest", \.digest,
-            "SHA-256 digest of the plan and everything that the verdict depends on. An approval refers to it."),
+            "SHA-256 digest of the terms of the plan. An approval refers to it."),
+        .optional("terms", \.terms, "What an approval of this plan agrees to."),
         .optional(
             "reviewDigest", \.reviewDigest,
             "For a direct edit that needs approval: the digest that interlock check prints and interlock sign signs."),

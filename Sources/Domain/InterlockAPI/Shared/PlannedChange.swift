@@ -88,6 +88,7 @@ public struct PlannedChange: SchemaObject {
     /// For an existing target of another kind than Interlock's own.
     package var beforeDigest: String?
     package var isAutoscaled: Bool?
+    package var hourlyIncrease: Money?
     package var routine: [RoutineOperation] = []
     package var verb: WriteVerb?
     package var owners: [FieldOwner] = []
@@ -137,6 +138,9 @@ public struct PlannedChange: SchemaObject {
             "For kinds other than Interlock's own: digest of the content that the target had when it was planned."),
         .optional(
             "autoscaled", \.isAutoscaled, "True if an autoscaler sets the replicas. The digests then exclude them."),
+        .optional(
+            "hourlyIncrease", \.hourlyIncrease, "What a direct write adds per hour. It does not pass at a higher price."
+        ),
         .collection(
             "routine", \.routine, "Routine operations that the change consists of, such as Restart.", .atomicItems),
         .optional(

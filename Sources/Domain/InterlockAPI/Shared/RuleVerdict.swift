@@ -1,3 +1,5 @@
+import JSON
+
 /// The decision of one rule.
 public struct RuleVerdict: SchemaObject {
     public var policy = ""
@@ -6,6 +8,9 @@ public struct RuleVerdict: SchemaObject {
     public var kind = RuleKind.expression
     public var decision = Decision.allow
     public var message = ""
+    /// Nil in the statuses of earlier releases.
+    package var code: String?
+    package var values: JSONObject = [:]
     public var content: String?
     /// Known only where the verdict was made, and not compared: the same message about several changes is one verdict,
     /// with the place of the first.
@@ -32,6 +37,11 @@ public struct RuleVerdict: SchemaObject {
         deriveKind()
     }
 
+    private var storedValues: JSONObject? {
+        get { values.isEmpty ? nil : values }
+        set { values = newValue ?? [:] }
+    }
+
     package var name: RuleName { RuleName(policy: policy, rule: rule) }
 
     public static let fields: [Field<Self>] = [
@@ -42,13 +52,16 @@ public struct RuleVerdict: SchemaObject {
         .required("decision", \.decision, "Decision of the rule."),
         .observed("kind", \.kind, "Machine-readable type of the rule. Expression is a user-defined rule.")
             .ifMissing { $0.deriveKind() },
-        .required("message", \.message, "Why the rule decided this."),
+        .optional("code", \.code, "Why the rule decided this, for programs, such as TooManyGPUs."),
+        .optional("values", \.storedValues, "Values that belong to the code, such as the limit."),
+        .required("message", \.message, "Why the rule decided this, for people. Its wording can change."),
         .optional("content", \.content, "Digest of the required approvals, if the rule requires any."),
     ]
 
     public static func == (one: Self, other: Self) -> Bool {
         one.policy == other.policy && one.rule == other.rule && one.kind == other.kind
             && one.decision == other.decision && one.message == other.message && one.content == other.content
+            && one.code == other.code
     }
 
     public func hash(into hasher: inout Hasher) {

@@ -16,15 +16,15 @@ public struct VerdictStatus: SchemaObject {
             .atomicItems),
     ]
 
-    /// What tells one verdict from another in the journal. Without kinds, so that it is the same as in releases that
-    /// stored none.
+    /// What tells one verdict from another in the journal. Without kinds and codes, so that it is the same as in
+    /// releases that stored none.
     package var identity: JSONValue {
         var identity = json
         for (field, verdicts) in [("rules", rules), ("warnings", warnings)] where !verdicts.isEmpty {
             identity[field] = .array(
                 verdicts.map { verdict in
                     var json = verdict.json
-                    json["kind"] = nil
+                    for later in ["kind", "code", "values"] { json[later] = nil }
                     return json
                 })
         }

@@ -15,7 +15,6 @@ struct ControllerServices: Sendable {
     var owesNotification: @Sendable (ObjectKey, _ uid: String) -> Bool = { _, _ in false }
     let denials = DenialLog()
     let writeLog: WriteLog = WriteLog()
-    let passedWrites: PassedWrites = PassedWrites()
     let ledgerRequests = LedgerRequests()
     let queryErrors = QueryErrors()
     let driftBackoff = DriftBackoff()

@@ -19,6 +19,8 @@ extension InterlockController {
         public var expectedAdmission: ExpectedAdmission?
         /// The controller's namespace. It contains the record of the admission policies.
         public var namespace: String
+        /// The name by which a signature in a manifest can be limited to this cluster.
+        package var clusterName: String?
         /// How long the admission policies must be in force before approvals count. API servers enforce a policy some
         /// time after it was written.
         ///

@@ -33,7 +33,7 @@ public final class InterlockController: Service {
     private let monitor: AdmissionPolicyMonitor?
 
     /// - Parameters:
-    ///   - access: the client foreverything except watches.
+    ///   - access: the client for everything except watches.
     ///   - sources: creates the caches.
     ///   - events: receives the events.
     ///   - clock: for delays.
@@ -80,6 +80,7 @@ public final class InterlockController: Service {
         let reading = ControllerContext(
             client: own, cluster: cluster, now: now, events: events, metrics: context.metrics, logger: logger)
         workloads = WorkloadWatcher(context: reading, sources: sources, clock: clock)
+        context.clusterName = configuration.clusterName
         let acts = JournalQueue()
         if configuration.journal != nil { context.journal = acts }
         journal = configuration.journal.map { [context] settings in
@@ -174,6 +175,7 @@ public final class InterlockController: Service {
             if let monitor { group.addTask { await monitor.run() } }
             if let journal { group.addTask { await journal.run() } }
             if let traces { group.addTask { await traces.run() } }
+            group.addTask { await self.writes.run() }
             for controller in controllers.all { group.addTask { await controller.run() } }
         }
     }

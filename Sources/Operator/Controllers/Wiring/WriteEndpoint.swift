@@ -1,3 +1,4 @@
+import ClusterAccess
 import HTTP
 import HTTPServer
 import InterlockAPI
@@ -30,6 +31,9 @@ final class WriteEndpoint: Sendable {
         proofs = ReviewProofs(client: own, clock: clock)
     }
 
+    /// Follows the writes that were let through, until the task is cancelled.
+    func run() async { await services.context.pendingWrites.run() }
+
     /// - Parameter peers: for requests to the leader.
     func answer(_ request: HTTPServer.Request, _ certificate: WebhookCertificate, peers: HTTPClient) async
         -> HTTPServer.Response
@@ -55,7 +59,7 @@ final class WriteEndpoint: Sendable {
             }
             answer = WriteAnswer()
         } else {
-            answer = await judge(review) ?? .undecided(failure)
+            answer = await judge(review) ?? review.answer(undecidedBecause: failure, in: services.context.cluster)
         }
         return HTTPServer.Response(
             status: 200, headers: ["Content-Type": "application/json"], body: .bytes(review.response(answer).bytes()))
@@ -66,22 +70,12 @@ final class WriteEndpoint: Sendable {
         let lead = leadership?.admitting
         guard leadership == nil || lead != nil else { return nil }
         guard await proofs.take(review.digest) else {
-            return .undecided(
-                "the review cannot be verified as coming from the API server; if this persists, an administrator should run interlock doctor"
-            )
+            return review.answer(
+                undecidedBecause:
+                    "the review cannot be verified as coming from the API server; if this persists, an administrator should run interlock doctor",
+                in: services.context.cluster)
         }
-        var services = services
-        if let lead { services.context.use(lead.client) }
-        let judge = WriteJudge(
-            pipeline: services.pipeline, passed: services.passedWrites, log: services.writeLog, clock: clock
-        ) {
-            [console = configuration.escalations.console] key in
-            console?.link(
-                to: ObjectReference(
-                    apiVersion: AgentTask.kind.apiVersion, kind: AgentTask.kind.kind, namespace: key.namespace,
-                    name: key.name),
-                plan: nil)
-        }
+        let judge = judge(through: lead?.client)
         guard let lead else { return await judge.answer(review) }
         do {
             let answer = try await lead.term.perform { await judge.answer(review) }
@@ -90,6 +84,22 @@ final class WriteEndpoint: Sendable {
             return lead.term.isValid ? answer : nil
         } catch {
             return nil
+        }
+    }
+
+    /// - Parameter client: of the leader's term; nil without leader election.
+    func judge(through client: (any ClusterClient)?) -> WriteJudge {
+        var services = services
+        if let client { services.context.use(client) }
+        return WriteJudge(
+            pipeline: services.pipeline, log: services.writeLog, clock: clock
+        ) {
+            [console = configuration.escalations.console] key in
+            console?.link(
+                to: ObjectReference(
+                    apiVersion: AgentTask.kind.apiVersion, kind: AgentTask.kind.kind, namespace: key.namespace,
+                    name: key.name),
+                plan: nil)
         }
     }
 

@@ -31,14 +31,15 @@ package struct ManifestApproval {
     }
 
     /// It is valid for as long as the rules allow, because a merge can take days.
-    package func statement(by principal: String, because justification: String, now: Timestamp) throws -> PlanStatement
-    {
+    package func statement(
+        by principal: String, because justification: String, for clusters: [String] = [], now: Timestamp
+    ) throws -> PlanStatement {
         let limits = change.requirements.map(\.validFor.duration)
         do throws(StatementError) {
             return try PlanStatement(
                 answer: .approve, digest: digest, principal: principal, justification: justification,
                 task: PlanStatement.manifest, time: now,
-                expires: now + limits.reduce(PlanStatement.maximumLifetime, min))
+                expires: now + limits.reduce(PlanStatement.maximumLifetime, min), clusters: clusters)
         } catch {
             throw ClientError(.invalid, "nothing to sign: the statement \(error)")
         }

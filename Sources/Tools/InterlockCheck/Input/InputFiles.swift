@@ -183,13 +183,13 @@ extension InputFiles.SkippedFile {
     private static let most = 20
 
     /// One note for each folder and reason, so that users notice policies that were not read.
-    package static func notes(_ files: [InputFiles.SkippedFile]) -> [Finding] {
+    package static func notes(_ files: [InputFiles.SkippedFile]) -> [CheckFinding] {
         let groups = Dictionary(grouping: files) { [$0.folder, $0.reason] }
         return groups.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { key, files in
             // Files that may be manifests with a wrong name come first.
             let names = files.filter(\.mayBeManifest).map(\.name) + files.filter { !$0.mayBeManifest }.map(\.name)
             let rest = names.count > most ? " and \(names.count - most) more" : ""
-            return Finding(
+            return CheckFinding(
                 level: .note, rule: "manifest/left-out",
                 message: """
                     \(names.prefix(most).joined(separator: ", "))\(rest) \(names.count == 1 ? "is" : "are") not read: \(key[1])

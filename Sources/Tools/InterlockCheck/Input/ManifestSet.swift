@@ -44,7 +44,7 @@ package struct ManifestSet {
     private var skipped: [(source: String, objects: [(title: String, kind: String)])] = []
     /// Labels by the namespace's name.
     package var namespaces: [String: [String: String]] = [:]
-    package private(set) var findings: [Finding] = []
+    package private(set) var findings: [CheckFinding] = []
     /// Whether the user gave files only for their policies.
     private(set) var wasGivenPolicies = false
     private var generatedNames: [String: Int] = [:]
@@ -131,12 +131,12 @@ package struct ManifestSet {
     /// A note for each file about the objects that were not checked.
     ///
     /// - Parameter checked: the titles of the workloads that were.
-    func skippedNotes(besides checked: Set<String>) -> [Finding] {
+    func skippedNotes(besides checked: Set<String>) -> [CheckFinding] {
         skipped.compactMap { source, objects in
             let kinds = objects.filter { !checked.contains($0.title) }.map(\.kind)
             guard !kinds.isEmpty else { return nil }
             let names = Set(kinds).sorted().joined(separator: ", ")
-            return Finding(
+            return CheckFinding(
                 level: .note, rule: "manifest/passed-over",
                 message:
                     """
@@ -295,9 +295,10 @@ package struct ManifestSet {
     }
 
     private mutating func report(
-        _ level: Finding.Level, _ rule: String, _ message: String, at place: SourcePlace, about subject: String? = nil
+        _ level: CheckFinding.Level, _ rule: String, _ message: String, at place: SourcePlace,
+        about subject: String? = nil
     ) {
-        findings.append(Finding(level: level, rule: rule, message: message, place: place, subject: subject))
+        findings.append(CheckFinding(level: level, rule: rule, message: message, place: place, subject: subject))
     }
 }
 

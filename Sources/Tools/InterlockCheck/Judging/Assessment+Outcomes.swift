@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 
@@ -27,16 +28,10 @@ extension Assessment {
         plan.impact = max(plan.impact, other.plan.impact)
     }
 
-    /// Rewords the messages. Of those that choices of machines repeat, each rule keeps the first few.
-    mutating func reword(_ wordings: [(old: String, new: String)]) {
-        func reworded(_ verdict: RuleVerdict) -> RuleVerdict {
-            var verdict = verdict
-            for wording in wordings { verdict.message = verdict.message.replacing(wording.old, with: wording.new) }
-            return verdict
-        }
-        verdict.rules = Self.shortened(verdict.rules.map(reworded))
-        advisories = Self.shortened(advisories.map(reworded))
-        subjects = Dictionary(subjects.map { (reworded($0.key), $0.value) }) { $0 + $1 }
+    /// Of the findings that choices of machines repeat, each rule keeps the first few.
+    mutating func shorten() {
+        verdict.rules = Self.shortened(verdict.rules)
+        advisories = Self.shortened(advisories)
     }
 
     private static func shortened(_ verdicts: [RuleVerdict]) -> [RuleVerdict] {
@@ -50,7 +45,7 @@ extension Assessment {
             let key = [verdict.policy, verdict.rule, verdict.kind.rawValue, verdict.decision.rawValue]
             counts[key, default: 0] += 1
             if counts[key] == most + 1 {
-                verdict.message = "\(verdict.rule) of policy \(verdict.policy) has more findings that are not listed"
+                verdict.report(.moreNotListed(count: nil))
             }
             if counts[key, default: 0] <= most + 1 { listed.append(verdict) }
         }
@@ -64,13 +59,7 @@ extension Assessment {
         func concealed(_ all: [RuleVerdict], _ shown: [RuleVerdict]) -> [RuleVerdict] {
             var verdicts = shown.filter { verdict in all.contains { $0.covers(verdict) } }
             for var verdict in all where !verdicts.contains(where: { $0.covers(verdict) }) {
-                let rule =
-                    "\(verdict.rule) of \(verdict.policy == RuleName.baseline ? "the baseline" : "policy \(verdict.policy)")"
-                let effect = verdict.decision == .requireApproval ? "requires approval under" : "violates"
-                verdict.message = """
-                    a NodePool in a sensitive value of \(resources) \(effect) \(rule); to see why, check that \
-                    NodePool with -f, or separate it from the secret
-                    """
+                verdict.report(.concealed(resources: resources, requiresApproval: verdict.decision == .requireApproval))
                 // The place has the sensitive value.
                 verdict.place = VerdictPlace()
                 verdicts.append(verdict)

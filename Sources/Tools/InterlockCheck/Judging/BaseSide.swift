@@ -33,9 +33,9 @@ struct BaseSide {
     }
 
     /// What a reader must know about the comparison. An error in the base is only a warning, because the change may mend it.
-    func remarks(on head: ManifestSet) -> [Finding] {
-        func warning(_ message: String, at place: SourcePlace = SourcePlace(source: "")) -> Finding {
-            Finding(level: .warning, rule: "check/base", message: message, place: place)
+    func remarks(on head: ManifestSet) -> [CheckFinding] {
+        func warning(_ message: String, at place: SourcePlace = SourcePlace(source: "")) -> CheckFinding {
+            CheckFinding(level: .warning, rule: "check/base", message: message, place: place)
         }
         let unread = set.findings.filter { $0.level == .invalid && $0.rule != "manifest/empty" }.map {
             warning(

@@ -3,11 +3,11 @@ import InterlockAPI
 
 extension CheckJudge {
     /// Findings about the check as a whole. Complete after the last change.
-    var remarks: [Finding] {
+    var remarks: [CheckFinding] {
         var remarks = policies.remarks
         func note(_ rule: String, _ message: String) {
             remarks.append(
-                Finding(level: .note, rule: rule, message: message, place: SourcePlace(source: "")))
+                CheckFinding(level: .note, rule: rule, message: message, place: SourcePlace(source: "")))
         }
         if policies.policies.isEmpty, !set.wasGivenPolicies {
             note(
@@ -41,8 +41,8 @@ extension CheckJudge {
     }
 
     /// A finding about something that may add accelerators, and that no rule can check.
-    func unread(_ message: String, at place: SourcePlace, about subject: String?) -> Finding {
-        Finding(
+    func unread(_ message: String, at place: SourcePlace, about subject: String?) -> CheckFinding {
+        CheckFinding(
             level: settings.failsOnUnread ? .denied : .warning, rule: "check/unread", message: message, place: place,
             subject: subject)
     }
@@ -53,14 +53,14 @@ extension CheckJudge {
         for rule in checked.verdict.rules {
             guard let level = Self.level(of: rule.decision) else { continue }
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: level, rule: rule.name.description, message: rule.message, place: place(rule),
                     subject: title, verdict: rule))
         }
         for rule in checked.advisories where rule.decision != .allow {
             let isWarned = policies.policies.first { $0.name == rule.policy }?.enforcement == .warn
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: isWarned ? .warning : .note, rule: rule.name.description,
                     message: "\(rule.message) (\(rule.decision.rawValue), but the policy is not enforced)",
                     place: place(rule), subject: title, verdict: rule))
@@ -74,7 +74,7 @@ extension CheckJudge {
             ? .deny : levels.contains(.approval) ? .requireApproval : levels.contains(.warning) ? .warn : .allow
     }
 
-    private static func level(of decision: Decision) -> Finding.Level? {
+    private static func level(of decision: Decision) -> CheckFinding.Level? {
         switch decision {
         case .deny: .denied
         case .requireApproval: .approval

@@ -7,25 +7,17 @@ import JSON
 import KubeCore
 
 extension CheckJudge {
-    /// Calculates the changes of a task, from the files and the cluster.
-    ///
-    /// - Returns: nil if the task is invalid, or nothing about it is known.
-    func planned(
-        _ task: AgentTask, _ subject: ManifestSet.Subject, _ labels: [String: String]?, _ checked: inout CheckedChange
-    ) throws(DecodingFailure) -> PlannedManifest? {
-        var targets: [String: TargetStates] = [:]
+    /// The targets of a task, from the files and the cluster. Those that are unknown or invalid are reported.
+    func targets(of task: AgentTask, _ subject: ManifestSet.Subject, _ checked: inout CheckedChange) -> FileTargets {
+        var targets: [String: FileTargets.Target] = [:]
         for (index, change) in task.spec.changes.enumerated() where change.operation != .run {
-            targets[change.name] = states(of: change, at: index, subject, &checked)
+            targets[change.name] = target(of: change, at: index, subject, &checked)
         }
-        let agent = agent(of: task, subject, &checked)
-        guard !checked.findings.contains(where: { $0.level == .invalid }) else { return nil }
-        return try PlannedManifest(
-            task: task, requester: settings.requester, namespaceLabels: labels, agent: agent, targets: targets,
-            others: others(in: subject.key.namespace), kinds: policies.workloadKinds)
+        return FileTargets(of: task, targets: targets, others: others(in: subject.key.namespace), policies: policies)
     }
 
     /// The agent as its configuration defines it. An unknown agent counts as autonomous, which most rules are for.
-    private func agent(
+    func agent(
         of task: AgentTask, _ subject: ManifestSet.Subject, _ checked: inout CheckedChange
     ) -> RequestingAgent {
         let name = task.spec.agent
@@ -67,9 +59,9 @@ extension CheckJudge {
     }
 
     /// A change's target before and after. If it is unknown, this is reported.
-    private func states(
+    private func target(
         of change: TaskChange, at index: Int, _ subject: ManifestSet.Subject, _ checked: inout CheckedChange
-    ) -> TargetStates? {
+    ) -> FileTargets.Target? {
         let key = ObjectKey(namespace: subject.key.namespace, name: change.target.name)
         let field = "spec.changes[\(index)]"
         let title = "\(printable(change.target.kind.name)) \(key)"
@@ -84,7 +76,7 @@ extension CheckJudge {
         switch change.operation {
         case .run: return nil
         case .delete:
-            if let before { return TargetStates(before: before, after: nil) }
+            if let before { return FileTargets.Target(stored: before, applied: nil) }
             missing(title, change, at: subject.object.place(of: "\(field).target.name"), &checked)
             return nil
         case .apply:
@@ -110,14 +102,12 @@ extension CheckJudge {
                 }
                 return nil
             }
-            var states = TargetStates(before: before, after: reading.object)
-            states.denial = live?.targets[change.target].flatMap { ManifestOwnership.denial(of: change, on: $0) }
-            return states
+            return FileTargets.Target(stored: before, applied: reading.object, live: live?.targets[change.target])
         }
     }
 
     /// Without the object, only the values in the change are known.
-    private func otherObject(_ change: TaskChange, _ key: ObjectKey) -> TargetStates {
+    private func otherObject(_ change: TaskChange, _ key: ObjectKey) -> FileTargets.Target {
         if let known = workload(change, in: key.namespace) { return known }
         let object: JSONValue = [
             "apiVersion": change.target.apiVersion.map(JSONValue.string) ?? .null,
@@ -126,7 +116,7 @@ extension CheckJudge {
             change.target.kind.contentField: .object(change.content ?? [:]),
         ]
         return change.operation == .delete
-            ? TargetStates(before: object, after: nil) : TargetStates(before: nil, after: object)
+            ? FileTargets.Target(stored: object, applied: nil) : FileTargets.Target(stored: nil, applied: object)
     }
 
     private func report(
@@ -136,7 +126,7 @@ extension CheckJudge {
             let path = "\(field).\(error.field)"
             let place = error.isUnknownField ? subject.object.keyPlace(of: path) : subject.object.place(of: path)
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: .invalid, rule: "manifest/field", message: "\(path): \(error.message)", place: place,
                     subject: checked.title))
         }
@@ -157,7 +147,7 @@ extension CheckJudge {
                 """, at: place, &checked)
         } else {
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: .denied, rule: "task/target", message: "\(title) does not exist\(needs)", place: place,
                     subject: checked.title))
         }
@@ -166,7 +156,7 @@ extension CheckJudge {
     /// Reports an unknown value, which denies unless the user allows it.
     func unknown(_ rule: String, _ message: String, at place: SourcePlace, _ checked: inout CheckedChange) {
         checked.findings.append(
-            Finding(
+            CheckFinding(
                 level: settings.allowsUnknown ? .warning : .denied, rule: rule, message: message, place: place,
                 subject: checked.title))
     }

@@ -115,22 +115,21 @@ struct CheckJudge {
         var checked = CheckedChange(
             kind: subject.kind, namespace: subject.key.namespace, name: subject.key.name, place: subject.object.place,
             answer: .invalid)
-        let planned: PlannedManifest?
-        do throws(DecodingFailure) {
-            planned = try self.planned(subject, &checked)
+        do {
+            guard let planned = try plan(subject, &checked) else { return checked }
+            switch planned {
+            case .failure(let refusal): checked.verdict = refusal.verdict
+            case .success(let request):
+                checked.request = request
+                judge(request, &checked)
+            }
         } catch {
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: .invalid, rule: "manifest/field", message: "\(error)",
-                    place: subject.object.place(of: error.field), subject: checked.title))
+                    place: subject.object.place(of: (error as? DecodingFailure)?.field ?? "spec"),
+                    subject: checked.title))
             return checked
-        }
-        switch planned {
-        case nil: return checked
-        case .refused(let verdict)?: checked.verdict = verdict
-        case .request(let request)?:
-            checked.request = request
-            judge(request, &checked)
         }
         conclude(&checked) { RuleFields.place(of: $0, in: subject.object) }
         return checked
@@ -145,36 +144,47 @@ struct CheckJudge {
             name: "spec", kind: TargetKind(rawValue: subject.kind) ?? .gpuNodePool, target: subject.key.name,
             targetUID: "given", labels: subject.labels,
             operation: .delete, before: subject.json["spec"], after: nil)
-        let request = ChangeRequest(
-            uid: "given", namespace: subject.key.namespace,
-            namespaceLabels: labels(ofNamespace: subject.key.namespace), requester: settings.requester,
-            changes: [change])
+        let request = planner(in: subject.key.namespace).request(
+            for: .object(uid: "given"), by: requester, changes: [change])
         judge(request, &checked)
         conclude(&checked) { RuleFields.place(of: $0, in: subject.object) }
         return checked
     }
 
-    private mutating func planned(
-        _ subject: ManifestSet.Subject, _ checked: inout CheckedChange
-    ) throws(DecodingFailure) -> PlannedManifest? {
-        let labels = labels(ofNamespace: subject.key.namespace)
+    mutating func planner(in namespace: String) -> Planner {
+        Planner(namespace: namespace, labels: labels(ofNamespace: namespace))
+    }
+
+    var requester: Planner.Requester { .init(user: settings.requester, groups: settings.groups, agent: settings.agent) }
+
+    /// Nil if the object is invalid.
+    private mutating func plan(_ subject: ManifestSet.Subject, _ checked: inout CheckedChange) throws -> Result<
+        ChangeRequest, Planner.Refusal
+    >? {
+        let planner = planner(in: subject.key.namespace)
         switch subject.content {
-        case .task(let task): return try planned(task, subject, labels, &checked)
+        case .task(let task):
+            let targets = targets(of: task, subject, &checked)
+            var requester = requester
+            requester.agent = agent(of: task, subject, &checked)
+            guard !checked.findings.contains(where: { $0.level == .invalid }) else { return nil }
+            return try planner.plan(task, by: requester, on: targets)
         case .pool:
-            let pool = try GPUNodePool(json: settled(subject))
-            let status = live?.snapshot.pools[subject.key]?.status
-            var admitted = status?.withoutLeases
-            if case .pool(let earlier)? = base?.earlier(subject)?.content { admitted = earlier.spec }
-            return PlannedManifest(
-                pool: pool, admitted: admitted, scaling: status?.scaling ?? [],
-                unapproved: status?.unapproved ?? [], requester: settings.requester,
-                namespaceLabels: labels)
+            var pool = try GPUNodePool(json: settled(subject))
+            pool.status = live?.snapshot.pools[subject.key]?.status ?? GPUNodePoolStatus()
+            if case .pool(let earlier)? = base?.earlier(subject)?.content {
+                let history = pool.status
+                pool.status = GPUNodePoolStatus()
+                pool.status.admitted = earlier.spec
+                pool.status.scaling = history.scaling
+                pool.status.unapproved = history.unapproved
+            }
+            return .success(planner.request(editing: pool, by: requester))
         case .agent:
-            let agent = try AgentConfig(json: settled(subject))
-            var admitted = live?.snapshot.agents[subject.key]?.status.admitted
-            if case .agent(let earlier)? = base?.earlier(subject)?.content { admitted = earlier.spec }
-            return PlannedManifest(
-                agent: agent, admitted: admitted, requester: settings.requester, namespaceLabels: labels)
+            var agent = try AgentConfig(json: settled(subject))
+            agent.status = live?.snapshot.agents[subject.key]?.status ?? AgentConfigStatus()
+            if case .agent(let earlier)? = base?.earlier(subject)?.content { agent.status.admitted = earlier.spec }
+            return .success(planner.request(editing: agent, by: requester))
         }
     }
 
@@ -192,9 +202,7 @@ struct CheckJudge {
 
     /// A request without changes, in the namespace of the options.
     mutating func request(uid: String) -> ChangeRequest {
-        var request = ChangeRequest(
-            uid: uid, namespace: settings.namespace, namespaceLabels: labels(ofNamespace: settings.namespace),
-            requester: settings.requester, changes: [])
+        var request = planner(in: settings.namespace).request(for: .object(uid: uid), by: requester, changes: [])
         request.allowsUnproven = settings.allowsUnknown
         return request
     }
@@ -211,9 +219,6 @@ struct CheckJudge {
         _ request: ChangeRequest, outcomes: Outcomes, sensitive: (outcomes: Outcomes, resources: String)? = nil,
         _ checked: inout CheckedChange
     ) {
-        var request = request
-        request.requesterGroups = settings.groups
-        request.agent = request.agent ?? settings.agent
         var assessment = assess(request, outcomes)
         var all = outcomes
         if let sensitive {
@@ -258,9 +263,7 @@ struct CheckJudge {
 
     private mutating func assess(_ request: ChangeRequest, _ outcomes: Outcomes) -> Assessment {
         func assess(_ changes: [TargetChange], in context: GateContext) -> Assessment {
-            var request = request
-            request.changes = changes
-            return Gate.assess(request, in: context)
+            Gate.assess(outcomes.request(request, with: changes), in: context)
         }
         let context = context(with: commitments)
         let gpuContext = gpuCommitments.map(self.context)
@@ -280,14 +283,13 @@ struct CheckJudge {
             assessment.add(assess([choice], in: context), of: nil, conditional: conditional)
         }
         if settings.explains {
-            var request = request
-            request.changes = outcomes[.cost]
-            assessment.plan.explanation = Gate.explain(dearest, of: request, in: context)
+            assessment.plan.explanation = Gate.explain(
+                dearest, of: outcomes.request(request, with: outcomes[.cost]), in: context)
             // Another mix of machines has the higher impact, for a cause of its own.
             if assessment.plan.impact != dearest.plan.impact { assessment.plan.explanation?.cause = "" }
             if live == nil { assessment.plan.explanation?.forgetSpending() }
         }
-        if !outcomes.wordings.isEmpty { assessment.reword(outcomes.wordings) }
+        if !outcomes.standIns.isEmpty { assessment.shorten() }
         leaveOutPrices(of: request, in: &assessment)
         return assessment
     }

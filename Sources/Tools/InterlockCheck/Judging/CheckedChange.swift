@@ -26,7 +26,7 @@ package struct CheckedChange: Sendable {
     /// The required approvals.
     package var approvals = ApprovalStatus()
     var requirements: [ApprovalRequirement] = []
-    package var findings: [Finding] = []
+    package var findings: [CheckFinding] = []
     /// What the plan's changes do, without sensitive values. For a NodePool in a chart or plan, its dearest mix of machines.
     package var targets: [TargetChange] = []
     /// What the gate was asked; nil if the targets could not be worked out.

@@ -22,8 +22,8 @@ struct Outcomes {
     private var changes: [WorstCase: [TargetChange]] = [:]
     /// Each machine, purchase option and region that a pool can choose, as a change of its own.
     var choices: [TargetChange] = []
-    /// Parts of the gate's messages, and what to say instead, in the order of replacement.
-    var wordings: [(old: String, new: String)] = []
+    /// What the pools of these changes stand for, by their names.
+    var standIns: [String: StandIn] = [:]
 
     /// Changes that turn out in one way only.
     init(_ changes: [TargetChange] = []) {
@@ -38,6 +38,17 @@ struct Outcomes {
     mutating func add(_ other: Outcomes) {
         for worst in WorstCase.allCases { changes[worst, default: []] += other[worst] }
         choices += other.choices
-        wordings += other.wordings
+        standIns.merge(other.standIns) { own, _ in own }
+    }
+
+    /// The request with some of these changes.
+    func request(_ request: ChangeRequest, with changes: [TargetChange]) -> ChangeRequest {
+        var request = request
+        request.standIns = standIns
+        request.changes = changes
+        for index in changes.indices where changes[index].kind == .gpuNodePool {
+            request.changes[index].standIn = standIns[changes[index].target]
+        }
+        return request
     }
 }

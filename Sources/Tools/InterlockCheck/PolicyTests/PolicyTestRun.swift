@@ -132,11 +132,13 @@ package struct PolicyTestRun {
         if let rule = expected.rule, !reported.contains(where: { $0.isOf(rule) }) {
             failures.append("expected a verdict from \(rule)")
         }
-        if let message = expected.message {
-            let matching = reported.filter { finding in expected.rule.map(finding.isOf) ?? true }
-            if !matching.contains(where: { $0.message.contains(message) }) {
-                failures.append("expected a message that contains \"\(message)\"")
-            }
+        let matching = reported.filter { finding in expected.rule.map(finding.isOf) ?? true }
+        if let code = expected.code, !matching.contains(where: { $0.verdict?.code == code }) {
+            let found: [String] = matching.compactMap { $0.verdict?.code }
+            failures.append("expected the code \(code), got \(found.isEmpty ? "none" : found.joined(separator: ", "))")
+        }
+        if let message = expected.message, !matching.contains(where: { $0.message.contains(message) }) {
+            failures.append("expected a message that contains \"\(message)\"")
         }
         // One person can count for several rules, but only once for each.
         let quorum =
@@ -150,12 +152,13 @@ package struct PolicyTestRun {
     }
 }
 
-extension Finding {
-    /// All freezes of a policy are its rule `freeze`, whose message ends with the name of the window.
+extension CheckFinding {
+    /// All freezes of a policy are its rule `freeze`, whose finding has the name of the window.
     fileprivate func isOf(_ name: String) -> Bool {
         guard rule != name else { return true }
         let parts = name.split(separator: "/", maxSplits: 1)
-        return parts.count == 2 && rule == "\(parts[0])/freeze" && message.hasSuffix("(\(parts[1]))")
+        return parts.count == 2 && rule == "\(parts[0])/freeze"
+            && verdict?.values["window"] == .string(String(parts[1]))
     }
 }
 

@@ -80,6 +80,7 @@ struct PolicyTestAgent: SchemaObject {
 struct PolicyTestExpectation: SchemaObject {
     var decision = Decision.allow
     var rule: String?
+    var code: String?
     var message: String?
     var quorum: Int?
     var cost: PolicyTestCost?
@@ -88,7 +89,10 @@ struct PolicyTestExpectation: SchemaObject {
         .required("decision", \.decision, "The strictest decision: Allow, Warn, RequireApproval or Deny."),
         .optional(
             "rule", \.rule, "A rule that must be in the verdict, as policy/rule. A freeze also has its own name."),
-        .optional("message", \.message, "Text that the rule's message must contain."),
+        .optional("code", \.code, "The code of the rule's finding, such as TooManyGPUs."),
+        .optional(
+            "message", \.message,
+            "Text that the rule's message must contain. Built-in messages can change in any release."),
         .optional("quorum", \.quorum, "The number of required approvers.", .minimum(0)),
         .optional("cost", \.cost, "The cost of the change."),
     ]

@@ -43,17 +43,19 @@ package enum CheckDocument {
         return .object(document)
     }
 
-    private static func json(_ finding: Finding) -> JSONValue {
+    private static func json(_ finding: CheckFinding) -> JSONValue {
         var document: JSONObject = [
             "level": .string(name(of: finding.level)), "rule": .string(finding.rule),
             "message": .string(finding.message),
         ]
         if !finding.place.source.isEmpty { document["place"] = json(finding.place) }
         document["subject"] = finding.subject?.json
+        document["code"] = finding.verdict?.code?.json
+        document["values"] = finding.verdict.map { .object($0.values) }
         return .object(document)
     }
 
-    private static func name(of level: Finding.Level) -> String {
+    private static func name(of level: CheckFinding.Level) -> String {
         switch level {
         case .invalid: "Invalid"
         case .denied: "Denied"

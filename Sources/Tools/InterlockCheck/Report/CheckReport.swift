@@ -19,7 +19,7 @@ package struct CheckReport: Sendable {
     /// In the order of the checks.
     package var changes: [CheckedChange] = []
     /// Findings about the input as a whole.
-    var remarks: [Finding] = []
+    var remarks: [CheckFinding] = []
     var policyCount = 0
     var comparison: Comparison = .nothing
     /// The objects that were not checked, because the base has them in the same form.
@@ -28,12 +28,12 @@ package struct CheckReport: Sendable {
     package init() {}
 
     /// All findings, sorted by file and position.
-    package var findings: [Finding] {
+    package var findings: [CheckFinding] {
         let all = remarks.filter { $0.place.line != nil } + changes.flatMap(\.findings)
         var rank: [String: Int] = [:]
         for finding in all where rank[finding.place.source] == nil { rank[finding.place.source] = rank.count }
         let placed = all.enumerated().sorted { left, right in
-            func key(_ entry: (offset: Int, element: Finding)) -> (Int, Int, Int, Int) {
+            func key(_ entry: (offset: Int, element: CheckFinding)) -> (Int, Int, Int, Int) {
                 let place = entry.element.place
                 return (rank[place.source] ?? 0, place.line ?? 0, place.column ?? 0, entry.offset)
             }

@@ -33,7 +33,7 @@ package struct CheckText {
         return terminal.styled(report.summary, style, .bold) + "."
     }
 
-    package func lines(of finding: Finding) -> [String] {
+    package func lines(of finding: CheckFinding) -> [String] {
         let place = terminal.styled(printable(finding.place.description), .bold)
         let word = terminal.styled(finding.word + ":", Self.style(of: finding.level), .bold)
         let message = printable(finding.fullMessage)
@@ -42,7 +42,7 @@ package struct CheckText {
     }
 
     /// The line of the finding, with a caret below the position.
-    private func excerpt(of finding: Finding) -> [String] {
+    private func excerpt(of finding: CheckFinding) -> [String] {
         guard let number = finding.place.line, let column = finding.place.column,
             let text = texts[finding.place.source], !Self.mayHoldSecrets(text, finding)
         else { return [] }
@@ -75,7 +75,7 @@ package struct CheckText {
     }
 
     /// Invalid YAML has no known kind. If it may be a Secret, its lines are not shown.
-    private static func mayHoldSecrets(_ text: SourceText, _ finding: Finding) -> Bool {
+    private static func mayHoldSecrets(_ text: SourceText, _ finding: CheckFinding) -> Bool {
         guard finding.verdict == nil, finding.rule == "manifest/syntax" else { return false }
         let word = Array("secret".utf8)
         return text.bytes.indices.dropLast(word.count - 1).contains { start in
@@ -83,7 +83,7 @@ package struct CheckText {
         }
     }
 
-    private static func style(of level: Finding.Level) -> Terminal.Style {
+    private static func style(of level: CheckFinding.Level) -> Terminal.Style {
         switch level {
         case .invalid, .denied: .red
         case .approval, .warning: .yellow

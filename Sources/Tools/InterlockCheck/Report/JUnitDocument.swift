@@ -47,7 +47,7 @@ package enum JUnitDocument {
         return [head + ">"] + elements.map { "      " + $0 } + ["    </testcase>"]
     }
 
-    private static func element(_ name: String, of findings: [Finding]) -> String {
+    private static func element(_ name: String, of findings: [CheckFinding]) -> String {
         let first = findings.first
         let text = findings.map(line).joined(separator: "\n")
         return """
@@ -55,7 +55,7 @@ package enum JUnitDocument {
             """
     }
 
-    private static func line(_ finding: Finding) -> String {
+    private static func line(_ finding: CheckFinding) -> String {
         "\(finding.place.description): \(finding.word): \(finding.fullMessage) [\(finding.rule)]"
     }
 

@@ -39,7 +39,7 @@ package enum SARIFDocument {
         ]
     }
 
-    private static func rule(_ id: String, _ findings: [Finding]) -> JSONValue {
+    private static func rule(_ id: String, _ findings: [CheckFinding]) -> JSONValue {
         let parts = id.split(separator: "/", maxSplits: 1).map(String.init)
         let own = findings.filter { $0.rule == id }
         let levels = own.map(\.level)
@@ -62,7 +62,7 @@ package enum SARIFDocument {
         ]
     }
 
-    private static func results(_ findings: [Finding], _ indices: [String: Int]) -> [JSONValue] {
+    private static func results(_ findings: [CheckFinding], _ indices: [String: Int]) -> [JSONValue] {
         var seen: [String: Int] = [:]
         return findings.map { finding in
             let identity = "\(finding.rule)\n\(finding.subject ?? finding.place.source)\n\(finding.message)"
@@ -81,7 +81,7 @@ package enum SARIFDocument {
     }
 
     /// Findings about the check as a whole.
-    private static func notification(_ finding: Finding) -> JSONValue {
+    private static func notification(_ finding: CheckFinding) -> JSONValue {
         [
             "descriptor": ["id": .string(finding.rule)], "level": .string(level(of: finding.level)),
             "message": message(finding.fullMessage),
@@ -100,7 +100,7 @@ package enum SARIFDocument {
         return ["text": .string(escaped)]
     }
 
-    private static func location(of finding: Finding) -> JSONValue {
+    private static func location(of finding: CheckFinding) -> JSONValue {
         // A finding about a whole file is at its beginning.
         var region: JSONObject = ["startLine": (finding.place.line ?? 1).json]
         region["startColumn"] = finding.place.column?.json
@@ -117,7 +117,7 @@ package enum SARIFDocument {
         return .object(location)
     }
 
-    private static func level(of level: Finding.Level) -> String {
+    private static func level(of level: CheckFinding.Level) -> String {
         switch level {
         case .invalid, .denied: "error"
         case .approval, .warning: "warning"

@@ -47,10 +47,14 @@ private struct TargetReader {
                 try add(target, of: planned.kind, to: &sources)
                 sources.absence = .changed
                 if let admitted, !planned.kind.isOwn { try add(earlier: admitted, on: target, to: &sources) }
+            } else if object.task?.writes.first(where: { $0.name == planned.name })?.sealed != nil {
+                sources.keyHolder = try await client.keyHolderOfCreations(in: object.metadata.namespace)
             }
         } catch {
             let failure = ClientError(error)
-            let resource = kinds[planned.kind].map { $0.plural + ($0.group.isEmpty ? "" : "." + $0.group) }
+            let resource = (planned.uid == nil ? .configMap : kinds[planned.kind]).map {
+                $0.plural + ($0.group.isEmpty ? "" : "." + $0.group)
+            }
             sources.absence =
                 switch failure.kind {
                 case .notFound: .changed

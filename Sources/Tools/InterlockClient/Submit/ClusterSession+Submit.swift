@@ -10,6 +10,8 @@ package enum RequestState: String, Sendable {
     case undecided = "Undecided"
     case approvalNeeded = "ApprovalNeeded"
     case denied = "Denied"
+    /// The target of a direct write has changed since.
+    case outdated = "Outdated"
     case admitted = "Admitted"
     case succeeded = "Succeeded"
     case failed = "Failed"
@@ -22,6 +24,7 @@ package enum RequestState: String, Sendable {
         switch (object.task == nil ? nil : TaskPhase(rawValue: object.state), object.state) {
         case (_, TaskPhase.awaitingApproval.rawValue): self = .approvalNeeded
         case (_, TaskPhase.denied.rawValue): self = .denied
+        case (.outdated?, _): self = .outdated
         case (.succeeded?, _), (nil, ConditionReason.ready): self = .succeeded
         case (.failed?, _), (.rolledBack?, _), (.rollingBack?, _): self = .failed
         case (let phase?, _): self = phase.isInProgress ? .admitted : .undecided
@@ -78,7 +81,13 @@ extension ClusterSession {
             )
         }
         var spec = spec
-        spec.writes = writes.enumerated().map { $1.requested(named: Self.name(of: $1.target, number: $0 + 1)) }
+        spec.writes = []
+        for (index, write) in writes.enumerated() {
+            let requested = write.requested(named: Self.name(of: write.target, number: index + 1))
+            var holder: JSONValue? = write.stored
+            if holder == nil, requested.hasSecretValues { holder = try await keyHolderForSealing(requested.target) }
+            spec.writes.append(holder.map(requested.sealed) ?? requested)
+        }
         return try await submit(spec)
     }
 

@@ -65,7 +65,7 @@ package struct AnswerReport {
             let count = approvals.flatMap { $0.quorum > 0 ? "\($0.have) of \($0.quorum), admitted" : nil }
             let next =
                 now.task?.isAppliedByRequester == true
-                ? "the requester can make the change now" : "the change starts now"
+                ? "it now waits for the agent to repeat its command" : "the change starts now"
             return [terminal.styled("\(count ?? "Admitted"): \(next).", .green), "Follow it with \(why)"]
         }
         if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {

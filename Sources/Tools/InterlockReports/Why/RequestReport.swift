@@ -16,7 +16,7 @@ package struct RequestReport {
         switch state {
         case .admitted, .succeeded: nil
         case .approvalNeeded: .approvalNeeded
-        case .denied: .denied
+        case .denied, .outdated: .denied
         case .undecided, .failed: .error
         }
     }
@@ -42,6 +42,7 @@ package struct RequestReport {
         case .undecided:
             return ["\(object.title) is not decided yet: \(message)", "To wait for the decision, run: \(again)"]
         case .denied: return ["\(object.title) is denied: \(message)"]
+        case .outdated: return ["\(object.title) is outdated: \(message)"]
         case .failed: return ["\(object.title) has failed: \(message)"]
         case .succeeded: return ["\(object.title) is done: \(message)"]
         case .admitted:

@@ -52,6 +52,9 @@ extension WhyReport {
     }
 
     private func withoutAttention(_ object: GuardedObject) -> [String] {
+        if object.state == TaskPhase.applying.rawValue, object.task?.isAppliedByRequester == true {
+            return facts.lines("next", "the agent must repeat its command; nothing changes until it does")
+        }
         if object.state == TaskPhase.succeeded.rawValue, case .untilRestored? = object.summary?.term {
             return facts.lines("next", "to make the change permanent, commit it to the source of the object")
                 + [facts.command("", "patch \(object.argument)")]

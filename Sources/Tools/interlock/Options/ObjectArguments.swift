@@ -8,7 +8,7 @@ struct ObjectArguments: ParsableArguments {
 
     @Argument(
         help: ArgumentHelp("\(forms) of a task, pool or agent.", valueName: "object"),
-        completion: .custom { words, _, _ in await ObjectNames.completions(for: words) })
+        completion: .custom { _, _, _ in ObjectNames.found })
     var object: [String]
 
     func validate() throws { _ = try address() }

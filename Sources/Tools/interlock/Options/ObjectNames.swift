@@ -10,6 +10,12 @@ enum ObjectNames {
     /// The user waits for the shell meanwhile.
     private static let timeLimit = Duration.seconds(3)
 
+    /// For ArgumentParser, which asks while it parses. An asynchronous completion would make every synchronous `parse` fail,
+    /// so the names are read first.
+    @TaskLocal static var found: [String] = []
+    /// The first argument with which the scripts of `interlock completion` call the program.
+    static let request: String = "---completion"
+
     /// - Parameter words: the command line so far, without the program.
     static func completions(for words: [String]) async -> [String] {
         guard words.contains(where: commands.contains) else { return [] }

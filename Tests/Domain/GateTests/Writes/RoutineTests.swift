@@ -12,7 +12,11 @@ struct RoutineTests {
         let owners: [JSONValue] =
             kind.map { [["apiVersion": .string(version), "kind": .string($0), "controller": true]] } ?? []
         return World.object(
-            "Pod", ["metadata": ["ownerReferences": .array(owners)], "spec": ["containers": [["name": "web"]]]])
+            "Pod",
+            [
+                "metadata": ["ownerReferences": .array(owners)],
+                "spec": ["nodeName": "a", "containers": [["name": "web"]]],
+            ])
     }
 
     private static func change(of container: JSONValue) -> ObjectWrite {
@@ -101,6 +105,16 @@ struct RoutineTests {
             ObjectWrite(deleting: World.web()),
             ObjectWrite(deleting: Self.pod(ownedBy: "StatefulSet"), options: ["gracePeriodSeconds": 0]),
         ] { #expect(world.assess(write).plan.impact == .destructive) }
+    }
+
+    @Test(
+        "a pod that no kubelet has to stop has no grace period, so its deletion is not forced",
+        arguments: [["spec": ["nodeName": .null]], ["status": ["phase": "Failed"]], ["status": ["phase": "Succeeded"]]]
+            as [JSONValue])
+    func withoutGracePeriod(patch: JSONValue) throws {
+        let write = ObjectWrite(
+            deleting: Self.pod(ownedBy: "ReplicaSet").merging(patch: patch), options: ["gracePeriodSeconds": 0])
+        #expect(try World("routine: [{operation: DeletePod}]").assess(write).plan.changes[0].routine == [.deletePod])
     }
 
     @Test("a very large scale factor is not routine, also in small steps")

@@ -165,7 +165,8 @@ struct DeparturesTests {
     @Test("a notice runs before a foreseen closing, and no node is due while the closing is overdue")
     func foreseen() {
         var terms = Self.lowered(from: 1)
-        terms.foreseen = ForeseenEnd(at: Self.now + .seconds(900), size: 0, cause: "the budget runs out")
+        terms.foreseen = ForeseenEnd(
+            at: Self.now + .seconds(900), size: 0, cause: DrainCause("the budget runs out", remedy: "raise it"))
         let (machines, pods, end) = ([Self.machine("a")], ["a": Self.busy], Self.now + .seconds(960))
         let first = leaving(machines, admitted: 1, pods: pods, terms: terms)
         #expect(first.map(\.drainAt) == [Self.now + .seconds(900)])
@@ -178,7 +179,8 @@ struct DeparturesTests {
     @Test("a node that started just before a lease, in the same second, stays although it loses less work")
     func sameSecond() {
         var terms = Self.lowered(from: 2)
-        terms.foreseen = ForeseenEnd(at: Self.now + .seconds(60), size: 1, cause: "the lease ends")
+        terms.foreseen = ForeseenEnd(
+            at: Self.now + .seconds(60), size: 1, cause: DrainCause("the lease ends", remedy: "renew it"))
         terms.foreseen?.leasedSince = Timestamp(seconds: 0) + .milliseconds(500)
         let pods = ["a": Self.work(gpus: 1, hours: 1), "b": Self.work(gpus: 8, hours: 1)]
         let chosen = leaving([Self.machine("a"), Self.machine("b")], admitted: 2, pods: pods, terms: terms)

@@ -33,6 +33,7 @@ final class GitOpsTeam {
             defer { try? FileManager.default.removeItem(atPath: team.root) }
             var configuration = InterlockController.Configuration(trustsUnverifiedApprovals: true)
             configuration.policySettlingTime = .seconds(3_600)
+            configuration.clusterName = "production"
             try await SimulatedKarpenter(fixture.cluster).serving {
                 try await fixture.cluster.withController(configuration: configuration) {
                     try await team.firstSync()
@@ -198,12 +199,13 @@ final class GitOpsTeam {
         return try #require(report["changes"]?[0]?["reviewDigest"]?.stringValue, "\(report)")
     }
 
-    func sign() async throws {
-        try await run([
-            "sign", root + "/head", "--base", root + "/main", "--sign-with", root + "/key", "--principal", "alice",
-            "-m", "reviewed",
-            "--digest", try await check(),
-        ])
+    func sign(for clusters: String...) async throws {
+        try await run(
+            [
+                "sign", root + "/head", "--base", root + "/main", "--sign-with", root + "/key", "--principal", "alice",
+                "-m", "reviewed",
+                "--digest", try await check(),
+            ] + clusters.flatMap { ["--for-cluster", $0] })
     }
 
     func request(_ name: String, settings data: JSONObject) async throws -> ObjectKey {

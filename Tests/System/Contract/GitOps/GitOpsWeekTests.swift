@@ -131,6 +131,30 @@ extension ContractSuite {
             }
         }
 
+        @Test("a signature counts only in the clusters that it names, and stays proven after its use")
+        func namedClusters() async throws {
+            try await GitOpsTeam.open(.flux) { team in
+                try team.write("pool", team.poolManifest())
+                try await team.sign(for: "staging")
+                try await team.sync()
+                #expect(try await team.pool("AwaitingApproval").status.approvals?.given.map(\.counts) == [false])
+
+                try team.remove("pool")
+                try await team.sync()
+                try team.write("other", team.poolManifest(named: "other"))
+                try await team.sign(for: "staging", "production")
+                try await team.sync()
+                try await team.pool("Ready", named: "other")
+
+                try team.edit("other", "replicas: 2", to: "replicas: 1")
+                try await team.sync()
+                try await team.pool("Ready", named: "other")
+                let history = try await team.run(
+                    ["history", "gpunodepool/other", "-n", team.sandbox.namespace], as: "admin")
+                #expect(history.contains("alice") && !history.contains("unverified"), "\(history)")
+            }
+        }
+
         @Test("the signature of a new pool counts neither for a copy nor for a later pool of the same name")
         func createdAgain() async throws {
             try await GitOpsTeam.open(.flux) { team in

@@ -11,6 +11,7 @@ struct Kubectl: Sendable {
 
     let path: String
     let kubeconfig: String
+    var environment: [String: String] = [:]
 
     /// Nil if kubectl is not in `PATH`.
     static func find(kubeconfig: String) -> Kubectl? {
@@ -28,7 +29,7 @@ struct Kubectl: Sendable {
         let outcome = try await Command.run(
             path,
             ["--kubeconfig", kubeconfig, "--cache-dir", folder.appendingPathComponent("cache").path] + arguments,
-            environment: ["PATH": "/usr/bin:/bin", "HOME": folder.path], input: input)
+            environment: ["PATH": "/usr/bin:/bin", "HOME": folder.path].merging(environment) { $1 }, input: input)
         return Answer(code: outcome.code, output: outcome.output, errors: outcome.errors)
     }
 

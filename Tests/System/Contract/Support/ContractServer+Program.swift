@@ -4,7 +4,7 @@ import Testing
 
 extension ContractServer {
     /// Runs `interlock controller` while `body` runs: the program that `INTERLOCK` names, or the one beside the tests.
-    func withControllerProgram(_ body: () async throws -> Void) async throws {
+    func withControllerProgram(_ flags: [String] = [], _ body: () async throws -> Void) async throws {
         let beside = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "interlock")
         let log = FileManager.default.temporaryDirectory.appending(path: "interlock-controller-\(UUID().uuidString)")
             .path
@@ -14,7 +14,7 @@ extension ContractServer {
             arguments: [
                 "controller", "--kubeconfig", controllerKubeconfig, "--listen", "127.0.0.1:0", "--no-leader-elect",
                 "--admission-grace", "1",
-            ], environment: ["PATH": "/usr/bin:/bin"], output: .file(log), errors: .file(log))
+            ] + flags, environment: ["PATH": "/usr/bin:/bin"], output: .file(log), errors: .file(log))
         func output() -> String { String(((try? String(contentsOfFile: log, encoding: .utf8)) ?? "").suffix(4_000)) }
         do {
             try await eventually("the program to trust approvals") {

@@ -55,8 +55,8 @@ struct ConfirmationTests {
     func yes() throws {
         var difference = ChangeDifference(change: "scale", lines: [])
         let (plain, named) = (
-            try AnswerOptions.parseInCommand(["x", "-y"]),
-            try AnswerOptions.parseInCommand(["x", "--digest", "3f2a9c013f2a"])
+            try AnswerOptions.parse(["x", "-y"]),
+            try AnswerOptions.parse(["x", "--digest", "3f2a9c013f2a"])
         )
         #expect(!plain.needsQuestion(.given, .approve, [difference]))
         difference.isVerified = false

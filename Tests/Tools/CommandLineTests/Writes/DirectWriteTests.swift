@@ -121,33 +121,6 @@ struct DirectWriteTests {
         }
     }
 
-    @Test("each feature of a second policy holds for a routine write")
-    func features() async throws {
-        let never: JSONValue = ["validations": [["name": "never", "expression": "false"]]]
-        let rows: [(spec: JSONValue, passes: Bool)] = [
-            (["rules": never], false),
-            (["approvals": [["name": "always", "when": "true", "from": ["users": ["alice"]]]]], false),
-            (["freeze": [["name": "always", "start": "2020-01-01T00:00:00Z", "end": "2120-01-01T00:00:00Z"]]], false),
-            (["evidence": "Required"], false), (["telemetry": ["required": true]], false),
-            (["rules": never, "enforcement": "Audit"], true),
-            (["rules": never, "match": ["namespaces": ["elsewhere"]]], true),
-            (["rules": never, "matchConditions": [["name": "never", "expression": "false"]]], true),
-        ]
-        try await GuardedShop.run { shop, _ in
-            for (number, row) in rows.enumerated() {
-                let policy = GuardPolicy(
-                    metadata: ObjectMeta(name: "second"), spec: try GuardPolicySpec(json: row.spec))
-                try await shop.cluster.apply(policy)
-                try await shop.cluster.expect(GuardPolicy.self, policy.key, to: "be in force") {
-                    $0.status.observedGeneration == $0.metadata.generation
-                }
-                let refusal = try await shop.refusal(
-                    of: ["metadata": ["annotations": ["note": .string("\(number)")]]], to: "web")
-                #expect((refusal == nil) == row.passes, "\(row.spec): \(refusal?.message ?? "")")
-            }
-        }
-    }
-
     @Test("a label that Helm sets is not judged, unless a policy selects objects by it")
     func recordedLabel() async throws {
         try await GuardedShop.run { shop, _ in
@@ -234,7 +207,7 @@ struct DirectWriteTests {
     }
 
     @Test(
-        "the default tools of MCP are small, list workloads and do routine operations; the others can still be called")
+        "MCP lists every released tool within 3,000 tokens, lists workloads and does routine operations")
     func tools() async throws {
         try await GuardedShop.run { shop, _ in
             func result(_ method: JSONValue, _ parameters: JSONValue) async throws -> JSONValue {
@@ -252,7 +225,14 @@ struct DirectWriteTests {
                 return try #require(answers.first { $0["id"] == 2 }?["result"], "\(output)")
             }
             // A token of such JSON has more than three bytes.
-            #expect(try await result("tools/list", [:]).text().utf8.count < 9_000)
+            let listed = try await result("tools/list", [:])
+            #expect(listed.text().utf8.count < 9_000)
+            let released: Set<JSONValue> = [
+                "whoami", "list_pools", "list_prices", "list_budgets", "list_rules", "list_objects", "get_object",
+                "operate", "check_change", "request_change", "get_change", "wait_for_change", "list_changes",
+                "cancel_change", "renew_lease",
+            ]
+            #expect(released.isSubset(of: (listed["tools"]?.arrayValue ?? []).compactMap { $0["name"] }))
             #expect(try await result("tools/call", ["name": "list_objects"]).text().contains("example.com/chat:1.0"))
             #expect(try await result("tools/call", ["name": "list_pools"])["isError"] != true)
             for wrong: JSONValue in [

@@ -135,7 +135,8 @@ extension [RecentIncrease] {
     /// approved plan showed it.
     ///
     /// - Parameter jobs: the names of the Jobs, by their changes.
-    mutating func record(_ input: GateInput, isApproved: Bool, jobs: [String: String]) {
+    /// - Returns: the increases that were added.
+    mutating func record(_ input: GateInput, isApproved: Bool, jobs: [String: String]) -> [RecentIncrease] {
         let (request, context) = (input.request, input.context)
         let added = input.changes.compactMap { change -> RecentIncrease? in
             guard change.workload != nil || context.policies.mayReadCost else { return nil }
@@ -143,11 +144,11 @@ extension [RecentIncrease] {
             if let job = jobs[change.change.name] { increase?.name = job }
             return increase
         }
-        guard !added.isEmpty, request.requester != nil || request.agent != nil else { return }
+        guard !added.isEmpty, request.requester != nil || request.agent != nil else { return [] }
         let windows = context.policies.policies.compactMap(\.content.bounds?.scaleWindow)
         let longest = (windows + [PolicyBounds.defaultScaleWindow]).max() ?? PolicyBounds.defaultScaleWindow
         removeAll { !$0.isWithin(longest, at: context.now) || (isApproved && $0.isBy(request)) }
-        guard !isApproved else { return }
+        guard !isApproved else { return [] }
         for increase in added {
             // Steps of one target within the same five minutes share an entry.
             let same = firstIndex {
@@ -157,6 +158,18 @@ extension [RecentIncrease] {
             if let same { self[same] = self[same].merged(with: increase) } else { append(increase) }
         }
         while count > RecentIncrease.maximumKept { mergeOldest() }
+        return added
+    }
+
+    /// Takes back increases that `record` added.
+    mutating func release(_ added: [RecentIncrease]) {
+        for increase in added {
+            guard let index = lastIndex(where: { $0.target == increase.target && $0.hasSameAuthor(as: increase) })
+            else { continue }
+            self[index].hourly = Swift.max(.zero, self[index].hourly - increase.hourly)
+            self[index].pods = Swift.max(0, self[index].pods - increase.pods)
+            if self[index].hourly == .zero, self[index].pods == 0 { remove(at: index) }
+        }
     }
 
     private mutating func mergeOldest() {

@@ -89,7 +89,7 @@ package struct DelayedShrink: Sendable {
     ) -> LeavingNode {
         var node = LeavingNode(surplus.machine, .surplus, surplus.machine.pods(in: pods), since: earlier?.since ?? now)
         node.isChosenByProvider = true
-        node.cause = surplus.end?.cause ?? terms.cause
+        node.leave(because: surplus.end?.cause ?? terms.cause)
         node.admittedUntil = surplus.end?.at
         if let halt = terms.halt {
             node.heldBy = surplus.end == nil ? halt : nil

@@ -65,7 +65,7 @@ package struct Departures: Sendable {
             // Where the new type cannot be had, the other old nodes keep their pods running.
             let mayGo = pods.isEmpty || !fleet.isFailing && (wasChosen(machine) || isNext && isEvictable(pods))
             if machine.state == .ofEarlierType, fleet.removesSurplus, isTemplateWritten, mayGo {
-                let cause = "the pool has a different instance type; to keep the node, restore the previous type"
+                let cause = DrainCause("the pool has a different instance type", remedy: "restore the previous type")
                 leaving.append(removed(machine, .outdated, pods, cause: cause))
                 isNext = false
             } else {
@@ -101,7 +101,7 @@ package struct Departures: Sendable {
             return ranked.compactMap { earlier[$0.uid] }.filter { $0.reason == .surplus }
         }
         var rest = ranked.filter { !isRetiring($0) }
-        let idle = "the pool's GPUs are idle; to keep the node, use them"
+        let idle = DrainCause("the pool's GPUs are idle", remedy: "use them")
         var chosen = ranked.filter(isRetiring).map { removed($0, .surplus, $0.pods(in: pods), cause: idle) }
         chosen += rest.removeSurplus(over: spec.desiredReplicas).map {
             removed($0, .surplus, $0.pods(in: pods), cause: terms.cause)
@@ -149,11 +149,11 @@ package struct Departures: Sendable {
     ///
     /// - Parameter end: set if the node is still admitted.
     private func removed(
-        _ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods, cause: String,
+        _ machine: Fleet.Machine, _ reason: LeavingReason, _ pods: NodePods, cause: DrainCause,
         before end: ForeseenEnd? = nil
     ) -> LeavingNode {
         var node = entry(machine, reason, pods)
-        node.cause = cause
+        node.leave(because: cause)
         node.admittedUntil = end?.at
         // An end that is overdue has not happened, so the node must not be due either.
         let earliest = end.map { max($0.at, now + .seconds(1)) }
@@ -207,7 +207,8 @@ package struct Departures: Sendable {
         }
         var node = entry(machine, earlier[machine.uid]?.reason ?? .draining, pods)
         node.since = min(node.since, since)
-        node.cause = earlier[machine.uid]?.cause.map { String($0.prefix { $0 != ";" }) }
+        node.trigger = earlier[machine.uid]?.trigger
+        node.cause = node.trigger ?? earlier[machine.uid]?.cause
         node.drainAt = since
         node.heldBy = pods.obstacle
         if node.heldBy == nil, now - since > spec.drainTime.duration {

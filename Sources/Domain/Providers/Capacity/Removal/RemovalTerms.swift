@@ -18,7 +18,7 @@ package struct RemovalTerms: Sendable {
     private var approvedSize: Int?
     private var isDeletionApproved: Bool = false
     /// Why the pool has a surplus, and how to keep a node.
-    var cause: String = "the pool has more nodes than are admitted; to keep the node, scale up the pool"
+    var cause: DrainCause = DrainCause("the pool has more nodes than are admitted", remedy: "scale up the pool")
 
     /// A surplus that appears later than this after an approval is not the one that the approver saw.
     private static let approvalLife: Duration = .seconds(600)
@@ -34,9 +34,9 @@ package struct RemovalTerms: Sendable {
             let remedy =
                 scaleDown.reason == .budgetExhausted && scaleDown.isBudgetClosing
                 ? "increase the budget" : "request the pool's size again"
-            cause = "\(scaleDown.summary); to keep the node, \(remedy)"
+            cause = DrainCause(scaleDown.summary, remedy: remedy)
         } else if history.first?.leasedSince != nil {
-            cause = "a lease has ended; to keep the node, request a new lease or scale up the pool"
+            cause = DrainCause("a lease has ended", remedy: "request a new lease or scale up the pool")
         }
     }
 
@@ -48,8 +48,8 @@ package struct RemovalTerms: Sendable {
         terms.isDeletionApproved = isDeleted && status.isDeletionApproved == true
         terms.cause =
             isDeleted
-            ? "the pool is being deleted; to keep the node, start a halt"
-            : "the pool is moving to another provider; to keep the node, restore the previous provider"
+            ? DrainCause("the pool is being deleted", remedy: "start a halt")
+            : DrainCause("the pool is moving to another provider", remedy: "restore the previous provider")
         return terms
     }
 

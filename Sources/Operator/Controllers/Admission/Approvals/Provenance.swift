@@ -199,3 +199,10 @@ extension Provenance {
         """
     }
 }
+
+extension Planner.Requester {
+    /// The proven user. The other editors of a task are involved in it, but do not request it.
+    init(_ provenance: Provenance, as agent: AgentEligibility? = nil) {
+        self.init(user: provenance.requester, groups: provenance.requesterGroups, agent: agent?.known)
+    }
+}

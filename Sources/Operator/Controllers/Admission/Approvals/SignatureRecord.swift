@@ -33,7 +33,9 @@ struct SignatureRecord: Sendable {
         used = UsedSignatures(
             entries: stored?["data"]?.objectValue ?? [:], since: created.compactMap(Timestamp.init(parsing:)).min())
         for (index, statement) in found.enumerated() {
-            if let statement { notes[index].authorCheck = used.check(statement, on: uid) }
+            guard let statement else { continue }
+            notes[index].authorCheck =
+                context.identity.reason(against: statement).map { .refused($0) } ?? used.check(statement, on: uid)
         }
     }
 

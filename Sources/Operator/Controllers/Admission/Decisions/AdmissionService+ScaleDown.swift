@@ -92,10 +92,8 @@ extension AdmissionService {
         let change = TargetChange(
             name: "spec", kind: .gpuNodePool, target: metadata.name, targetUID: metadata.uid, labels: metadata.labels,
             before: pool.status.admitted?.json, after: after.json)
-        let request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: Self.ownName,
-            changes: [change])
+        let request = context.cluster.planner(in: metadata.namespace).request(
+            for: .object(uid: metadata.uid), by: .init(user: Self.ownName), changes: [change])
         return Gate.assess(request, in: lock.assumed.gateContext(for: metadata.uid, at: now)).plan
     }
 }

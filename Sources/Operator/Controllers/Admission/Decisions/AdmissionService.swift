@@ -14,13 +14,9 @@ struct AdmissionService: Sendable {
 
     /// Builds the gate request for these changes of an admitted task. All re-evaluations of admitted tasks use this.
     func request(of task: AgentTask, for changes: [TargetChange]) -> ChangeRequest {
-        let metadata = task.metadata
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
-        return ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: provenance.requester,
-            requesterGroups: provenance.requesterGroups, changes: changes, task: task.expressionDocument,
-            lease: task.spec.lease)
+        return context.cluster.planner(in: task.metadata.namespace).request(
+            for: .task(task), by: .init(provenance), changes: changes)
     }
 
     /// Why the current policies block a request; nil if they do not. Its approvals remain valid in the meantime.
@@ -39,7 +35,7 @@ struct AdmissionService: Sendable {
         }
         let policies = context.cluster.policySetNow
         let settling = context.cluster.deletedPolicies.settling(beside: policies, at: now)
-        // Fast path, because this runs forevery plan and step: only a halt can block upkeep, so without one the gate
+        // Fast path, because this runs for every plan and step: only a halt can block upkeep, so without one the gate
         // is skipped.
         if purpose == .upkeep, !(settling?.policies ?? policies).policies.contains(where: { $0.spec?.halt == true }) {
             return nil
@@ -62,10 +58,12 @@ struct AdmissionService: Sendable {
 
     /// Whether the cache has exactly the policies that the API server has. Each kind has its own watch, so a change can
     /// arrive before an earlier creation, edit or deletion of a policy. See `docs/decisions/0005`.
-    func knowsAllPolicies() async throws -> Bool {
-        guard context.cluster.hasCompiled(exactly: try await context.client.metadata(of: GuardPolicy.kind)) else {
-            return false
-        }
+    ///
+    /// - Parameter listing: one that began after the request had arrived.
+    func knowsAllPolicies(_ listing: PolicyListing? = nil) async throws -> Bool {
+        let listed: [JSONValue] =
+            if let listing { try await listing.value } else { try await context.client.metadata(of: GuardPolicy.kind) }
+        guard context.cluster.hasCompiled(exactly: listed) else { return false }
         try await context.restoreDeletedPolicies()
         return true
     }
@@ -77,3 +75,6 @@ struct AdmissionService: Sendable {
         return AgentEligibility(name: task.spec.agent, namespace: namespace, config: config)
     }
 }
+
+/// The metadata of all policies, on its way from the API server.
+typealias PolicyListing = Task<[JSONValue], any Error>

@@ -34,6 +34,11 @@ enum AgentEligibility: Sendable, Hashable {
         }
     }
 
+    /// Nil unless it may act.
+    var known: RequestingAgent? {
+        if case .known(let agent) = self { agent } else { nil }
+    }
+
     var isDenied: Bool {
         if case .denied = self { return true }
         return false

@@ -31,13 +31,14 @@ struct GateResult: Sendable {
         let earlier = stored.approvals
         assessment = Gate.assess(request, in: context)
         if hidesValues { assessment.plan.hideValues(of: request) }
-        assessment.plan = assessment.plan.following(stored.plan, (stored.verdict, assessment.verdict), at: context.now)
+        assessment.follow(stored.plan, verdict: stored.verdict, of: request, at: context.now)
         assessment.involved += evidence.provenance.coEditors.map { InvolvedPerson(name: $0, part: .editor) }
         retryAfter = evidence.retryAfter
         unknownRequesterReason = evidence.provenance.unknownRequesterReason
         let decision = Gate.decide(
             assessment, requester: request.requester, notes: evidence.notes, earlier: earlier?.given ?? [],
-            used: Set(earlier?.used ?? []), trust: evidence.provenance.trust, signers: context.signers,
+            terms: earlier?.terms ?? [], used: Set(earlier?.used ?? []), trust: evidence.provenance.trust,
+            signers: context.signers,
             now: context.now)
         breakGlass = decision.breakGlass
         admission = decision.admission.with(

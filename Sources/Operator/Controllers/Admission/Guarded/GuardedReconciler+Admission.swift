@@ -23,7 +23,7 @@ extension GuardedReconciler {
             let assessment = result?.assessment
             var source = AdmittedBy(assessment?.plan.digest ?? "", provenance, of: resource.metadata, at: now)
             source.source = change.source
-            source.recordApproval(of: assessment?.plan, change: "spec", assessment?.verdict)
+            source.recordApproval(of: assessment?.plan, change: "spec", assessment?.verdict, result?.approvals)
             return record(of: resource, status, by: source, now: now)
         } save: { status in
             try await signatures?.use(status.approvals?.given ?? [])
@@ -94,36 +94,22 @@ extension AdmittedBy {
     }
 
     /// Records what approvers agreed to, if the verdict required an approval.
-    mutating func recordApproval(of plan: PlanStatus?, change: String, _ verdict: VerdictStatus?) {
+    mutating func recordApproval(
+        of plan: PlanStatus?, change: String, _ verdict: VerdictStatus?, _ approvals: ApprovalStatus?
+    ) {
         guard verdict?.decision == .requireApproval else { return }
         isApproved = true
-        drains = plan?.drains(of: change) ?? []
-    }
-}
-
-extension TargetChange {
-    /// The difference between the admitted spec and the object's own spec.
-    init<Resource: GuardedResource>(editOf resource: Resource) {
-        let metadata = resource.metadata
-        self.init(
-            name: "spec", kind: Resource.targetKind, target: metadata.name, targetUID: metadata.uid,
-            labels: metadata.labels, before: resource.status.withoutLeases?.json,
-            after: resource.status.plannedSpec(of: resource.spec).json, scaling: resource.status.scaling,
-            unapproved: resource.status.unapproved, nodes: resource.status.nodes, machines: resource.status.machines)
+        drains = plan?.drains(of: change, seenIn: approvals) ?? []
     }
 }
 
 extension AdmissionService {
-    func request<Resource: GuardedResource>(
-        for resource: Resource, askedBy provenance: Provenance, refusals: [String] = []
-    ) -> ChangeRequest {
-        let metadata = resource.metadata
-        var request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace),
-            requester: provenance.requester, requesterGroups: provenance.requesterGroups,
-            changes: [TargetChange(editOf: resource)], unavailable: resource.unavailableParts + refusals)
-        request.coEditors = provenance.coEditors
-        return request
+    func request(for resource: some GuardedResource, askedBy provenance: Provenance, refusals: [String] = [])
+        -> ChangeRequest
+    {
+        var requester = Planner.Requester(provenance)
+        requester.coEditors = provenance.coEditors
+        return context.cluster.planner(in: resource.metadata.namespace).request(
+            forEditOf: resource, by: requester, problems: refusals)
     }
 }

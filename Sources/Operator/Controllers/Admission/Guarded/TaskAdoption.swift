@@ -34,7 +34,7 @@ enum TaskAdoption {
             return nil
         }
         var source = Self.source(of: resource, task, target, digest: admission.digest, at: now)
-        source.recordApproval(of: task.status.plan, change: target.change, task.status.verdict)
+        source.recordApproval(of: task.status.plan, change: target.change, task.status.verdict, task.status.approvals)
         return source
     }
 

@@ -27,6 +27,12 @@ extension AdmissionPipeline {
         if isStored, let reason = ledgers.unknownSpendReason(for: result.assessment) {
             return .failure(.undecided(reason))
         }
+        // Otherwise every start of a controller would show the pending plans as denied for a moment.
+        if isStored, result.assessment.verdict.rules.contains(where: { $0.kind == .unknownWorkload }),
+            let kind = context.cluster.workloads.kindBeingListed
+        {
+            return .failure(.undecided("waiting until the objects of kind \(kind.rawValue) have been listed"))
+        }
         let settling = unsettled(result, of: request, plan, in: gate)
         if let known = words.plan, known.digest == result.assessment.plan.digest,
             words.verdict == result.assessment.verdict

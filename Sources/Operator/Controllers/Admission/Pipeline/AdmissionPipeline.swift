@@ -23,6 +23,32 @@ struct AdmissionPipeline: Sendable {
         _ request: AdmissionRequest, at now: Timestamp, record: (GateResult?) throws -> Record<Stored>,
         save: (Stored) async throws -> StatusWrite
     ) async throws -> AdmissionOutcome<Stored> {
+        switch try await pass(request, at: now, record: record, save: save) {
+        case .success(let (passed, write)): return .admitted(passed.status, write)
+        case .failure(let stop): return .stopped(stop)
+        }
+    }
+
+    /// Admits a direct write. It has no status, so only the ledger holds what it adds, until `Ledgers.release` finds that
+    /// the API server did not store it.
+    func hold(_ request: AdmissionRequest, at now: Timestamp) async throws -> Result<
+        (result: GateResult?, hold: WorkloadList.Hold), AdmissionStop
+    > {
+        try await pass(request, at: now, record: { _ in ((), nil) }, save: { .written }).map {
+            ($0.0.result, $0.0.hold)
+        }
+    }
+
+    private struct Passed<Stored: Sendable>: Sendable {
+        let status: Stored
+        let result: GateResult?
+        var hold: WorkloadList.Hold = WorkloadList.Hold()
+    }
+
+    private func pass<Stored: Sendable>(
+        _ request: AdmissionRequest, at now: Timestamp, record: (GateResult?) throws -> Record<Stored>,
+        save: (Stored) async throws -> StatusWrite
+    ) async throws -> Result<(Passed<Stored>, StatusWrite), AdmissionStop> {
         guard context.role.contains(.admitting) else {
             throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
         }
@@ -32,15 +58,17 @@ struct AdmissionPipeline: Sendable {
         case .success(let result): first = result
         case .failure(let stop):
             recordJudgement(stop.result, of: request, at: now)
-            return stopped(stop, request, at: now)
+            return .failure(stopped(stop, request, at: now))
         }
         // 2. Record what the policies require in the journal.
         recordJudgement(first, of: request, at: now)
         if let first, let message = await missingRecord(for: request, first.assessment) {
-            return .stopped(.held(message, until: nil, first))
+            return .failure(.held(message, until: nil, first))
         }
         // 3. Confirm the caches with the API server wherever stale data could let the request through.
-        guard try await admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
+        guard try await admission.knowsAllPolicies(request.newPlan?.policies) else {
+            throw ControllerError.outdatedPolicies
+        }
         try await request.newPlan?.confirmEvidence()
         // 4. Another change may have been admitted since step 1, so only the decision under the lock counts.
         let (decided, write) = try await admission.lock.admitting {
@@ -49,10 +77,10 @@ struct AdmissionPipeline: Sendable {
             try await save(try decided.get().status)
         }
         switch decided {
-        case .failure(let stop): return stopped(stop, request, at: now)
-        case .success(let (status, result)):
-            if write == .written { recordDenials(result, of: request, at: now) }
-            return .admitted(status, write ?? .outdated)
+        case .failure(let stop): return .failure(stopped(stop, request, at: now))
+        case .success(let passed):
+            if write == .written { recordDenials(passed.result, of: request, at: now) }
+            return .success((passed, write ?? .outdated))
         }
     }
 
@@ -68,7 +96,7 @@ struct AdmissionPipeline: Sendable {
         }
     }
 
-    private typealias Decided<Stored> = Result<(status: Stored, result: GateResult?), AdmissionStop>
+    private typealias Decided<Stored: Sendable> = Result<Passed<Stored>, AdmissionStop>
 
     private func decideAndReserve<Stored: Sendable>(
         _ request: AdmissionRequest, after first: GateResult?, at now: Timestamp,
@@ -86,7 +114,8 @@ struct AdmissionPipeline: Sendable {
         case .failure(let stop): return .stop(.failure(stop))
         }
         let (status, entry) = try record(result)
-        guard let plan, let assessment = result?.assessment else { return .admit(.success((status, result)), entry) }
+        var passed = Passed(status: status, result: result)
+        guard let plan, let assessment = result?.assessment else { return .admit(.success(passed), entry) }
         let isApproved = assessment.verdict.decision == .requireApproval
         if workloads == nil {
             try await ledgers.createWorkloadLedger(ifNeededBy: request.change, isApproved: isApproved, at: now)
@@ -96,11 +125,11 @@ struct AdmissionPipeline: Sendable {
         }
         try await ledgers.reserve(assessment.plan.digest, for: request.holder, in: budgets, at: now)
         if let workloads {
-            try await ledgers.count(
+            passed.hold = try await ledgers.count(
                 request.change, isApproved: isApproved, jobs: plan.jobs,
                 in: workloads, at: now)
         }
-        return .admit(.success((status, result)), entry)
+        return .admit(.success(passed), entry)
     }
 
     /// Throws if another task for one of the targets was admitted after the plan was made.
@@ -117,11 +146,9 @@ struct AdmissionPipeline: Sendable {
         return await context.missingEvidence(for: assessment)
     }
 
-    private func stopped<Stored>(
-        _ stop: AdmissionStop, _ request: AdmissionRequest, at now: Timestamp
-    ) -> AdmissionOutcome<Stored> {
+    private func stopped(_ stop: AdmissionStop, _ request: AdmissionRequest, at now: Timestamp) -> AdmissionStop {
         if case .refused(let result) = stop { recordDenials(result, of: request, at: now) }
-        return .stopped(stop)
+        return stop
     }
 
     private func recordJudgement(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {

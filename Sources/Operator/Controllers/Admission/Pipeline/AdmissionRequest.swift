@@ -33,6 +33,8 @@ struct AdmissionRequest: Sendable {
         var targets: [ChangeTarget] = []
         /// The names of the task's Jobs, by their changes.
         var jobs: [String: String] = [:]
+        /// Set if the policies are already being listed.
+        var policies: PolicyListing?
     }
 
     enum Basis: Sendable {

@@ -66,13 +66,10 @@ extension Ledgers {
         if live[path: "status", path, "digest"]?.stringValue == reservation.digest {
             throw ControllerError.outdatedRead("\(holder.kind.kind) \(holder.key)")
         }
-        // Any status write changes the resource version, which makes an in-flight admission fail. The note is appended
-        // to the holder's own message, replacing an earlier note.
-        let suffix = "; the reservation for plan "
-        let message = live[path: "status", "message"]?.stringValue ?? "it was not admitted"
-        let end = message.firstRange(of: suffix)?.lowerBound ?? message.endIndex
+        // Any status write changes the resource version, which makes an in-flight admission fail. It also reconciles the
+        // holder, which then writes its own message again.
         let newMessage =
-            "\(message[..<end])\(suffix)\(PlanName.short(reservation.digest)) was released at \(now.microTime)"
+            "the reservation for plan \(PlanName.short(reservation.digest)) was released at \(now.microTime)"
         let patch: JSONValue = [
             "metadata": ["resourceVersion": live[path: "metadata", "resourceVersion"] ?? ""],
             "status": ["message": .string(newMessage)],

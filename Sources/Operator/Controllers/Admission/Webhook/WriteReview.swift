@@ -16,6 +16,8 @@ struct WriteReview: Sendable {
     let subresource: String
     /// The namespace is empty for a cluster-scoped object.
     let key: ObjectKey
+    /// For a proxy request that names one.
+    let port: String?
     let object: JSONValue?
     let oldObject: JSONValue?
     let options: JSONValue?
@@ -36,8 +38,13 @@ struct WriteReview: Sendable {
         let (group, plural) = (text(request[path: "resource", "group"]), text(request[path: "resource", "resource"]))
         // A request for a Namespace has its own name as the namespace, and a request for a collection has no name.
         let namespace = group.isEmpty && plural == "namespaces" ? "" : text(request["namespace"])
-        key = ObjectKey(
-            namespace: namespace, name: text((oldObject ?? object)?[path: "metadata", "name"] ?? request["name"]))
+        let name = text((oldObject ?? object)?[path: "metadata", "name"] ?? request["name"])
+        // The name in a proxy request is `[scheme:]name[:port]`.
+        let parts =
+            subresource == "proxy"
+            ? name.split(separator: ":", omittingEmptySubsequences: false).map(String.init) : [name]
+        key = ObjectKey(namespace: namespace, name: parts[parts.count == 3 ? 1 : 0])
+        port = parts.count > 1 ? parts.last : nil
         resource = ResourceKind(
             group: group, version: text(request[path: "resource", "version"]),
             kind: text(request[path: "kind", "kind"]),

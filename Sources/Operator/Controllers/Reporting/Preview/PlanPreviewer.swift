@@ -135,15 +135,16 @@ package struct PlanPreviewer: Sendable {
         switch planning {
         case .waiting(let message):
             return PlanPreview(kind: AgentTask.kind, key: task.key, answer: .waiting(message))
+        case .outdated(let cause):
+            return PlanPreview(
+                kind: AgentTask.kind, key: task.key, answer: .denied(WriteMachine.outdated(because: cause)))
         case .denied(let verdict):
             var preview = PlanPreview(kind: AgentTask.kind, key: task.key, answer: .denied(verdict.denialMessage))
             preview.verdict = verdict
             return preview
         case .request(let request, _):
-            var status = task.status
-            status.plan = nil
             return preview(
-                of: tasks.admissionRequest(of: task, status, for: request, evidence: evidence), isKnown: exists,
+                of: tasks.admissionRequest(of: task, task.status, for: request, evidence: evidence), isKnown: exists,
                 isEstimated: estimate != nil)
         }
     }
@@ -161,7 +162,8 @@ package struct PlanPreviewer: Sendable {
             admission.request(for: resource, askedBy: evidence.provenance), after: resource.status.plan)
         // The dry run returns a UID that the object will not have.
         if !written.exists { request.changes[0].targetUID = nil }
-        let plan = AdmissionRequest.NewPlan(evidence: evidence, stored: (nil, nil, resource.status.approvals))
+        let plan = AdmissionRequest.NewPlan(
+            evidence: evidence, stored: (resource.status.plan, resource.status.verdict, resource.status.approvals))
         return preview(
             of: AdmissionRequest(.edit, of: resource, change: request, basis: .newPlan(plan)), isKnown: written.exists,
             isEstimated: false)

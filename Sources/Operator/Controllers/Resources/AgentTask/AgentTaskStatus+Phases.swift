@@ -6,7 +6,7 @@ extension AgentTaskStatus {
     static func progress(of phase: TaskPhase) -> ReadyState.Progress {
         switch phase {
         case .planning, .awaitingApproval, .applying, .verifying, .rollingBack: .reconciling
-        case .denied, .failed, .rolledBack, .stalled: .stalled
+        case .denied, .outdated, .failed, .rolledBack, .stalled: .stalled
         case .succeeded: .ready
         case .suspended: .paused
         }

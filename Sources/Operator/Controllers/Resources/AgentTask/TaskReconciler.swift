@@ -234,9 +234,11 @@ struct TaskReconciler: Reconciler {
             context.role.contains(.admitting) || status.admission == nil
                 || status.admission?.withoutSealedData == task.status.admission?.withoutSealedData
         else { throw TerminalError(ControllerError.notAdmitting("AgentTask \(task.key)")) }
-        // A denied task was never admitted, so the agent's limits do not count it.
-        if let phase = status.phase, phase.isEnd, phase != .denied, task.status.phase?.isEnd != true {
-            try await pipeline.autonomy.end(task, hasFailed: phase != .succeeded, at: context.now())
+        // The agent's limits count only tasks that were admitted. A change by somebody else is not the agent's failure.
+        let wasAdmitted = status.phase != .denied && (status.phase != .outdated || status.admission != nil)
+        if let phase = status.phase, phase.isEnd, wasAdmitted, task.status.phase?.isEnd != true {
+            try await pipeline.autonomy.end(
+                task, hasFailed: phase != .succeeded && phase != .outdated, at: context.now())
         }
         context.confirmedTasks.forget(task.key)
         let result = try await context.write(status, of: task)
@@ -249,7 +251,7 @@ struct TaskReconciler: Reconciler {
         if let phase = status.phase, phase != task.status.phase {
             count(phase)
             context.metrics.recordTimes(from: task.status, to: status, at: context.now())
-            if phase.isEnd, phase != .denied { context.reportMissingTelemetry(of: task) }
+            if phase.isEnd, wasAdmitted { context.reportMissingTelemetry(of: task) }
         }
         return result
     }

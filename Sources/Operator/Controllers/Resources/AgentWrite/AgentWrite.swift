@@ -14,33 +14,21 @@ struct AgentWrite: Sendable {
     /// Nil if no AgentConfig lists the user.
     let agent: AgentEligibility?
     /// Stored only if the write needs approval. Rules see it as `task`, so that the write and its task get the same
-    /// verdict.
+    /// verdict. It has placeholders for the values that can be secret.
     let task: AgentTask
     /// With the change as the review shows it.
     let request: ChangeRequest
+    /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.
+    var policies: PolicyListing?
 
     init(_ review: WriteReview, _ write: ObjectWrite, in cluster: ClusterCache) {
-        let config = Self.config(of: review, in: cluster)
-        // A cluster-scoped object counts toward the agent's namespace.
-        let namespace = config?.metadata.namespace ?? review.key.namespace
-        (self.review, self.write) = (review, write)
-        agent = config.map { AgentEligibility(name: $0.metadata.name, namespace: namespace, config: .success($0)) }
-        task = Self.task(for: write, of: review, agent: config?.metadata.name ?? "", in: namespace)
-        var request = ChangeRequest(
-            uid: review.uid, namespace: namespace, namespaceLabels: cluster.labels(ofNamespace: namespace),
-            requester: review.user, requesterGroups: review.groups, changes: [write.change(named: Self.name)],
-            task: task.expressionDocument)
-        if case .known(let known)? = agent { request.agent = known }
-        request.isWriteWithoutTask = true
-        self.request = request
-    }
-
-    /// A disabled agent comes first, so that disabling one of a user's agents stops the user.
-    private static func config(of review: WriteReview, in cluster: ClusterCache) -> AgentConfig? {
-        cluster.agents(ofUser: review.user).filter { [$0.metadata.namespace, ""].contains(review.key.namespace) }.min {
-            ($0.status.admitted?.enabled == true ? 1 : 0, $0.key.description)
-                < ($1.status.admitted?.enabled == true ? 1 : 0, $1.key.description)
-        }
+        let sender = WriteSender(of: review, in: cluster)
+        self.review = review
+        self.write = write
+        agent = sender.agent
+        task = Self.task(for: write, of: review, agent: sender.agentName, in: sender.namespace)
+        request = cluster.planner(in: sender.namespace).request(
+            for: .write(uid: review.uid, as: task), by: sender.requester, changes: [write.change(named: Self.name)])
     }
 
     private static func task(for write: ObjectWrite, of review: WriteReview, agent: String, in namespace: String)
@@ -50,9 +38,12 @@ struct AgentWrite: Sendable {
         spec.agent = agent
         spec.objective = "\(write.verb == .connect ? "Connect to" : write.verb.rawValue) \(write.target.title)"
         spec.justification = "(A direct write has no justification.)"
-        spec.writes = [write.requested(named: name)]
+        let requested = write.requested(named: name)
+        spec.writes = [requested.masked]
         spec.deadline = .hours(24)
-        let digest = ContentDigest.sha256([.string(review.user), spec.writes.json]).suffix(8)
+        // With the UID, so that the name does not confirm a guess at a hidden value.
+        let salt: [JSONValue] = requested.hasSecretValues ? [write.stored?[path: "metadata", "uid"] ?? .null] : []
+        let digest = ContentDigest.sha256(.array([.string(review.user), [requested].json] + salt)).suffix(8)
         let stem = "\(write.verb.rawValue.lowercased())-\(write.target.name.prefix(32))"
         var metadata = ObjectMeta(name: ObjectName.derived(from: stem, suffix: digest), namespace: namespace)
         metadata.annotations = [
@@ -76,18 +67,14 @@ struct AgentWrite: Sendable {
         )
     }
 
-    /// Identifies a request that the API server sends through admission again, as it does after a conflict. Nil for
-    /// requests that are never retried.
-    var retryKey: String? {
-        guard let stored = write.stored, write.verb != .connect else { return nil }
-        // A stored write changes one of these two. Use the resource version only for objects without a status, because
-        // status updates also change it.
-        let version =
-            stored[path: "metadata", "generation"]
-            ?? (stored["status"] == nil ? stored[path: "metadata", "resourceVersion"] : nil)
-        return ContentDigest.sha256([
-            .string(review.user), review.groups.json, .string(namespace), task.spec.writes.json, version ?? .null,
-        ])
+    /// The same for all attempts at this write, even if the API server generates a name for each.
+    var targetKey: String { "\(write.target.kind.rawValue)/\(review.key.namespace)/\(write.target.name)" }
+
+    /// Whether the webhook has created a task for this very write. Placeholders make different writes look alike, but
+    /// their tasks have different names.
+    func isRequested(by other: AgentTask) -> Bool {
+        isRequester(of: other) && other.metadata.name.hasPrefix(task.metadata.name)
+            && other.spec.writes.map(\.patch) == task.spec.writes.map(\.patch)
     }
 
     /// One of these labels that an update changes although its plan leaves it out, as it does for those that Helm sets.

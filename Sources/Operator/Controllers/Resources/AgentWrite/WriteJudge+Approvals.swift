@@ -21,9 +21,10 @@ extension WriteJudge {
     /// The task that contains this write and has not allowed it yet. It is read from the API server, because the agent
     /// may learn of the admission before the cache does.
     func openTask(for write: AgentWrite) async throws -> AgentTask? {
-        let requested = write.task.spec.writes[0]
+        let requested = write.write.requested(named: AgentWrite.name)
+        var held: AgentTask?
         let candidates = openTasks(of: write).filter { task in
-            write.step(in: task) != nil || task.spec.writes.contains(requested)
+            write.step(in: task) != nil || write.isRequested(by: task) || task.spec.writes.contains(requested)
         }
         for cached in candidates.sorted(by: { $0.status.admission != nil && $1.status.admission == nil }) {
             guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: cached.key))
@@ -36,7 +37,9 @@ extension WriteJudge {
             {
                 return task
             }
+            if task.status.steps.contains(where: { $0.name == step && $0.phase == .waiting }) { held = task }
         }
+        if let held { throw ApprovalHeld(task: held.metadata.name) }
         return nil
     }
 
@@ -64,13 +67,21 @@ extension WriteJudge {
             WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
         }
         let now = context.now()
+        var status = task.status
+        let gate = pipeline.gateContext(for: request, isStored: false, at: now)
+        if let plan = status.plan, let cause = Gate.priceRise(of: change, since: plan, in: gate) {
+            guard !write.review.isDryRun else { return nil }
+            status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
+            _ = try await context.write(status, of: task)
+            // The next try judges the write without this task.
+            throw ControllerError.outdatedRead("AgentTask \(task.key)")
+        }
         guard !write.review.isDryRun else {
             if case .failure(let stop) = pipeline.preview(request, at: now) { return stoppedVerdict(stop) }
             return verdict
         }
-        var status = task.status
-        status.steps[index].phase = .waiting
-        (status.steps[index].startedAt, status.steps[index].attempts) = (now, 1)
+        status.steps[index] = WriteMachine.attempted(
+            status.steps[index], write.review.sent(write.write)?.attempt, at: now)
         // The status write is conditional on the version in which the step was pending, so the write is allowed only
         // once.
         switch try await pipeline.admit(
@@ -99,7 +110,7 @@ extension WriteJudge {
                     .denied, because: "\(Self.maximumOpenRequests) of your writes are already pending",
                     advice: ["Wait for their approval, or delete their AgentTasks."])
             }
-            try await create(write.task, named: key.name)
+            try await create(try await sealedTask(for: write), named: key.name)
         }
         var verdict = verdict
         verdict.task = key.name
@@ -115,7 +126,7 @@ extension WriteJudge {
 
     /// Whether the cache shows a task that a request for the same write has only just created, or that a limit has just refused.
     private func isUnanswered(_ task: AgentTask, _ write: AgentWrite) -> Bool {
-        guard write.isRequester(of: task), task.spec.writes == write.task.spec.writes, let phase = task.status.phase
+        guard write.isRequested(by: task), let phase = task.status.phase
         else {
             return task.status.phase == nil
         }
@@ -131,6 +142,20 @@ extension WriteJudge {
             .denied,
             because: "AgentTask \(task.metadata.name) requested this write: \(task.status.message ?? "it was denied")",
             advice: ["Do not retry. Tell a human what you need."])
+    }
+
+    /// The task with the whole write, for those who may read its target.
+    private func sealedTask(for write: AgentWrite) async throws -> AgentTask {
+        var (task, requested) = (write.task, write.write.requested(named: AgentWrite.name))
+        if requested.hasSecretValues {
+            let key = ObjectKey(namespace: write.namespace, name: RequestedWrite.keyHolderOfCreations)
+            var holder: JSONValue? = write.write.stored
+            if holder == nil { holder = try await context.client.get(ResourceReference(kind: .configMap, key: key)) }
+            // Only a server for tests, which has no controller manager, lacks that ConfigMap.
+            requested = holder.map(requested.sealed) ?? requested
+        }
+        task.spec.writes = [requested]
+        return task
     }
 
     private func create(_ task: AgentTask, named name: String) async throws {

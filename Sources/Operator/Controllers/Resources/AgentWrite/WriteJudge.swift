@@ -7,7 +7,6 @@ import Logging
 /// `docs/decisions/0045`.
 struct WriteJudge: Sendable {
     let pipeline: AdmissionPipeline
-    let passed: PassedWrites
     let log: WriteLog
     let clock: any Clock<Duration>
     /// The address of a task's page; nil without a console.
@@ -17,42 +16,76 @@ struct WriteJudge: Sendable {
 
     func answer(_ review: WriteReview) async -> WriteAnswer {
         if review.isPreview { return WriteAnswer() }
-        if let reason = context.cluster.notReadyReason() { return .undecided(reason) }
-        let write: AgentWrite
+        if let reason = context.cluster.notReadyReason() {
+            return review.answer(undecidedBecause: reason, in: context.cluster)
+        }
+        let listing: PolicyListing? =
+            review.isDryRun ? nil : Task { try await context.client.metadata(of: GuardPolicy.kind) }
+        var write: AgentWrite
         do {
             write = AgentWrite(review, try await review.write(through: context.client), in: context.cluster)
         } catch {
             return unread(review, because: error)
         }
+        // Not even a halt stops it: the object is already marked, so a refusal would wrongly say that nothing changed.
+        if write.write.isDeletionUnderWay { return WriteAnswer() }
         let policies = context.cluster.policySetNow
+        let isAudited = policies.audits(write.request.changes[0], of: write.request)
         var verdict: WriteVerdict
         if let stop = stop(of: write, by: policies) {
             verdict = stop
         } else if let label = write.unplannedChange(amongLabels: policies.selectedLabels) {
             verdict = WriteVerdict(
                 .denied, because: "a GuardPolicy selects objects by the label \(label), so only a human can change it")
-            verdict.isAudited = policies.audits(write.request.changes[0], of: write.request)
-        } else if write.write.isEmpty || write.retryKey.map({ passed.contains($0, at: context.now()) }) == true {
+            verdict.isAudited = isAudited
+        } else if write.write.isEmpty {
             return WriteAnswer()
         } else {
-            let isAudited = policies.audits(write.request.changes[0], of: write.request)
             do {
-                verdict = try await retrying { try await decide(write, isAudited: isAudited) }
+                write.policies = listing
+                let judgement = try await retrying {
+                    defer { write.policies = nil }
+                    return try await judge(write, isAudited: isAudited)
+                }
+                switch judgement {
+                case .repeats(let earlier): return WriteAnswer(warnings: earlier.warnings)
+                case .new(let decided): verdict = decided
+                }
             } catch {
                 verdict = WriteVerdict(.undecided, because: Self.cause(error))
             }
             if verdict.outcome == .undecided { verdict.isAudited = isAudited }
         }
+        let answer = verdict.answer(to: write)
         if !review.isDryRun {
-            record(verdict, of: write, under: policies.governing(write.write.target.kind, for: write.request))
+            let policy = policies.governing(write.write.target.kind, for: write.request)?.name
+            await follow(verdict, of: write, answered: answer, under: policy)
         }
-        return verdict.answer(to: write)
+        return answer
+    }
+
+    private enum Judgement {
+        case new(WriteVerdict)
+        case repeats(PendingWrite)
+    }
+
+    private func judge(_ write: AgentWrite, isAudited: Bool) async throws -> Judgement {
+        if let earlier = try await attempt(repeatedBy: write) { return .repeats(earlier) }
+        return .new(try await decide(write, isAudited: isAudited))
     }
 
     /// The answer if the object of a subresource cannot be read.
     private func unread(_ review: WriteReview, because error: any Error) -> WriteAnswer {
-        if let status = error as? Status, status.hasCode(.notFound, .badRequest) { return WriteAnswer(refusal: status) }
-        return .undecided(Self.cause(error))
+        if let status = error as? Status, !review.isOnlyAudited(in: context.cluster) {
+            if status.hasCode(.notFound, .badRequest) { return WriteAnswer(refusal: status) }
+            // The controller may read only the kinds that policies list.
+            if status.hasCode(.forbidden), let denial = review.closedKind(in: context.cluster) {
+                return .refused(
+                    "Interlock denied this write, and nothing was changed.\nReason: rule \(denial.name): \(denial.message)"
+                )
+            }
+        }
+        return review.answer(undecidedBecause: Self.cause(error), in: context.cluster)
     }
 
     private static func cause(_ error: any Error) -> String {
@@ -71,22 +104,29 @@ struct WriteJudge: Sendable {
     }
 
     /// Caches lag for a moment behind the writes of other admissions.
-    private func retrying(_ decide: () async throws -> WriteVerdict) async throws -> WriteVerdict {
+    private func retrying(_ decide: () async throws -> Judgement) async throws -> Judgement {
         for attempt in 0..<8 {
             do {
                 return try await decide()
-            } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
+            } catch  where Self.passesSoon(error) {
                 if attempt > 1 { try await clock.sleep(for: .milliseconds(25 << (attempt - 2))) }
             }
         }
         return try await decide()
     }
 
+    private static func passesSoon(_ error: any Error) -> Bool {
+        error is ApprovalHeld
+            || (error as? ControllerError).map { $0 == .outdatedPolicies || $0.isOutdatedRead } == true
+    }
+
     private func decide(_ write: AgentWrite, isAudited: Bool) async throws -> WriteVerdict {
         if !isAudited, let problem = problem(withAgentOf: write) { return problem }
         let access = TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil)
         var request = write.request
-        request.changes = try await access.changes(of: write.write, named: AgentWrite.name, isForApproval: false)
+        request.changes = try await access.planning {
+            try $0.changes(of: write.write, named: AgentWrite.name, isForApproval: false)
+        }
         if !isAudited, let message = try await protection(of: write) { return WriteVerdict(.denied, because: message) }
         let earlier = try await openTask(for: write)
         if let earlier, let verdict = try await use(earlier, for: write, changes: request.changes) { return verdict }
@@ -104,6 +144,7 @@ struct WriteJudge: Sendable {
         var verdict = try await admit(request, of: write)
         if verdict.outcome == .allowed, var enforced {
             enforced.isAudited = true
+            enforced.hold = verdict.hold
             return enforced
         }
         if verdict.outcome == .approvalNeeded || verdict.outcome == .denied {
@@ -131,22 +172,19 @@ struct WriteJudge: Sendable {
 
     private func admit(_ change: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict {
         var plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
+        plan.policies = write.policies
         // The API server has generated the name by now.
         if write.write.verb == .create { plan.jobs = [AgentWrite.name: write.review.key.name] }
         let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)
-        let outcome: Result<GateResult?, AdmissionStop>
-        if write.review.isDryRun {
-            outcome = pipeline.preview(request, at: context.now())
-        } else {
-            // The API server stores the write, and only the ledger remembers its admission.
-            switch try await pipeline.admit(request, at: context.now(), record: { ($0, nil) }, save: { _ in .written })
-            {
-            case .admitted(let result, _): outcome = .success(result)
-            case .stopped(let stop): outcome = .failure(stop)
-            }
-        }
+        let outcome: Result<(result: GateResult?, hold: WorkloadList.Hold), AdmissionStop> =
+            write.review.isDryRun
+            ? pipeline.preview(request, at: context.now()).map { ($0, WorkloadList.Hold()) }
+            : try await pipeline.hold(request, at: context.now())
         switch outcome {
-        case .success(let result): return result.map { WriteVerdict($0, of: write) } ?? WriteVerdict(.allowed)
+        case .success(let (result, hold)):
+            var verdict = result.map { WriteVerdict($0, of: write) } ?? WriteVerdict(.allowed)
+            verdict.hold = hold
+            return verdict
         case .failure(.refused(let result)): return WriteVerdict(result, of: write)
         case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
         }

@@ -8,8 +8,10 @@ extension WriteReview {
     /// The write to the whole object. For a subresource such as `scale`, it reads that object.
     func write(through client: ReadingClient) async throws -> ObjectWrite {
         if operation == "CONNECT" {
+            var options: JSONValue = object ?? [:]
+            options["port"] = port?.json
             return ObjectWrite(
-                connectingTo: try await parent(through: client), subresource: subresource, options: object)
+                connectingTo: try await parent(through: client), subresource: subresource, options: options)
         }
         if subresource == "eviction" {
             return ObjectWrite(deleting: try await parent(through: client), options: object?["deleteOptions"])
@@ -18,6 +20,17 @@ extension WriteReview {
         if operation == "DELETE", let oldObject { return ObjectWrite(deleting: oldObject, options: options) }
         guard let object else { throw Status(code: 400, reason: "BadRequest", message: "the review has no object") }
         return ObjectWrite(from: oldObject, to: object)
+    }
+
+    /// The write as its target will show it; nil if it leaves no trace that Interlock may read.
+    func sent(_ write: ObjectWrite) -> SentWrite? {
+        let isTraceless = write.verb == .connect || write.verb == .create && !subresource.isEmpty
+        guard !isTraceless, write.target.kind == .node || ProtectedKinds.reason(write.target.kind) == nil else {
+            return nil
+        }
+        return SentWrite(
+            write, name: key.name, version: oldObject?[path: "metadata", "resourceVersion"]?.stringValue,
+            result: ["scale", "eviction"].contains(subresource) ? nil : object)
     }
 
     private func scaling(_ parent: JSONValue) throws -> ObjectWrite {

@@ -18,6 +18,8 @@ struct WriteVerdict: Sendable {
     var isAudited: Bool = false
     /// The approval that the write needs or used.
     var task: String?
+    /// What the ledger holds for the write until its outcome is known.
+    var hold: WorkloadList.Hold = WorkloadList.Hold()
 
     init(_ outcome: WriteOutcome, because reason: String = "", advice: [String] = []) {
         (self.outcome, self.reason, self.advice) = (outcome, reason, advice)
@@ -38,10 +40,10 @@ struct WriteVerdict: Sendable {
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
             let impact = "the impact is \(summary.impact.rawValue), because \(summary.impactCause)"
             self.init(.approvalNeeded, because: reasons.isEmpty ? impact : reasons.joined(separator: "; "))
-            let approvers = Set(result.assessment.requirements.map(\.title)).sorted().inWords
-            advice = [
-                "It needs \(approvers.replacing("anybody but the requester", with: "a human with the approver role")). You cannot approve it."
-            ]
+            let approvers = Set(
+                result.assessment.requirements.map { $0.title(anybody: "a human with the approver role") }
+            ).sorted().inWords
+            advice = ["It needs \(approvers). You cannot approve it."]
         case .denied:
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
             self.init(.denied, because: rules.joined(separator: "; "))
@@ -71,6 +73,10 @@ struct WriteVerdict: Sendable {
         return .refused(([first, "Change: \(headline)", "Reason: \(reason)"] + advice).joined(separator: "\n"))
     }
 
+    static func unevaluated(because reason: String) -> String {
+        "Interlock (not enforced) could not evaluate this write: \(reason)"
+    }
+
     private func warnings(_ headline: String, isDryRun: Bool) -> [String] {
         switch outcome {
         case .allowed: isDryRun ? ["Interlock would allow this write: \(headline)"] + advice : advice
@@ -80,7 +86,7 @@ struct WriteVerdict: Sendable {
             ]
         case .approvalNeeded: ["Interlock (not enforced): this write would need approval: \(headline)"]
         case .denied: ["Interlock (not enforced): this write would be denied: \(reason)"]
-        case .undecided: ["Interlock (not enforced) could not evaluate this write: \(reason)"]
+        case .undecided: [Self.unevaluated(because: reason)]
         }
     }
 }

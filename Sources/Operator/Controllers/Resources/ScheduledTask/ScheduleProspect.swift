@@ -17,11 +17,10 @@ struct ScheduleProspect {
 
     func denials(in context: GateContext) -> [String] {
         if case .failure(let invalid) = ChangeOrder.order(task.spec.allChanges) { return invalid.messages }
-        let planning = TaskPlanning(
-            task: task, requester: provenance.requester, groups: provenance.requesterGroups,
-            namespaceLabels: namespaceLabels, agent: agent, targets: [], problems: leaseProblems)
+        let planning = Planner(namespace: task.metadata.namespace, labels: namespaceLabels).plan(
+            task, by: .init(provenance), agent: agent, targets: [], problems: leaseProblems)
         switch planning {
-        case .waiting: return []
+        case .waiting, .outdated: return []
         case .denied(let verdict): return [verdict.denialMessage]
         case .request(let request, _):
             // Without changes, only the agent and the form of the task are judged.

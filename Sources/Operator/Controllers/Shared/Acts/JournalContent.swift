@@ -91,8 +91,12 @@ enum JournalContent {
                     let isElement = step.first == UInt8(ascii: "[") || step.allSatisfy { (0x30...0x39).contains($0) }
                     return isElement ? place.element : place.member(String(decoding: step, as: UTF8.self))
                 }
-                hidden.from = difference.from.map { json($0, at: isShortenedStructure($0) ? .hidden : place) }
-                hidden.to = difference.to.map { json($0, at: isShortenedStructure($0) ? .hidden : place) }
+                hidden.from = difference.from.map {
+                    json($0, at: isStructure($0, shortenedTo: difference.fromDigest) ? .hidden : place)
+                }
+                hidden.to = difference.to.map {
+                    json($0, at: isStructure($0, shortenedTo: difference.toDigest) ? .hidden : place)
+                }
                 return hidden
             }
         }
@@ -100,9 +104,8 @@ enum JournalContent {
     }
 
     /// Whether this is a long list or object that the plan stores as truncated text, which cannot be redacted by path.
-    private static func isShortenedStructure(_ value: JSONValue) -> Bool {
-        guard let text = value.stringValue, let first = text.utf8.first else { return false }
-        return (first == UInt8(ascii: "[") || first == UInt8(ascii: "{")) && text.contains(" bytes, sha256:")
+    private static func isStructure(_ value: JSONValue, shortenedTo digest: String?) -> Bool {
+        digest != nil && [UInt8(ascii: "["), UInt8(ascii: "{")].contains(value.stringValue?.utf8.first)
     }
 
     /// In a policy, only Jobs can contain secrets. Everything else is kept, because `replay` evaluates it.

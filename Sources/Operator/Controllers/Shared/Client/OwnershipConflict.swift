@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The owners of fields that a server-side apply may not change.
@@ -16,6 +17,19 @@ struct OwnershipConflict: Sendable, Hashable {
     }
 
     var owners: [Owner]
+
+    /// Predicts from `managedFields` that a change would take a field from a manifest, for a user who may not make a dry
+    /// run. Nil if no manifest owns a field that the change gives another value.
+    init?(foreseenFor change: TaskChange, on live: JSONValue) {
+        let managers = ObjectManagers(of: live)
+        let changed = JSONDifference.between(
+            before: live["spec"], after: live["spec"]?.applying(.object(change.spec ?? [:])))
+        owners = changed.map { "/spec" + $0.path }.flatMap { path in
+            managers.managers(of: path, in: live).filter { !$0.isManual }
+                .map { Owner(manager: $0.name, field: PlanPath(path).text) }
+        }
+        if owners.isEmpty { return nil }
+    }
 
     init(owners: [Owner]) { self.owners = owners }
 

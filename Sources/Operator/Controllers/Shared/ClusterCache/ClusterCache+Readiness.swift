@@ -4,7 +4,9 @@ import KubeRuntime
 
 extension ClusterCache {
     /// Why the caches cannot be used for admissions now; nil if they can.
-    func notReadyReason() -> String? {
+    func notReadyReason() -> String? { notReadyReason(among: caches) ?? unreadableMessage }
+
+    func notReadyReason(among caches: [any Syncing]) -> String? {
         for cache in caches {
             guard cache.hasSynced, let silence = cache.sinceLastContact else {
                 return "waiting until \(cache.name) have been fully synced; nothing is admitted until then"
@@ -14,6 +16,6 @@ extension ClusterCache {
                     "\(cache.name) were last confirmed \(silence.components.seconds) s ago; nothing is admitted until the API server confirms them again"
             }
         }
-        return unreadableMessage
+        return nil
     }
 }

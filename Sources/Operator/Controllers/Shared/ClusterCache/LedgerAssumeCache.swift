@@ -14,6 +14,8 @@ final class LedgerAssumeCache: Sendable {
     private let informer: Informer<SpendLedger>
     // A mutex: admissions and the ledger reconciler use it at the same time.
     private let written = Mutex<[ObjectKey: SpendLedger]>([:])
+    /// The version that the last write of each ledger produced; none while a write is under way, or after it has failed.
+    private let confirmed: Mutex<[ObjectKey: String]> = Mutex([:])
 
     init(_ informer: Informer<SpendLedger>) {
         self.informer = informer
@@ -107,18 +109,24 @@ final class LedgerAssumeCache: Sendable {
         let patch: JSONValue = [
             "metadata": ["resourceVersion": .string(ledger.metadata.resourceVersion)], "status": change,
         ]
+        confirmed.withLock { $0[ledger.key] = nil }
         do {
-            let answer = try await access.mergeStatus(
-                ResourceReference(kind: SpendLedger.kind, key: ledger.key), patch)
+            let answer = try await access.mergeStatus(ResourceReference(kind: SpendLedger.kind, key: ledger.key), patch)
             var next = ledger
             next.metadata = try ObjectMeta(json: answer["metadata"] ?? [:])
             next.status = status
             remember(next)
+            confirmed.withLock { $0[ledger.key] = next.metadata.resourceVersion }
             return next
         } catch let answer as Status where answer.hasCode(.conflict, .notFound) {
             written.withLock { $0[ledger.key] = nil }
             return nil
         }
+    }
+
+    /// Whether this process wrote this version with its last try, so that its next write is all but certain to succeed.
+    func isOwn(_ ledger: SpendLedger) -> Bool {
+        confirmed.withLock { $0[ledger.key] } == ledger.metadata.resourceVersion
     }
 
     private func remember(_ ledger: SpendLedger) { written.withLock { $0[ledger.key] = ledger } }

@@ -72,6 +72,9 @@ final class WorkloadCache: Sendable {
         }
     }
 
+    /// A kind whose first listing has neither finished nor failed.
+    var kindBeingListed: TargetKind? { state.withLock { state in state.wanted.first { state.listings[$0] == nil } } }
+
     /// - Parameter listing: nil if the kind has to be read again.
     func replace(_ kind: TargetKind, by listing: Listing?) {
         update { state in

@@ -1,3 +1,4 @@
+import Gate
 import KubeCore
 import KubeRuntime
 import Logging
@@ -12,12 +13,15 @@ struct ControllerContext: Sendable {
     let logger: Logger
     let writes = RecentWrites()
     let confirmedTasks = ConfirmedTasks()
+    let pendingWrites: PendingWrites = PendingWrites()
     /// Nil without a journal.
     var journal: JournalQueue?
     /// Nil in a preview, which watches no machines.
     var fleets: (any FleetSource)?
     /// The part of each object's work that this process does. A single leader does all of it.
     var role = ReconcileRole.all
+    /// As `--cluster-name` gives it.
+    var clusterName: String?
     /// Whether any process makes admissions now, by the last known state of its leader-election lease.
     var hasAdmittingLeader: @Sendable () -> Bool = { true }
 
@@ -31,6 +35,11 @@ struct ControllerContext: Sendable {
         self.events = events
         self.metrics = metrics
         self.logger = logger
+    }
+
+    var identity: ClusterIdentity {
+        ClusterIdentity(
+            name: clusterName, id: cluster.namespaces.store[ObjectKey(name: ClusterIdentity.namespace)]?.uid)
     }
 
     /// Cannot change an object. Tasks, rollbacks and schedules write through `WriteGate`.

@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
+import KubeCore
 
 /// Who asks, where, and as which agents: all that policies can match before there is a change.
 struct Standing: Sendable {
@@ -25,10 +26,10 @@ struct Standing: Sendable {
     var requests: [ChangeRequest] {
         let named = agents.filter { $0.name == agent }
         let acting: [RequestingAgent?] = agents.isEmpty ? [nil] : named.isEmpty ? agents : named
+        let task = AgentTask(metadata: ObjectMeta(name: "(new)", namespace: namespace), spec: AgentTaskSpec())
         return acting.map { agent in
-            ChangeRequest(
-                uid: "new", namespace: namespace, namespaceLabels: labels, requester: caller.user,
-                requesterGroups: caller.groups, agent: agent, changes: [], task: ["metadata": ["name": "(new)"]])
+            Planner(namespace: namespace, labels: labels).request(
+                for: .task(task), by: .init(user: caller.user, groups: caller.groups, agent: agent), changes: [])
         }
     }
 

@@ -51,7 +51,7 @@ extension CheckJudge {
                 governor: governor)
         else { return checked }
         var outcomes = edit.outcomes
-        outcomes.wordings += ["\(settings.namespace)/\(target)", target].map { ("GPUNodePool \($0)", checked.title) }
+        for name in outcomes.standIns.keys { outcomes.standIns[name]?.title = checked.title }
         judge(request(uid: "nodepool"), outcomes: outcomes, &checked)
         if let spec = pool.spec, old == nil || old?.spec != nil {
             // Readers know the manifest, not the mix that stands for it.
@@ -72,12 +72,12 @@ extension CheckJudge {
     }
 
     /// What the pool comes to at worst, and whether its limits hold.
-    func remarks(on edit: NodePoolEdit, at place: SourcePlace, about subject: String) -> [Finding] {
+    func remarks(on edit: NodePoolEdit, at place: SourcePlace, about subject: String) -> [CheckFinding] {
         if let governor = edit.governor {
             return remarks(on: edit, governedBy: governor.key, at: place, about: subject)
         }
         let summary = edit.summary.map {
-            Finding(level: .note, rule: "check/nodepool", message: $0, place: place, subject: subject)
+            CheckFinding(level: .note, rule: "check/nodepool", message: $0, place: place, subject: subject)
         }
         let isSoft = edit.after?.reliesOnNodeLimit == true
         return [summary, isSoft ? unread(NodePoolEdit.nodeLimitClause, at: place, about: subject) : nil]
@@ -86,9 +86,9 @@ extension CheckJudge {
 
     private func remarks(
         on edit: NodePoolEdit, governedBy pool: ObjectKey, at place: SourcePlace, about subject: String
-    ) -> [Finding] {
-        func finding(_ level: Finding.Level, _ message: String) -> Finding {
-            Finding(level: level, rule: "check/nodepool", message: message, place: place, subject: subject)
+    ) -> [CheckFinding] {
+        func finding(_ level: CheckFinding.Level, _ message: String) -> CheckFinding {
+            CheckFinding(level: level, rule: "check/nodepool", message: message, place: place, subject: subject)
         }
         let note = finding(.note, "GPUNodePool \(pool) sets its limits and is counted instead")
         let machines = Set(

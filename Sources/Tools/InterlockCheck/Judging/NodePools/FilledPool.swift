@@ -61,10 +61,10 @@ struct FilledPool: Equatable {
         return spec
     }
 
-    /// The gate's message about the first missing price, and one about all of them; nil if none is missing.
-    func missingPrices(in market: NodeMarket) -> (old: String, new: String)? {
+    /// A message about all missing prices; nil if none is missing.
+    func missingPrices(in market: NodeMarket) -> String? {
         guard let first = unpriced.first, market.prices.problem == nil,
-            case .failure(let problem) = market.prices.hourly(of: first.spec)
+            case .failure = market.prices.hourly(of: first.spec)
         else { return nil }
         func list(_ names: [String]) -> String {
             names.prefix(6).joined(separator: ", ") + (names.count > 6 ? " and \(names.count - 6) more" : "")
@@ -76,7 +76,7 @@ struct FilledPool: Equatable {
             gpuClass (\(list(Set(unpriced.map(\.spec.gpuClass)).sorted()))) to a PriceBook, or exclude these instance \
             types
             """
-        return (problem.message, message)
+        return message
     }
 
     /// As in `at most 16 nodes, 16 GPUs, 54.40 USD per hour (16 × g6.16xlarge OnDemand)`; nil without a limit.

@@ -12,7 +12,7 @@ struct NodePoolEdit {
     private let labels: ResourceLabels
     /// What is worth saying about it afterwards.
     let summary: String?
-    private let missingPrices: (old: String, new: String)?
+    private let missingPrices: String?
 
     /// The GPUNodePool that owns its limits, and so counts in its place.
     let governor: (key: ObjectKey, spec: GPUNodePoolSpec)?
@@ -55,6 +55,7 @@ struct NodePoolEdit {
         guard governor == nil else {
             // Its template is still its author's, so rules on machines hold for those that the governor does not list.
             outcomes.choices = unlisted.map { change(name, from: nil, to: FilledPool.Share(offer: $0, nodes: 0)) }
+            outcomes.standIns = standIns(isSensitive: false)
             return outcomes
         }
         for worst in WorstCase.allCases {
@@ -68,11 +69,7 @@ struct NodePoolEdit {
             }
         }
         outcomes.choices = choices
-        let shares = WorstCase.allCases.map { outcomes[$0].count }.max() ?? 0
-        outcomes.wordings = (0..<shares).dropFirst().map { (name(ofShare: $0), name) }
-        outcomes.wordings += priceWordings(isSensitive: false)
-        outcomes.wordings.append(
-            ("\(name) must set spec.zones", "\(name) must have a requirement on topology.kubernetes.io/zone"))
+        outcomes.standIns = standIns(isSensitive: false)
         return outcomes
     }
 
@@ -86,11 +83,12 @@ struct NodePoolEdit {
         }
     }
 
-    /// What to say instead of the gate's message about a missing price.
-    func priceWordings(isSensitive: Bool) -> [(old: String, new: String)] {
-        guard let missingPrices else { return [] }
-        let message = isSensitive ? "a price is missing for a NodePool in a sensitive value" : missingPrices.new
-        return [("\(name): \(missingPrices.old)", "\(name): \(message)")]
+    /// For each pool that stands for one instance type of this NodePool.
+    func standIns(isSensitive: Bool) -> [String: StandIn] {
+        let hidden: String? = missingPrices.map { _ in "a price is missing for a NodePool in a sensitive value" }
+        let standIn = StandIn(title: "GPUNodePool \(name)", missingPrice: isSensitive ? hidden : missingPrices)
+        let shares: Int = WorstCase.allCases.flatMap { [before?[$0].count ?? 1, after?[$0].count ?? 1] }.max() ?? 1
+        return Dictionary(uniqueKeysWithValues: (0..<max(1, shares)).map { (name(ofShare: $0), standIn) })
     }
 
     /// The choices that are new or can have more nodes. A pool that violates a rule may still become smaller.

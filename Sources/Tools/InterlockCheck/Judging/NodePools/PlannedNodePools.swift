@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import KubeCore
 import Machines
@@ -8,7 +9,7 @@ struct PlannedNodePools {
     /// Those that the plan changes and shows.
     private(set) var changed: [NodePoolEdit] = []
     private var unchanged: [NodePoolEdit] = []
-    private var unchangedWordings: [(old: String, new: String)] = []
+    private var unchangedStandIns: [String: StandIn] = [:]
     /// Those that change in sensitive values.
     private var hidden: [(edit: NodePoolEdit, resource: String)] = []
 
@@ -32,7 +33,7 @@ struct PlannedNodePools {
                 }
                 if !edit.hasChanges {
                     unchanged.append(edit)
-                    unchangedWordings += edit.priceWordings(isSensitive: pool.isSensitive)
+                    unchangedStandIns.merge(edit.standIns(isSensitive: pool.isSensitive)) { first, _ in first }
                 } else if pool.isSensitive {
                     hidden.append((edit, resource.address))
                 } else {
@@ -44,7 +45,7 @@ struct PlannedNodePools {
 
     var shown: Outcomes {
         var outcomes = changed.reduce(into: Outcomes()) { $0.add($1.outcomes) }
-        outcomes.wordings += unchangedWordings
+        outcomes.standIns.merge(unchangedStandIns) { changed, _ in changed }
         return outcomes
     }
 

@@ -14,7 +14,8 @@ extension CheckJudge {
         switch input.content {
         case .failure(let error):
             checked.findings.append(
-                Finding(level: .invalid, rule: "terraform/\(error.reason.rawValue)", message: "\(error)", place: place))
+                CheckFinding(
+                    level: .invalid, rule: "terraform/\(error.reason.rawValue)", message: "\(error)", place: place))
         case .success(let plan):
             judge(plan, at: place, &checked)
             if let source { Self.findPlaces(of: &checked, in: source) }
@@ -54,9 +55,11 @@ extension CheckJudge {
     }
 
     /// Deferred resources, drift and actions, and a plan without its configuration.
-    private func unknownEffects(of plan: TerraformPlan, at place: SourcePlace) -> [Finding] {
-        func finding(_ level: Finding.Level, _ rule: String, _ message: String, _ subject: String? = nil) -> Finding {
-            Finding(level: level, rule: rule, message: message, place: place, subject: subject)
+    private func unknownEffects(of plan: TerraformPlan, at place: SourcePlace) -> [CheckFinding] {
+        func finding(_ level: CheckFinding.Level, _ rule: String, _ message: String, _ subject: String? = nil)
+            -> CheckFinding
+        {
+            CheckFinding(level: level, rule: rule, message: message, place: place, subject: subject)
         }
         var findings = plan.deferred.map { deferred in
             finding(
@@ -86,7 +89,7 @@ extension CheckJudge {
     }
 
     /// Resources that may add GPU machines, and that no rule can check.
-    private func unread(_ plan: TerraformPlan, at place: SourcePlace) -> [Finding] {
+    private func unread(_ plan: TerraformPlan, at place: SourcePlace) -> [CheckFinding] {
         let most = 20
         let found = plan.changes.compactMap { change in change.unread.map { (change.address, $0) } }
         let rest = found.count - most
@@ -113,18 +116,18 @@ extension CheckJudge {
     }
 
     /// Changes of High and Destructive impact, which approvers should see.
-    private static func risks(of checked: CheckedChange, at place: SourcePlace) -> [Finding] {
+    private static func risks(of checked: CheckedChange, at place: SourcePlace) -> [CheckFinding] {
         let risky = (checked.plan?.changes ?? []).filter { $0.impact >= .high }
         let most = 20
         var notes = risky.prefix(most).map { change in
             let effect = change.effect ?? (change.operation == .delete ? "deleted" : "changed")
-            return Finding(
+            return CheckFinding(
                 level: .note, rule: "impact/\(change.impact.rawValue)", message: effect, place: place,
                 subject: change.target, isOfImpact: true)
         }
         if risky.count > most {
             notes.append(
-                Finding(
+                CheckFinding(
                     level: .note, rule: "impact/High",
                     message: "\(risky.count - most) more changes of High or Destructive impact", place: place,
                     isOfImpact: true))

@@ -19,7 +19,7 @@ struct NamedTargets {
     }
 
     /// The address in the message, or else the addresses with the value that the rule denies.
-    func subject(of finding: Finding) -> String? {
+    func subject(of finding: CheckFinding) -> String? {
         if let name = longestName(in: finding.message) { return name }
         guard let verdict = finding.verdict else { return nil }
         if let known = targets[verdict.name]?[verdict.message] { return Self.summary(of: known) }

@@ -68,11 +68,8 @@ extension CheckJudge {
                 "\(checked.title) was not found, so the GPUs of its autoscaler are unknown; add it to the files or use --kubeconfig"
             unknown("check/target", message, at: manifest.object.place, &checked)
         } else {
-            var request = ChangeRequest(
-                uid: manifest.title, namespace: manifest.namespace,
-                namespaceLabels: labels(ofNamespace: manifest.namespace),
-                requester: settings.requester, changes: changes)
-            request.isManifest = true
+            let request = planner(in: manifest.namespace).request(
+                for: .manifest(uid: manifest.title), by: requester, changes: changes)
             checked.request = request
             judge(request, &checked)
             if checked.verdict.rules.allSatisfy({ $0.decision < .deny }), !policies.workloadKinds.mayGrow(by: changes) {
@@ -86,7 +83,7 @@ extension CheckJudge {
         }
         for other in manifest.duplicates {
             checked.findings.append(
-                Finding(
+                CheckFinding(
                     level: .invalid, rule: "manifest/duplicate",
                     message: "\(checked.title) is defined twice, first at \(manifest.object.place.description)",
                     place: other,

@@ -11,20 +11,20 @@ extension CheckJudge {
     }
 
     /// A target of another kind, before and after the change; nil if neither the files nor the cluster have it.
-    func workload(_ change: TaskChange, in namespace: String) -> TargetStates? {
+    func workload(_ change: TaskChange, in namespace: String) -> FileTargets.Target? {
         let kind = change.target.kind
         let known = kind == .configMap ? live?.targets[change.target] : others(in: namespace).object(change.target)
         guard let before = known else { return nil }
         let after = change.content.map { before.applying([kind.contentField: .object($0)]) }
-        return TargetStates(before: before, after: change.operation == .delete ? nil : after)
+        return FileTargets.Target(stored: before, applied: change.operation == .delete ? nil : after)
     }
 
     /// Says which workload is needed to count the GPUs of a change; nil if it is known, or no policy limits its GPUs or cost.
-    func missingWorkload(of change: TaskChange, _ states: TargetStates, in namespace: String) -> String? {
+    func missingWorkload(of change: TaskChange, _ states: FileTargets.Target, in namespace: String) -> String? {
         guard change.operation == .apply else { return nil }
         let direct = TargetChange(
             name: change.name, kind: change.target.kind, target: change.target.name, before: nil,
-            after: states.after?["spec"])
+            after: states.applied?["spec"])
         let isWhole = change.spec?["selector"] != nil && change.spec?["template"] != nil
         let targets = (isWhole ? [] : [change.target]) + ActedTarget.all(of: direct).map(\.target)
         let missing = targets.first { target in

@@ -67,7 +67,7 @@ package struct CheckComment {
         // The summary has the enforced rules and the impacts, in plainer words.
         let said = Set(summary == nil ? [] : change.verdict.rules)
         let findings = change.findings.filter { $0.verdict.map(said.contains) != true && !$0.isOfImpact }
-        func line(_ finding: Finding) -> String { Self.line(of: finding, hasPlace: finding.place != change.place) }
+        func line(_ finding: CheckFinding) -> String { Self.line(of: finding, hasPlace: finding.place != change.place) }
         let lines =
             findings.filter { $0.level != .note }.map(line) + (summary.map(Self.lines) ?? [])
             + findings.filter { $0.level == .note }.map(line)
@@ -109,7 +109,7 @@ package struct CheckComment {
         return facts.filter { !$1.isEmpty }.map { "- **\($0):** \(MarkdownText.inline($1))" }
     }
 
-    private static func line(of finding: Finding, hasPlace: Bool = true) -> String {
+    private static func line(of finding: CheckFinding, hasPlace: Bool = true) -> String {
         let place =
             !hasPlace || finding.place.source.isEmpty ? "" : " at \(MarkdownText.code(finding.place.description))"
         let word = finding.word.prefix(1).uppercased() + finding.word.dropFirst()
@@ -117,7 +117,7 @@ package struct CheckComment {
     }
 
     private mutating func add(
-        _ findings: [Finding], titled title: String, first: CommentParts.Rank, rest: CommentParts.Rank
+        _ findings: [CheckFinding], titled title: String, first: CommentParts.Rank, rest: CommentParts.Rank
     ) {
         guard !findings.isEmpty else { return }
         let list = parts.add(title + "\n", as: .frame)

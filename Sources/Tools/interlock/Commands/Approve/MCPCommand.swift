@@ -30,9 +30,9 @@ struct MCPCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Which tools to list. Clients can call all of them in either case.",
+            "How much detail the list of tools has. It always names every tool.",
             discussion:
-                "all adds prices, budgets, leases, checks and result schemas. Over HTTP, a client can select it with ?tools=all."
+                "all adds the schemas of checks, limits and results. Over HTTP, a client can select it with ?tools=all."
         ))
     var tools: ToolSet = .small
 

@@ -94,7 +94,7 @@ struct ProposeCommand: AsyncParsableCommand {
             if let task, try await hasProposal(task, session) { return }
             let goal = try await goal(session)
             let tools = AgentTools(session: session, agent: goal.agent)
-            var planner = try await Planner(for: goal, asking: client, in: session)
+            var planner = try await ModelPlanner(for: goal, asking: client, in: session)
             (planner.limits.calls, planner.limits.tokens) = (maxCalls, maxTokens)
             planner.limits.answerTokens = maxAnswerTokens
             if let maxTime { planner.limits.time = maxTime }
@@ -128,7 +128,7 @@ struct ProposeCommand: AsyncParsableCommand {
         return try ProposalGoal(try AgentTask(json: json))
     }
 
-    private func show(_ result: Planner.Result, of goal: ProposalGoal, _ tools: AgentTools) async throws {
+    private func show(_ result: ModelPlanner.Result, of goal: ProposalGoal, _ tools: AgentTools) async throws {
         switch result {
         case .nothing(let reason):
             throw CommandExit(

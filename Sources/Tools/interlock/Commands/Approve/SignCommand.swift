@@ -19,7 +19,7 @@ struct SignCommand: AsyncParsableCommand {
             plan is unchanged.
 
               interlock sign deploy/ --base ../main/deploy/ --policy policies/ --sign-with KEY --principal alice -m "Q4 plan"
-              interlock sign deploy/ --context prod --sign-with KEY --principal alice -m "Q4 plan"
+              interlock sign deploy/ --context prod --for-cluster prod --sign-with KEY --principal alice -m "Q4 plan"
 
             The signature is valid for as long as the approval rules allow. Without a terminal, identify each plan with --digest.
             """)
@@ -54,6 +54,13 @@ struct SignCommand: AsyncParsableCommand {
             "Sign only the plan with this review digest, without confirmation. Repeatable.", valueName: "digest"))
     var digest: [String] = []
 
+    @Option(
+        name: .customLong("for-cluster"),
+        help: ArgumentHelp(
+            "A cluster in which the signature counts: its controller's --cluster-name, or the UID of its namespace kube-system. Repeatable. Default: all clusters.",
+            valueName: "name"))
+    var clusters: [String] = []
+
     @Flag(name: .customLong("print"), help: "Print the signatures as kustomize patches instead of editing files.")
     var prints: Bool = false
 
@@ -72,6 +79,9 @@ struct SignCommand: AsyncParsableCommand {
         guard base.isEmpty == connection.namesCluster else {
             throw ValidationError(
                 "specify the current state with either --base, or --kubeconfig or --context")
+        }
+        if let wrong = clusters.first(where: { !ClusterIdentity.isName($0) }) {
+            throw ValidationError("--for-cluster needs \(ClusterIdentity.nameSyntax), not \"\(printable(wrong))\"")
         }
         if paths.contains("-"), !prints { throw ValidationError("standard input cannot be edited; add --print") }
     }
@@ -94,6 +104,11 @@ struct SignCommand: AsyncParsableCommand {
         }
         guard report.exitCode != nil || !digest.isEmpty else { return terminal.line("No change requires approval.") }
         let chosen = try choose(from: report.changes.compactMap(ManifestApproval.init))
+        if clusters.isEmpty {
+            Terminal.writeError(
+                "warning: the signature names no cluster, so it admits this change in every cluster that accepts your key; to limit it, add --for-cluster"
+            )
+        }
         var edits = ManifestEdits(input.subjects)
         var (patches, results): ([JSONValue], [String]) = ([], [])
         for approval in chosen {
@@ -102,7 +117,8 @@ struct SignCommand: AsyncParsableCommand {
             patches.append(approval.patch(with: signed))
             let place = prints ? "the patch" : printable(try approval.add(signed, to: &edits))
             results.append(
-                "Signed \(approval.title). Commit \(place), and merge it before \(signed.statement.expires).")
+                "Signed \(approval.title)\(clusters.isEmpty ? "" : " for \(signed.statement.clusters.inWords)"). Commit \(place), and merge it before \(signed.statement.expires)."
+            )
         }
         if prints { print(patches.yaml(), terminator: "") } else { try edits.write() }
         let unsigned = report.changes.count { $0.answer == .approvalNeeded } - chosen.count
@@ -137,7 +153,8 @@ struct SignCommand: AsyncParsableCommand {
         guard !digest.isEmpty || Confirmation.standard().agrees(to: "Sign this plan of \(approval.title)?") else {
             throw CommandExit.error("nothing was signed")
         }
-        let statement = try approval.statement(by: principal, because: message, now: .systemNow())
+        let statement = try approval.statement(
+            by: principal, because: message, for: Set(clusters).sorted(), now: .systemNow())
         return try await SigningProgram(environment: ConnectionOptions.environment).signed(statement, with: key)
     }
 }

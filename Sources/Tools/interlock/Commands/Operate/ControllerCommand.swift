@@ -1,5 +1,6 @@
 import ArgumentParser
 import Controllers
+import Gate
 import HTTP
 import InterlockClient
 import KubeClient
@@ -52,6 +53,13 @@ struct ControllerCommand: AsyncParsableCommand {
             discussion: "At least 1 second. API servers start to enforce a policy shortly after it is written.",
             valueName: "seconds"))
     var admissionGrace = SecondsArgument(5)
+
+    @Option(
+        help: ArgumentHelp(
+            "Name of this cluster, for interlock sign --for-cluster.",
+            discussion: "A signature can always name the cluster by the UID of its namespace kube-system.",
+            valueName: "name"))
+    var clusterName: String?
 
     @OptionGroup var agents: AgentGroupOptions
     @OptionGroup(title: "Election Options") var election: ElectionOptions
@@ -168,6 +176,10 @@ struct ControllerCommand: AsyncParsableCommand {
             trustsUnverifiedApprovals: trustUnverifiedApprovals, workers: workers, instance: Self.hostName,
             expectedAdmission: try agents.expectedAdmission(in: namespace), namespace: namespace,
             admissionGrace: .seconds(admissionGrace.seconds))
+        guard clusterName.map(ClusterIdentity.isName) ?? true else {
+            throw ValidationError("--cluster-name needs \(ClusterIdentity.nameSyntax)")
+        }
+        controllerConfiguration.clusterName = clusterName
         controllerConfiguration.escalations = escalation.configuration(namespace: namespace)
         controllerConfiguration.provisioningTimeout = try providers.timeout()
         controllerConfiguration.prometheus = try prometheus.access()

@@ -33,7 +33,7 @@ struct PatchCommand: AsyncParsableCommand {
         try await connection.withObject(try target.address(accepting: [.task])) { session, reference in
             let object = try await session.guarded(reference)
             guard let task = object.task else { throw CommandExit.error("\(object.title) is not a task") }
-            let patches = try TaskPatch.all(of: task, in: object.metadata.namespace)
+            let patches = try TaskPatch.all(of: try await session.opened(task), in: object.metadata.namespace)
             guard !write.isEmpty else { return print(patches.map(\.yaml).joined(separator: "---\n"), terminator: "") }
             var edits = ManifestEdits(try InputFiles.texts(of: write))
             let lines = try patches.map { "\($0.title): \(printable(try $0.apply(to: &edits))) contains the change." }

@@ -9,7 +9,7 @@ struct WaitCommand: AsyncParsableCommand {
         abstract: "Wait until a request is admitted or denied.",
         discussion: """
             Exit codes: 0 if the request is admitted, 2 if it is still pending approval at the timeout, 3 if it is \
-            denied, and 1 if it failed or has no verdict.
+            denied or outdated, and 1 if it failed or has no verdict.
 
               interlock wait update-chat-1f0c9a2e -n shop
               interlock wait more-gpus -n shop --until-done --timeout 1h

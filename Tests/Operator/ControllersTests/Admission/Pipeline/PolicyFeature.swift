@@ -20,6 +20,7 @@ enum PolicyFeature: String, CaseIterable, Sendable {
         case .bounds:
             spec.bounds = PolicyBounds()
             spec.bounds?.maxNodesPerPool = 3
+            spec.bounds?.maxGPUs = 31
         case .budget:
             var budget = Budget()
             (budget.currency, budget.maxHourly) = ("USD", Money(250))

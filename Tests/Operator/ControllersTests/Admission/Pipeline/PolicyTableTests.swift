@@ -11,14 +11,12 @@ import Testing
 struct PolicyTableTests {
     private typealias Row = [AdmissionSubject: Decided]
 
-    /// A direct write needs the webhook, and cannot change a pool. DirectWriteTests has its row.
-    private static let subjects = AdmissionSubject.allCases.filter { $0 != .write }
-
     private static func row(task: Decided, edit: Decided, deletion: Decided, lease: Decided, rollback: Decided) -> Row {
-        [.task: task, .edit: edit, .deletion: deletion, .lease: lease, .rollback: rollback]
+        // A direct write always gets the answer of a task.
+        [.task: task, .write: task, .edit: edit, .deletion: deletion, .lease: lease, .rollback: rollback]
     }
 
-    /// Every subject but the deletion raises a pool from 2 to 4 nodes. A rollback belongs to a task that was admitted
+    /// Every subject but the deletion raises a pool from 2 to 4 nodes, or a Deployment from 2 to 32 GPUs. A rollback belongs to a task that was admitted
     /// before the policy changed: the admission covers its approvals and evidence, and a freeze does not keep a failed
     /// change in place.
     private static let table: [PolicyFeature: Row] = [
@@ -42,7 +40,7 @@ struct PolicyTableTests {
     func isComplete() {
         let fields = Set(GuardPolicySpec.fields.map(\.name))
         #expect(fields.subtracting(PolicyFeature.otherFields) == Set(Self.table.keys.map(\.rawValue)))
-        #expect(Self.table.values.allSatisfy { Set($0.keys) == Set(Self.subjects) })
+        #expect(Self.table.values.allSatisfy { Set($0.keys) == Set(AdmissionSubject.allCases) })
     }
 
     @Test(
@@ -50,23 +48,30 @@ struct PolicyTableTests {
         arguments: PolicyFeature.allCases)
     func decides(_ feature: PolicyFeature) async throws {
         try await LeaseScenario.withCluster { leases in
-            let scenario = leases.scenario
+            let (scenario, kinds) = (leases.scenario, [WriteStage.deploymentKind])
             try await scenario.cluster.install(ProviderDefinitions.karpenter())
-            try await leases.withController {
-                try await scenario.setUp()
+            try await WriteStage.lead(leases) { stage in
+                try await stage.setUp()
                 try await scenario.cluster.apply(CapacityScenario.prices)
                 try await ObjectScenario(scenario: scenario, clock: leases.clock).addFacts()
                 // Without approval rules, the baseline would ask for a person where the policy under test does not match.
                 try await scenario.cluster.apply(GuardPolicy.make("no-approvals") { _ in })
-                for subject in Self.subjects { try await prepare(subject, in: scenario) }
-                let policy = GuardPolicy.make("guard") { feature.apply(to: &$0, at: leases.clock.time) }
+                try await scenario.cluster.apply(GuardPolicy.make("workloads") { $0.match.kinds = kinds })
+                for subject in AdmissionSubject.allCases where subject != .write {
+                    try await prepare(subject, in: scenario)
+                }
+                let policy = GuardPolicy.make("guard") {
+                    $0.match.kinds = kinds + [.gpuNodePool]
+                    feature.apply(to: &$0, at: leases.clock.time)
+                }
                 try await scenario.cluster.apply(policy)
                 try await scenario.cluster.expect(GuardPolicy.self, policy.key, to: "be in force") {
                     $0.status.observedGeneration == $0.metadata.generation
                 }
-                for subject in Self.subjects {
-                    let decided = try await request(subject, in: leases)
+                for subject in AdmissionSubject.allCases {
+                    let decided = try await request(subject, on: stage)
                     #expect(decided == Self.table[feature]?[subject], "\(subject)")
+                    guard subject != .write else { continue }
                     let wanted: Int? = subject == .deletion ? nil : 4
                     let size = try await scenario.admittedReplicas(subject.rawValue)
                     #expect(size == (decided == .passes ? wanted : 2), "\(subject)")
@@ -118,16 +123,18 @@ struct PolicyTableTests {
         try await scenario.cluster.expectPhase(.verifying, of: task)
     }
 
-    private func request(_ subject: AdmissionSubject, in leases: LeaseScenario) async throws -> Decided {
-        let (scenario, name) = (leases.scenario, subject.rawValue)
+    private func request(_ subject: AdmissionSubject, on stage: WriteStage) async throws -> Decided {
+        let (scenario, name) = (stage.scenario, subject.rawValue)
         let key = scenario.key(name)
         switch subject {
         case .task: try await scenario.submit([.scale(name, to: 4)], as: name)
         case .lease: try await scenario.submit([.scale(name, to: 4)], as: name) { $0.spec.lease = .hours(6) }
-        case .rollback: try await leases.clock.advance(by: .seconds(3_700))
+        case .rollback: try await stage.leases.clock.advance(by: .seconds(3_700))
         case .edit: try await scenario.cluster.edit(GPUNodePool.self, key, ["spec": ["replicas": 4]])
         case .deletion: try await scenario.delete(GPUNodePool.self, key)
-        case .write: Issue.record("no write changes a pool")
+        case .write:
+            if try await stage.write(WriteStage.replicas(32)) { return .passes }
+            return try await stage.tasks().contains { !$0.spec.writes.isEmpty } ? .needsApproval : .stopped
         }
         return [.edit, .deletion].contains(subject)
             ? try await scenario.decision(onPool: key) : try await scenario.decision(onTask: key)

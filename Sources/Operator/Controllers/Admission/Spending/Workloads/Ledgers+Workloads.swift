@@ -36,10 +36,36 @@ extension Ledgers {
     /// - Parameter jobs: the names of the Jobs, by their changes.
     func count(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in ledger: SpendLedger, at now: Timestamp
-    ) async throws {
+    ) async throws -> WorkloadList.Hold {
         var list = WorkloadList(ledger.status)
-        list.admit(request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
-        try await write(list, to: ledger)
+        let hold = list.admit(
+            request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
+        // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
+        // could hide a workload. One that is listed is read again anyway. See `docs/decisions/0045`.
+        guard request.isWriteWithoutTask, !hold.addsWorkload, context.cluster.ledgerCache.isOwn(ledger) else {
+            try await write(list, to: ledger)
+            return hold
+        }
+        lock.finishLater { [list] in
+            do {
+                try await write(list, to: ledger)
+            } catch {
+                context.logger.warning(
+                    "cannot record a direct write; it does not count toward rates", metadata: ["error": "\(error)"])
+            }
+        }
+        return hold
+    }
+
+    /// Gives back what a direct write held, because the API server did not store it.
+    func release(_ hold: WorkloadList.Hold) async throws {
+        guard !hold.isEmpty else { return }
+        try await lock.betweenAdmissions {
+            guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
+            var list = WorkloadList(ledger.status)
+            list.release(hold, at: context.now())
+            try await write(list, to: ledger)
+        }
     }
 
     /// Another running task that has scaled up a workload of the request. If both ran, neither plan would include the

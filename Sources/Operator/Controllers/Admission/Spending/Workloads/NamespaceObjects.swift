@@ -22,6 +22,8 @@ public struct NamespaceObjects: Sendable {
 
     public func object(_ target: ChangeTarget) -> JSONValue? { objects[target.kind]?[target.name] }
 
+    func all(of kind: TargetKind) -> [JSONValue] { (objects[kind] ?? [:]).sorted { $0.key < $1.key }.map(\.value) }
+
     /// The change with its references, the claims of its pods, and the range of its autoscalers.
     package func described(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
         var change = change

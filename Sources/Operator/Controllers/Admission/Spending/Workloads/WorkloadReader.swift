@@ -162,7 +162,7 @@ package struct WorkloadReader: Sendable {
     }
 
     /// The items of a list do not name their kind.
-    private func autoscalers() async throws -> [JSONValue] {
+    func autoscalers() async throws -> [JSONValue] {
         let kind = ResourceKind.horizontalPodAutoscaler
         do {
             return try await client.list(kind, in: namespace, labelled: nil).map {

@@ -142,10 +142,8 @@ private struct ClusterEscalations: Sendable {
     private func request(
         _ metadata: ObjectMeta, changes: [TargetChange], provenance: Provenance
     ) -> ChangeRequest {
-        ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: provenance.requester,
-            requesterGroups: provenance.requesterGroups, changes: changes)
+        context.cluster.planner(in: metadata.namespace).request(
+            for: .object(uid: metadata.uid), by: .init(provenance), changes: changes)
     }
 
     private func labels(of target: ChangeTarget, in namespace: String) -> [String: String] {

@@ -33,6 +33,7 @@ extension PlanPreviewer {
                         kind: kind, key: key, request: request, evidence: evidence, earlier: task.status.approvals)
                     changes.judged.append(judge(waiting, under: proposal, at: now))
                 case .waiting(let message): skip("it cannot be planned yet: \(message)")
+                case .outdated(let cause): skip("it is outdated: \(cause)")
                 case .denied(let verdict): skip("it cannot be planned: \(verdict.denialMessage)")
                 }
             } catch let status as Status {

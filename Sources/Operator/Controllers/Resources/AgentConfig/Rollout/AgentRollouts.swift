@@ -17,9 +17,8 @@ struct AgentRollouts: Sendable {
         let change = TargetChange(
             name: "spec", kind: .agentConfig, target: metadata.name, labels: metadata.labels, before: admitted.json,
             after: admitted.json)
-        let request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: nil, changes: [change])
+        let request = context.cluster.planner(in: metadata.namespace).request(
+            for: .object(uid: metadata.uid), changes: [change])
         var blockers = ReleaseBlockers()
         blockers.halt = admission.haltMessage(
             for: request, agent: .known(RequestingAgent(agent, admitted: admitted)), at: now)

@@ -101,8 +101,12 @@ extension TaskReconciler {
             status.admit(result.assessment, approvals: approvals, spec: task.spec, targets: targets, at: now)
             status.lease = task.spec.lease.map { LeaseStatus(LeaseTerm(from: now, lasting: $0)) }
             status.record(result.breakGlass, generation: generation, at: now)
+            let message =
+                task.spec.isAppliedByRequester
+                ? status.waitingForWrites(of: task.spec.agent, at: now)
+                : "admitted\(result.emergency); applying the changes"
             status.enter(
-                .applying, message: "admitted\(result.emergency); applying the changes", generation: generation, at: now
+                .applying, message: message, generation: generation, at: now
             )
             return Update(status: status)
         case .waiting(_, let needs):

@@ -7,22 +7,6 @@ import KubeRuntime
 import Providers
 
 extension TargetAccess {
-    /// Plans a Job as the API server would store it.
-    ///
-    /// - Parameter uid: of the task.
-    func planJob(_ change: TaskChange, of uid: String) async throws -> PlannedTarget {
-        guard change.target.kind == .job else {
-            return .denied("\(change.target.title) is not a Job; operation Run applies only to Jobs")
-        }
-        let name = Self.jobName(of: change, task: uid, session: "plan")
-        do {
-            return .job(change, try await dryRun(job: jobManifest(of: change, named: name, task: uid), named: name))
-        } catch let status as Status {
-            guard case .rejected(let message) = try result(of: status, change, nil) else { throw status }
-            return .denied(message)
-        }
-    }
-
     /// The spec that the gate judges: with the defaults and aliases of the API server, and what its webhooks add.
     func dryRun(job manifest: JSONValue, named name: String) async throws -> JSONObject {
         let stored = try await context.client.dryRun(
@@ -68,7 +52,7 @@ extension TargetAccess {
 }
 
 extension PlannedTarget {
-    /// - Parameter spec: the Job's spec, with defaults foreverything that the change omits.
+    /// - Parameter spec: the Job's spec, with defaults for everything that the change omits.
     static func job(_ change: TaskChange, _ spec: JSONObject) -> PlannedTarget {
         var admitted = AdmittedTarget()
         admitted.change = change.name

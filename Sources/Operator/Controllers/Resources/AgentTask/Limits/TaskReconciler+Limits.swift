@@ -73,10 +73,9 @@ extension TaskReconciler {
                 by: provenance, agentGroups: approvals.agentGroups)
             return isListed && eligibility == .known(agent) ? agent : nil
         }
-        return ChangeRequest(
-            uid: task.metadata.uid, namespace: namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: namespace), requester: provenance.requester,
-            requesterGroups: provenance.requesterGroups, agent: agent, changes: [])
+        return context.cluster.planner(in: namespace).request(
+            for: .object(uid: task.metadata.uid), by: .init(provenance, as: agent.map(AgentEligibility.known)),
+            changes: [])
     }
 
     /// Logs the refusal for the status of the rule's policy.

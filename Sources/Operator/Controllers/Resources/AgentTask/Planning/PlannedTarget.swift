@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import JSON
@@ -10,7 +11,11 @@ enum PlannedTarget: Sendable, Hashable {
     /// An indirect change to an object that the planned target acts on. It is evaluated, but never written.
     case indirect(TargetChange)
     case waiting(String)
-    case denied(String)
+    /// The target of a direct write is no longer what the write was requested for.
+    case outdated(String)
+    case refused(Finding)
+
+    static func denied(_ cause: String) -> PlannedTarget { .refused(.targetUnavailable(cause: cause)) }
 }
 
 extension PlannedTarget {

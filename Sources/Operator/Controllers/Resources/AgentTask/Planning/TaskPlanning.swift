@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import KubeCore
@@ -5,30 +6,61 @@ import KubeCore
 /// The gate request for a task, or the reason why there is none.
 enum TaskPlanning: Sendable, Hashable {
     case waiting(String)
+    case outdated(String)
     case denied(VerdictStatus)
     case request(ChangeRequest, [AdmittedTarget])
 }
 
 extension TaskPlanning {
+    static func denied(_ changes: InvalidChanges) -> TaskPlanning {
+        .denied(verdict(changes.messages.map { denial("changes", .invalidRequest(cause: $0)) }))
+    }
+
+    /// The verdict for a preview, which cannot wait for its target.
+    static func refusal(_ message: String) -> VerdictStatus {
+        verdict([denial("target", .targetUnavailable(cause: message))])
+    }
+
+    fileprivate static func denial(_ rule: String, _ finding: Finding, at field: String = "spec.changes") -> RuleVerdict
+    {
+        RuleVerdict(
+            policy: RuleName.task, rule: rule, kind: .request, decision: .deny, finding: finding,
+            place: VerdictPlace(taskField: field))
+    }
+
+    fileprivate static func verdict(_ rules: [RuleVerdict]) -> VerdictStatus {
+        var verdict = VerdictStatus()
+        verdict.decision = .deny
+        verdict.rules = rules
+        return verdict
+    }
+}
+
+extension Planner {
+    /// Puts the planned targets of a task together.
+    ///
     /// - Parameters:
-    ///   - requester: the proven user who created the task; nil if unknown.
-    ///   - groups: the requester's; nil if unknown.
+    ///   - agent: nil if the requester already has its agent.
     ///   - targets: in the order of `ChangeOrder`.
     ///   - problems: why the controller cannot do what the task asks for.
-    init(
-        task: AgentTask, requester: String?, groups: [String]? = nil, namespaceLabels: [String: String]?,
-        agent: AgentEligibility, targets: [PlannedTarget], problems: [String] = []
-    ) {
+    func plan(
+        _ task: AgentTask, by requester: Requester, agent: AgentEligibility? = nil, targets: [PlannedTarget],
+        problems: [String] = []
+    ) -> TaskPlanning {
+        var requester = requester
         var denials: [RuleVerdict] = []
         var changes: [TargetChange] = []
         var admitted: [AdmittedTarget] = []
-        var unavailable: [String] = []
+        var problems = Self.unavailable(task.spec) + problems
         var waiting: String?
-        var requesting: RequestingAgent?
+        var outdated: String?
+
         switch agent {
-        case .known(let eligible): requesting = eligible
+        case nil: break
+        case .known(let eligible): requester.agent = eligible
         case .waiting(let message): waiting = message
-        case .denied(let message): denials.append(Self.denial("agent", message, at: "spec.agent"))
+        case .denied(let cause):
+            denials.append(TaskPlanning.denial("agent", .agentUnavailable(cause: cause), at: "spec.agent"))
         }
         if task.spec.targets.isEmpty { waiting = waiting ?? ProposedTask.missing(for: task) }
         for target in targets {
@@ -36,44 +68,18 @@ extension TaskPlanning {
             case .planned(let change, let target, let messages):
                 changes.append(change)
                 admitted.append(target)
-                unavailable += messages
+                problems += messages
             case .indirect(let change): changes.append(change)
             case .waiting(let message): waiting = waiting ?? message
-            case .denied(let message): denials.append(Self.denial("target", message))
+            case .outdated(let message): outdated = outdated ?? message
+            case .refused(let finding): denials.append(TaskPlanning.denial("target", finding))
             }
         }
-        if !denials.isEmpty {
-            self = .denied(Self.verdict(denials))
-        } else if let waiting {
-            self = .waiting(waiting)
-        } else {
-            let request = ChangeRequest(
-                uid: task.metadata.uid, namespace: task.metadata.namespace, namespaceLabels: namespaceLabels,
-                requester: requester, requesterGroups: groups, agent: requesting, changes: changes,
-                task: task.expressionDocument, bounds: task.spec.bounds,
-                lease: task.spec.lease, unavailable: Self.unavailable(task.spec) + problems + unavailable)
-            self = .request(request, admitted)
-        }
-    }
 
-    static func denied(_ changes: InvalidChanges) -> TaskPlanning {
-        .denied(verdict(changes.messages.map { Self.denial("changes", $0) }))
-    }
-
-    private static func denial(_ rule: String, _ message: String, at field: String = "spec.changes") -> RuleVerdict {
-        RuleVerdict(
-            policy: RuleName.task, rule: rule, kind: .request, decision: .deny, message: message,
-            place: VerdictPlace(taskField: field))
-    }
-
-    /// The verdict for a preview, which cannot wait for its target.
-    static func refusal(_ message: String) -> VerdictStatus { verdict([denial("target", message)]) }
-
-    private static func verdict(_ rules: [RuleVerdict]) -> VerdictStatus {
-        var verdict = VerdictStatus()
-        verdict.decision = .deny
-        verdict.rules = rules
-        return verdict
+        if !denials.isEmpty { return .denied(TaskPlanning.verdict(denials)) }
+        if let outdated { return .outdated(outdated) }
+        if let waiting { return .waiting(waiting) }
+        return .request(request(for: .task(task), by: requester, changes: changes, problems: problems), admitted)
     }
 
     /// Parts of the spec that this version does not support.

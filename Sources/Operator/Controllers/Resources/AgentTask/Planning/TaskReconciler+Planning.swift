@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import KubeCore
@@ -30,6 +31,9 @@ extension TaskReconciler {
         case .waiting(let message):
             status.enter(.planning, message: message, generation: generation, at: now)
             return Update(status: status, outcome: .after(.seconds(30)))
+        case .outdated(let cause):
+            status.enter(.outdated, message: WriteMachine.outdated(because: cause), generation: generation, at: now)
+            return Update(status: status)
         case .denied(let verdict):
             status.plan = nil
             status.verdict = verdict
@@ -106,7 +110,7 @@ extension TaskReconciler {
         }
         for write in agent.isDenied ? [] : task.spec.writes {
             targets += try await ServerProtection(task: task, context: context, admission: admission)
-                .checked(try await self.targets(of: task).planWrite(write), requestedBy: provenance)
+                .checked(try await self.targets(of: task).planning { try $0.plan(write) }, requestedBy: provenance)
         }
         var problems: [String] = []
         if !agent.isDenied {
@@ -114,10 +118,8 @@ extension TaskReconciler {
             problems += try await unreadableChecks(of: task, requestedBy: provenance)
             problems += try await sandboxProblems(of: task)
         }
-        let planning = TaskPlanning(
-            task: task, requester: provenance.requester, groups: provenance.requesterGroups,
-            namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace), agent: agent,
-            targets: targets, problems: problems)
+        let planning = context.cluster.planner(in: task.metadata.namespace).plan(
+            task, by: .init(provenance), agent: agent, targets: targets, problems: problems)
         guard case .request(let planned, let admitted) = planning else { return planning }
         var request = try await context.withProviderFacts(withEarlierLeases(planned), after: task.status.plan)
         guard let estimate else { return try await withWorkloads(.request(request, admitted)) }
@@ -160,36 +162,25 @@ extension TaskReconciler {
     private func plan(
         _ change: TaskChange, of task: AgentTask, by agent: AgentEligibility, requestedBy provenance: Provenance
     ) async throws -> [PlannedTarget] {
-        let access = targets(of: task)
-        if change.operation == .run || (task.spec.lease == nil && !change.target.kind.isOwn) {
-            if let other = admission.lock.assumed.task(changing: change.target, besides: task) {
-                return [
-                    .waiting(
-                        "AgentTask \(other.name) is changing \(change.target.title); this task is waiting for it to finish"
-                    )
-                ]
-            }
-            let planned = try await access.planObject(change, for: request(of: task, by: agent, provenance))
-            return try await ServerProtection(task: task, context: context, admission: admission)
-                .checked(planned, requestedBy: provenance)
+        let isOfOtherKind = TargetPlanner.isOfOtherKind(change, isLease: task.spec.lease != nil)
+        if isOfOtherKind, let other = admission.lock.assumed.task(changing: change.target, besides: task) {
+            return [
+                .waiting(
+                    "AgentTask \(other.name) is changing \(change.target.title); this task is waiting for it to finish")
+            ]
         }
-        let target = task.spec.lease == nil ? try await access.plan(change) : try await access.planLease(change)
-        guard case .denied(let message) = target, let kind = change.target.kind.resourceKind else { return [target] }
+        let asking = context.cluster.planner(in: task.metadata.namespace).request(
+            for: .task(task), by: .init(provenance, as: agent), changes: [])
+        let planned = try await targets(of: task).planning { try $0.plan(change, for: asking) }
+        if isOfOtherKind {
+            return try await ServerProtection(task: task, context: context, admission: admission).checked(
+                planned, requestedBy: provenance)
+        }
+        guard case .refused(.targetUnavailable(let message))? = planned.first,
+            let kind = change.target.kind.resourceKind
+        else { return planned }
         let explained = await approvals.message(
             message, ofMissing: change.target.name, kind, in: task.metadata.namespace, to: provenance)
         return [.denied(explained)]
-    }
-
-    /// The request with its requester and purpose, but without the changes.
-    private func request(
-        of task: AgentTask, by agent: AgentEligibility, _ provenance: Provenance
-    ) -> ChangeRequest {
-        var request = ChangeRequest(
-            uid: task.metadata.uid, namespace: task.metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: task.metadata.namespace),
-            requester: provenance.requester, requesterGroups: provenance.requesterGroups, changes: [],
-            task: task.expressionDocument, lease: task.spec.lease)
-        if case .known(let known) = agent { request.agent = known }
-        return request
     }
 }

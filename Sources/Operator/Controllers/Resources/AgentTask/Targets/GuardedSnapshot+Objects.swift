@@ -4,6 +4,17 @@ import JSON
 import KubeCore
 
 extension GuardedSnapshot {
+    /// - Parameter fields: for other kinds than Interlock's own, those that the change sets.
+    init(_ target: ChangeTarget, _ json: JSONValue, fields: JSONObject?, _ kinds: WorkloadKinds) throws {
+        do {
+            self =
+                target.kind.isOwn
+                ? try Self(target.kind, json: json) : try Self(object: json, target.kind, fields: fields ?? [:], kinds)
+        } catch {
+            throw ControllerError.undecodable("\(target.title) cannot be read: \(error)")
+        }
+    }
+
     /// An object of another kind than Interlock's own. Its spec takes effect at once, so it always counts as admitted.
     ///
     /// - Parameter fields: those that the task sets. The digests are about them alone, because other users and controllers
@@ -44,5 +55,13 @@ extension GuardedSnapshot {
         var snapshot = self
         snapshot.plannedSpec = WrittenContent.withoutInventedValues(plannedSpec, of: kind)
         return snapshot
+    }
+}
+
+extension GPUNodePool {
+    init(_ target: ChangeTarget, _ json: JSONValue) throws {
+        do { try self.init(json: json) } catch {
+            throw ControllerError.undecodable("\(target.title) cannot be read: \(error)")
+        }
     }
 }

@@ -46,6 +46,24 @@ struct TargetAccess: Sendable {
         return try snapshot(target, json, fields: fields)
     }
 
+    /// Nil if the pool does not exist.
+    func livePool(_ target: ChangeTarget) async throws -> GPUNodePool? {
+        try await context.client.get(try await reference(to: target)).map { try GPUNodePool(target, $0) }
+    }
+
+    /// The target of a write, which can be cluster-scoped; nil if it does not exist.
+    func object(of write: RequestedWrite, named name: String? = nil) async throws -> JSONValue? {
+        let target = write.target
+        guard let kind = try await context.client.resourceKind(target.kind.name, apiVersion: target.apiVersion ?? "v1")
+        else {
+            throw UnavailableTarget(message: "the API server does not serve this kind")
+        }
+        let key = ObjectKey(namespace: kind.isNamespaced ? task.namespace : "", name: name ?? target.name)
+        return try await context.client.get(ResourceReference(kind: kind, key: key))
+    }
+
+    var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }
+
     /// What a change's spec would do, applied with this task's field manager.
     ///
     /// It takes over fields only from ended or deleted tasks, and admitted manual edits, which no manifest writes
@@ -162,15 +180,7 @@ struct TargetAccess: Sendable {
     }
 
     func snapshot(_ target: ChangeTarget, _ json: JSONValue, fields: JSONObject?) throws -> GuardedSnapshot {
-        do {
-            guard target.kind.isOwn else {
-                return try GuardedSnapshot(
-                    object: json, target.kind, fields: fields ?? [:], context.cluster.policySetNow.workloadKinds)
-            }
-            return try GuardedSnapshot(target.kind, json: json)
-        } catch {
-            throw ControllerError.undecodable("\(target.title) cannot be read: \(error)")
-        }
+        try GuardedSnapshot(target, json, fields: fields, context.cluster.policySetNow.workloadKinds)
     }
 
     /// Whether the field manager belongs to another task of this namespace that has not ended.

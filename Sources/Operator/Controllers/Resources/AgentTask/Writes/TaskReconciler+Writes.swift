@@ -8,26 +8,34 @@ extension TaskReconciler {
     func followWrites(of task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var status = earlier
         let generation = task.metadata.generation
+        // The webhook that watches an attempt sees more than a single reading does, and writes the step itself.
+        let isWatched = context.pendingWrites.isWatching(task.key)
         // While the requester is making its writes, read only the targets that it has just written.
         let phase: StepPhase = status.steps.contains { $0.phase == .waiting } ? .waiting : .pending
-        for (index, step) in status.steps.enumerated() where step.phase == phase {
+        for (index, step) in status.steps.enumerated() where step.phase == phase && !isWatched {
             guard let write = task.spec.writes.first(where: { $0.name == step.name }), let admission = status.admission,
                 let admitted = admission.targets.first(where: { $0.change == step.name })
             else { continue }
-            let progress = ObjectWrite.progress(
-                of: write, admitted: admitted, live: try await targets(of: task).object(of: write))
+            let live = try await targets(of: task).object(of: write, named: step.attempt?.name)
+            let progress = ObjectWrite.progress(of: write, admitted: admitted, live: live)
             status.steps[index] = WriteMachine.next(
-                step, of: write, progress: progress, admittedAt: admission.at ?? now, now: now)
+                step, of: write, live: live, progress: progress, admittedAt: admission.at ?? now, now: now)
+
+        }
+        // Before the timeout, only a write that its admission no longer covers is skipped.
+        if now < (status.admission?.at ?? now) + WriteMachine.timeout.duration,
+            let outdated = status.steps.first(where: { $0.phase == .skipped })?.message,
+            status.steps.allSatisfy({ $0.phase == .pending || $0.phase == .skipped })
+        {
+            status.enter(.outdated, message: WriteMachine.outdated(because: outdated), generation: generation, at: now)
+            return Update(status: status, outcome: .done)
         }
         let open = status.steps.filter { $0.phase == .pending || $0.phase == .waiting }
         guard open.isEmpty else {
-            let end = ((status.admission?.at ?? now) + WriteMachine.timeout.duration).withoutFraction
-            let writes = status.steps.count == 1 ? "its write" : "\(open.count) of its \(status.steps.count) writes"
             status.enter(
-                .applying, message: "admitted; waiting until \(end) for the requester to make \(writes)",
-                generation: generation, at: now)
-            return Update(
-                status: status, outcome: .after(open.contains { $0.phase == .waiting } ? .seconds(1) : .seconds(15)))
+                .applying, message: status.waitingForWrites(of: task.spec.agent, at: now), generation: generation,
+                at: now)
+            return Update(status: status, outcome: .after(isWatched || phase == .waiting ? .seconds(1) : .seconds(15)))
         }
         let missed = status.steps.filter { $0.phase != .done }.compactMap(\.message)
         status.enter(
@@ -35,5 +43,17 @@ extension TaskReconciler {
             message: missed.isEmpty ? "the requester has made all writes" : missed.prefix(3).joined(separator: "; "),
             generation: generation, at: now)
         return Update(status: status, outcome: .done)
+    }
+}
+
+extension AgentTaskStatus {
+    /// The message of an admitted task whose requester has not made all its writes.
+    func waitingForWrites(of agent: String, at now: Timestamp) -> String {
+        let open = steps.filter { $0.phase == .pending || $0.phase == .waiting }
+        let end = ((admission?.at ?? now) + WriteMachine.timeout.duration).withoutFraction
+        let writes = steps.count == 1 ? "its write" : "\(open.count) of its \(steps.count) writes"
+        let note = open.compactMap(\.message).first.map { "; \($0)" } ?? ""
+        return
+            "admitted; waiting until \(end) for agent \(agent) to make \(writes), which Interlock does not make itself\(note)"
     }
 }

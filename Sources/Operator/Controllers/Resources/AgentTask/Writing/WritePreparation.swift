@@ -162,7 +162,8 @@ struct WritePreparation: Sendable {
     }
 
     private func withIndirect(_ change: TargetChange) async throws -> [TargetChange] {
-        [try await access.workloads.described(change)] + (try await access.indirectChanges(of: change))
+        [try await access.workloads.described(change)]
+            + (try await access.planning { try $0.indirectChanges(of: change) })
     }
 
     private func failure(of change: TaskChange, _ live: GuardedSnapshot?) -> @Sendable (Status) throws -> WriteResult {

@@ -63,20 +63,15 @@ extension PoolDeletion {
         return write
     }
 
-    /// The deletion as a change. The API server does not reveal who requested it.
+    /// The deletion as a change.
     private func request(_ admitted: GPUNodePoolSpec) -> ChangeRequest {
         let metadata = pool.metadata
         let change = TargetChange(
             name: "delete", kind: .gpuNodePool, target: metadata.name, targetUID: metadata.uid,
             labels: metadata.labels, operation: .delete, before: admitted.json, after: nil,
             scaling: pool.status.scaling, nodes: pool.status.nodes)
-        var request = ChangeRequest(
-            uid: metadata.uid, namespace: metadata.namespace,
-            namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), requester: nil,
-            changes: [change]
-        )
-        request.isRequesterUnknowable = true
-        return request
+        return context.cluster.planner(in: metadata.namespace).request(
+            for: .deletion(uid: metadata.uid), changes: [change])
     }
 
     private func explained(_ result: GateResult) -> GateResult {

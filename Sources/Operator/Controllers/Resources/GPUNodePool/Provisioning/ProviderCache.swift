@@ -122,6 +122,11 @@ final class ProviderCache: Sendable {
         if let reason = unknownReason(of: kind) { return unknown(reason) }
         if let error = capabilities.errorHidingObjects(of: kind) { return unknown(error.message) }
         guard capabilities.serves(kind) || provider.machineKind != nil else { return .success(capacity) }
+        // The machines and their target have separate watches. A target that has not been read yet is not a missing one.
+        if let reason = unknownReason(of: target.kind) { return unknown(reason) }
+        if capabilities.serves(target.kind), let reason = informers[target.kind].flatMap(staleReason) {
+            return unknown(reason)
+        }
         if capabilities.serves(kind), let informer = informers[kind] {
             if let reason = staleReason(of: informer) { return unknown(reason) }
             capacity.machines = Self.objects(of: informer, target)

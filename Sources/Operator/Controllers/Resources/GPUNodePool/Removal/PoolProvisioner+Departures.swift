@@ -40,7 +40,9 @@ extension PoolProvisioner {
                 notify(pods[node.name]?.pods ?? [], note: note, cause: node.cause)
             }
             guard let drainAt = node.drainAt, fleet.removesSurplus else { continue }
-            if drainAt <= now, admitted.leaving.contains(node.uid) {
+            if drainAt <= now, isClosedByMistake {
+                next = min(next ?? Self.podInterval, .seconds(1))
+            } else if drainAt <= now, admitted.leaving.contains(node.uid) {
                 status.leaving[index].heldBy = try await delete(machine) ?? node.heldBy
             } else {
                 next = min(next ?? Self.podInterval, max(drainAt - now, .requeueDelay))
@@ -50,6 +52,17 @@ extension PoolProvisioner {
             ConditionType.nodesHeld, reason: ConditionType.nodesHeld,
             message: status.blockedMessage, generation: pool.metadata.generation, at: now)
         return next
+    }
+
+    /// Whether the pool's status still has a closing that the current policies and ledgers do not bear out.
+    private var isClosedByMistake: Bool {
+        let cluster = providers.context.cluster
+        return pool.status.hasOutdatedClosing(under: cluster.policySetNow) { policy in
+            guard let identity = LedgerOwner(policy)?.identity(at: now),
+                case .ledger(let ledger) = cluster.ledgerCache[identity]
+            else { return nil }
+            return ledger.status.closings
+        }
     }
 
     private static let podInterval: Duration = .seconds(10)

@@ -65,6 +65,26 @@ final class BillScenario: Sendable {
         busy nodes: Int, maxHourly: String? = nil, pace: CapacityScenario.Pace = .real, prometheus: String? = nil,
         _ body: @Sendable (BillScenario, SimulatedKarpenter) async throws -> Void
     ) async throws {
+        try await prepared(busy: nodes, maxHourly: maxHourly, pace: pace) { bill, karpenter in
+            try await bill.withController(prometheus: prometheus) { try await body(bill, karpenter) }
+        }
+    }
+
+    @discardableResult
+    func withController<Result: Sendable>(prometheus: String? = nil, _ body: () async throws -> Result) async throws
+        -> Result
+    {
+        try await scenario.withController(prometheus: prometheus) {
+            try await cluster.expectReason("Delivered", of: AgentConfig.self, key(scenario.base.agent))
+            return try await body()
+        }
+    }
+
+    /// As `run`, without a controller.
+    static func prepared(
+        busy nodes: Int, maxHourly: String? = nil, pace: CapacityScenario.Pace = .real,
+        _ body: @Sendable (BillScenario, SimulatedKarpenter) async throws -> Void
+    ) async throws {
         try await CapacityScenario.prepared(.karpenter, pace: pace) { scenario in
             let bill = BillScenario(scenario)
             try await bill.prepare(maxHourly: maxHourly)
@@ -77,13 +97,7 @@ final class BillScenario: Sendable {
                 bill.launches.withLock { $0.append(machines) }
             }
             let karpenter = SimulatedKarpenter(TestCluster(admin: admin), supply: supply(busy: nodes))
-            try await karpenter.serving {
-                try await scenario.withController(prometheus: prometheus) {
-                    let agent = scenario.base.key(scenario.base.agent)
-                    try await scenario.cluster.expectReason("Delivered", of: AgentConfig.self, agent)
-                    try await body(bill, karpenter)
-                }
-            }
+            try await karpenter.serving { try await body(bill, karpenter) }
         }
     }
 

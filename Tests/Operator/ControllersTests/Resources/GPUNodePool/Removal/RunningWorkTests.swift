@@ -15,13 +15,15 @@ struct RunningWorkTests {
 
     /// Runs `body` beside a pool of two nodes, each with a pod that has all its GPUs.
     private static func run(busy: Int = 2, _ body: @Sendable (Bill, [String]) async throws -> Void) async throws {
-        try await Bill.run(busy: busy) { bill, _ in
-            try await bill.addPool(of: Bill.large) { $0.replicas = 2 }
-            try await bill.expectNodes(2)
-            let nodes = try await bill.machines().map(\.name)
-            for (index, node) in nodes.enumerated() { try await bill.addPod("train-\(index)", on: node, gpus: 8) }
-            try await body(bill, nodes)
-        }
+        try await Bill.run(busy: busy) { bill, _ in try await body(bill, addBusyPool(to: bill)) }
+    }
+
+    private static func addBusyPool(to bill: Bill) async throws -> [String] {
+        try await bill.addPool(of: Bill.large) { $0.replicas = 2 }
+        try await bill.expectNodes(2)
+        let nodes = try await bill.machines().map(\.name)
+        for (index, node) in nodes.enumerated() { try await bill.addPod("train-\(index)", on: node, gpus: 8) }
+        return nodes
     }
 
     private static func requireApprovals(_ bill: Bill) async throws {
@@ -73,6 +75,24 @@ struct RunningWorkTests {
                 $0.status.plan?.digest != shown.digest
             }
             #expect(again.status.phase == .awaitingApproval && again.status.plan?.changes.first?.evictions?.nodes == 2)
+        }
+    }
+
+    @Test("a busy node that the approver did not see gets the full notice")
+    func unseenNode() async throws {
+        try await Self.run { bill, nodes in
+            try await Self.requireApprovals(bill)
+            let task = try await bill.ask("trim", for: ["replicas": 1])
+            let shown = try #require(task.status.plan)
+            let pod = try #require(shown.changes.first?.evictions?.pods.first)
+            try await bill.delete(.pod, pod.name)
+            try await bill.addPod("protected", on: pod.node, gpus: 8, isProtected: true)
+            try await ControllerCaches.catchUp()
+            try await bill.scenario.base.approve(task.key, by: "alice", digest: shown.digest)
+            let status = try await bill.expect("choose a node") { !$0.leaving.isEmpty }
+            let leaving = try #require(status.leaving.first)
+            #expect(leaving.name != pod.node && leaving.noticeUntil.map { $0 - leaving.since } == .seconds(900))
+            #expect(try await bill.machines().filter { !$0.isLeaving }.map(\.name) == nodes)
         }
     }
 
@@ -136,6 +156,22 @@ struct RunningWorkTests {
             try await bill.expect("open") { $0.replicas == 2 && $0.leaving.isEmpty }
             for node in nodes { try await Self.expectTaint(false, on: node, bill) }
             try await bill.scenario.skip(.seconds(1_000))
+            #expect(try await bill.machines().filter { !$0.isLeaving }.map(\.name) == nodes)
+        }
+    }
+
+    @Test("a budget that was corrected while no controller ran drains no node after the notice has ended")
+    func correctedDuringOutage() async throws {
+        try await Bill.prepared(busy: 2) { bill, _ in
+            let nodes = try await bill.withController {
+                let nodes = try await Self.addBusyPool(to: bill)
+                try await Self.setBudget("1", bill)
+                try await bill.expect("give notice") { $0.leaving.count { $0.noticeUntil != nil } == 2 }
+                return nodes
+            }
+            try await Self.setBudget("1000000", bill)
+            try await bill.scenario.skip(.seconds(1_000))
+            try await bill.withController { try await bill.expect("open") { $0.replicas == 2 && $0.leaving.isEmpty } }
             #expect(try await bill.machines().filter { !$0.isLeaving }.map(\.name) == nodes)
         }
     }

@@ -8,6 +8,7 @@ local health = {
   Succeeded = "Healthy",
   RollingBack = "Progressing",
   Denied = "Degraded",
+  Outdated = "Degraded",
   RolledBack = "Degraded",
   Failed = "Degraded",
   Stalled = "Degraded",

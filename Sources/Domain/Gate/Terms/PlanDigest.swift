@@ -2,25 +2,11 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The digest of a plan, which covers everything that the decision depends on.
-///
-/// Timestamps, messages, other tasks and approvals are excluded, so they do not change it. See `docs/decisions/0003`.
+/// The digests of a plan. They cover no sentence, and no amount that moves with the clock. See `docs/decisions/0003`.
 enum PlanDigest {
-    static func of(
-        _ request: ChangeRequest, cost: PlanCost?, rules: [RuleVerdict]
-    ) -> String {
-        var object: JSONObject = [
-            "uid": .string(request.uid),
-            "agent": request.agent.map { .string($0.name) } ?? .null,
-            "changes": .array(request.changes.map(json)),
-            "cost": cost?.json ?? .null,
-            "rules": .array(rules.map(json)),
-        ]
-        // The length of a lease is approved, too, even if the lease costs nothing.
-        if let lease = request.lease { object["lease"] = lease.json }
-        let purpose = request.purpose
-        if !purpose.isEmpty { object["purpose"] = .object(purpose) }
-        return ContentDigest.sha256(.object(object))
+    /// The digest of what is asked, whatever it costs and whichever rules apply.
+    static func intent(of request: ChangeRequest) -> String {
+        ContentDigest.sha256(.object(members(of: request, changes: request.changes.map(json))))
     }
 
     /// The digest that an approver signs in a pull request; nil unless a direct edit of a pool or agent requires
@@ -40,7 +26,7 @@ enum PlanDigest {
         }
         let amounts: [JSONValue] = cost.map { [.string($0.currency), $0.hourlyBefore.json, $0.hourlyAfter.json] } ?? []
         return ContentDigest.sha256([
-            "namespace": .string(request.namespace), "change": json(of: change), "cost": .array(amounts),
+            "namespace": .string(request.namespace), "change": jsonWithBusyNodes(of: change), "cost": .array(amounts),
             "rules": .array(asking.map(json)),
         ])
     }
@@ -49,6 +35,24 @@ enum PlanDigest {
     static func ofPurpose(_ request: ChangeRequest) -> [String: String] {
         Dictionary(
             uniqueKeysWithValues: request.purpose.map { ($0, String(ContentDigest.sha256($1).suffix(16))) })
+    }
+
+    static func members(of request: ChangeRequest, changes: [JSONValue]) -> JSONObject {
+        var object: JSONObject = [
+            "uid": .string(request.uid), "agent": request.agent.map { .string($0.name) } ?? .null,
+            "changes": .array(changes),
+        ]
+        // The length of a lease is approved, too, even if the lease costs nothing.
+        object["lease"] = request.lease?.json
+        let purpose = request.purpose
+        if !purpose.isEmpty { object["purpose"] = .object(purpose) }
+        return object
+    }
+
+    static func jsonWithBusyNodes(of change: TargetChange) -> JSONValue {
+        var object = json(of: change)
+        object["busyNodes"] = change.evictions?.nodes.json
+        return object
     }
 
     private static func json(of change: TargetChange) -> JSONValue {
@@ -62,13 +66,12 @@ enum PlanDigest {
         // These keys are omitted when they have no value, so that the digests of existing plans stay the same.
         object["apiVersion"] = change.apiVersion.map(JSONValue.string)
         object["pool"] = change.pool.map(JSONValue.string)
-        object["busyNodes"] = change.evictions?.nodes.json
         object["verb"] = change.direct?.verb.json
         object["otherFields"] = change.direct?.otherFields.json
         return .object(object)
     }
 
-    private static func json(of verdict: RuleVerdict) -> JSONValue {
+    static func json(of verdict: RuleVerdict) -> JSONValue {
         var object: JSONObject = [
             "policy": .string(verdict.policy), "rule": .string(verdict.rule),
             "decision": .string(verdict.decision.rawValue),

@@ -135,7 +135,14 @@ public enum PlanDifference {
             let amounts = [
                 ("it costs", " more per hour", before.hourlyDelta, after.hourlyDelta),
                 ("its target costs", " per hour before the change", before.hourlyBefore, after.hourlyBefore),
-                ("it can cost", " in the worst case", before.worstCase ?? .zero, after.worstCase ?? .zero),
+                (
+                    "it costs up to", " more per hour with announced prices",
+                    before.peakHourlyDelta ?? before.hourlyDelta, after.peakHourlyDelta ?? after.hourlyDelta
+                ),
+                (
+                    "its old nodes cost", " per hour until they are replaced", before.hourlyOverlap ?? .zero,
+                    after.hourlyOverlap ?? .zero
+                ),
             ]
             guard let moved = amounts.first(where: { $0.2 != $0.3 }) else { return [] }
             // A difference of less than a cent also changes the digest, so exact amounts are shown if the rounded ones
@@ -159,9 +166,9 @@ public enum PlanDifference {
                 parts.append("rule \(name) now decides \(first.decision.rawValue)")
                 continue
             }
-            if old.map(\.decision) != new.map(\.decision) {
+            if Set(old.map(\.decision)) != Set(new.map(\.decision)) {
                 parts.append("rule \(name) decides \(first.decision.rawValue) instead of \(last.decision.rawValue)")
-            } else if old.map(\.content) != new.map(\.content) {
+            } else if Set(old.map(\.content)) != Set(new.map(\.content)) {
                 parts.append("rule \(name) was edited")
             }
         }
@@ -180,7 +187,9 @@ extension PlanStatus {
         // A plan that is current again leaves the history.
         next.previous.removeAll { $0.digest == digest || $0.digest == before.digest }
         let reason = PlanDifference.reason(from: (before, verdicts.before), to: (self, verdicts.after))
-        next.previous.insert(PreviousPlan(digest: before.digest, reason: reason, at: now), at: 0)
+        var previous = PreviousPlan(digest: before.digest, reason: reason, at: now)
+        previous.terms = before.terms
+        next.previous.insert(previous, at: 0)
         next.previous.removeLast(max(0, next.previous.count - PreviousPlan.maximumKept))
         return next
     }

@@ -4,7 +4,7 @@ import InterlockClient
 import JSON
 import KubeCore
 
-extension Planner {
+extension ModelPlanner {
     /// Asks `model`, and judges its proposals by the rules of the cluster.
     package init(for goal: ProposalGoal, asking model: ModelClient, in session: ClusterSession) async throws {
         // No proposal could pass, and each would cost tokens.
@@ -26,7 +26,7 @@ extension ChangeCheck {
     /// What the gate says, with what would pass instead.
     ///
     /// - Throws: what the model cannot correct, such as an API server that does not answer.
-    func judgement(of task: RequestedTask) async throws -> Planner.Judgement {
+    func judgement(of task: RequestedTask) async throws -> ModelPlanner.Judgement {
         do {
             return try await reading(targetsOf: task).judgement(ofRead: task)
         } catch {
@@ -37,7 +37,7 @@ extension ChangeCheck {
         }
     }
 
-    private func judgement(ofRead task: RequestedTask) -> Planner.Judgement {
+    private func judgement(ofRead task: RequestedTask) -> ModelPlanner.Judgement {
         let change = result(of: task)
         if let change, change.answer != .denied { return .passes(change) }
         let denials = (change?.findings ?? []).filter { $0.level == .denied }.map(\.message).joined(separator: "; ")

@@ -1,7 +1,7 @@
 import InterlockAPI
 
 /// A result of a check, with its position.
-package struct Finding: Sendable, Hashable {
+package struct CheckFinding: Sendable, Hashable {
     package enum Level: String, Sendable, CaseIterable {
         /// The input is invalid.
         case invalid

@@ -4,7 +4,7 @@ import JSON
 import KubeRuntime
 
 /// Has a model propose changes until one can pass. The gate judges each; what the model says counts for nothing by itself.
-package struct Planner {
+package struct ModelPlanner {
     package struct Limits: Sendable {
         package var calls = 8
         package var tokens = 100_000

@@ -1,0 +1,47 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension Finding {
+    /// The name of the case as statuses store it, such as `TooManyGPUs`.
+    package var code: String {
+        let name: String = Mirror(reflecting: self).children.first?.label ?? String(describing: self)
+        return name.prefix(1).uppercased() + name.dropFirst()
+    }
+
+    /// The associated values by their labels, without those that are nil.
+    package var values: JSONObject {
+        guard let tuple = Mirror(reflecting: self).children.first?.value else { return [:] }
+        var values: JSONObject = [:]
+        for case (let label?, let value) in Mirror(reflecting: tuple).children {
+            values[label] = (value as? any SchemaValue)?.json
+        }
+        return values
+    }
+}
+
+extension RuleVerdict {
+    package init(
+        policy: String, rule: String, kind: RuleKind, decision: Decision, finding: Finding,
+        place: VerdictPlace = VerdictPlace()
+    ) {
+        self.init(policy: policy, rule: rule, kind: kind, decision: decision, message: "", place: place)
+        report(finding)
+    }
+
+    /// Replaces the code, the values and the message.
+    package mutating func report(_ finding: Finding) {
+        code = finding.code
+        values = finding.values
+        message = FindingSentence(rule: name).text(of: finding)
+    }
+
+    package func reports(_ finding: Finding) -> Bool { code == finding.code && values == finding.values }
+
+    /// What is wrong with one target, without any text that an edit or a later release may reword.
+    package var violation: JSONValue {
+        var facts: JSONObject = values
+        for wording in ["message", "cause", "target"] { facts[wording] = nil }
+        return [.string(policy), .string(rule), code.map(JSONValue.string) ?? .null, .object(facts)]
+    }
+}

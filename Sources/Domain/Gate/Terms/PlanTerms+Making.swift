@@ -1,0 +1,79 @@
+import InterlockAPI
+import JSON
+
+extension PlanTerms {
+    /// The terms of a plan, with their digest.
+    init(of plan: PlanStatus, intent: String, rules verdicts: [RuleVerdict]) {
+        self.init()
+        self.intent = intent
+        rules = Set(
+            verdicts.map {
+                [$0.name.description, $0.decision.rawValue, $0.content].compactMap(\.self).joined(separator: " ")
+            }
+        ).sorted()
+        if let cost = plan.cost {
+            currency = cost.currency
+            hourlyBefore = cost.hourlyBefore
+            hourlyAfter = cost.hourlyAfter
+            hourlyIncrease = max(.zero, cost.peakHourlyDelta ?? cost.hourlyDelta)
+            hourlyOverlap = cost.hourlyOverlap
+            isUnlimited = cost.worstCase == nil ? true : nil
+        }
+        isCostUnknown = plan.unknownCost == nil ? nil : true
+        drains = plan.changes.compactMap { change in
+            guard let evictions = change.evictions else { return nil }
+            var drain = Drain()
+            drain.change = change.name
+            drain.count = evictions.nodes
+            drain.nodes = evictions.nodeNames
+            return drain
+        }
+        digest = ContentDigest.sha256(covered.json)
+    }
+
+    /// What the digest covers. Pods come and go all the time, so the names of nodes are left out: a digest with them
+    /// would ask the approvers again and again.
+    var covered: PlanTerms {
+        var terms = self
+        terms.digest = ""
+        for index in drains.indices { terms.drains[index].nodes = [] }
+        return terms
+    }
+
+    /// Whether a person who agreed to `seen` has agreed to these terms: they ask for the same, under no other rule, and
+    /// neither cost more nor drain more busy nodes.
+    package func isWithin(_ seen: PlanTerms) -> Bool {
+        let (increase, overlap) = (hourlyIncrease ?? .zero, hourlyOverlap ?? .zero)
+        return intent == seen.intent && Set(rules).isSubset(of: seen.rules)
+            && (currency == seen.currency || increase == .zero && overlap == .zero)
+            && increase <= seen.hourlyIncrease ?? .zero && overlap <= seen.hourlyOverlap ?? .zero
+            && (isUnlimited != true || seen.isUnlimited == true)
+            && (isCostUnknown != true || seen.isCostUnknown == true)
+            && drains.allSatisfy { $0.count <= seen.drain(of: $0.change)?.count ?? 0 }
+    }
+
+    func drain(of change: String) -> Drain? { drains.first { $0.change == change } }
+
+    /// These terms, for a digest that has been shown before. An approval does not say which of the two lists of nodes
+    /// its author read, so only the nodes on both count as seen.
+    func continuing(_ shown: PlanTerms) -> PlanTerms {
+        var terms = self
+        terms.digest = shown.digest
+        for (index, drain) in drains.enumerated() {
+            terms.drains[index].nodes = drain.nodes.filter((shown.drain(of: drain.change)?.nodes ?? []).contains)
+        }
+        return terms
+    }
+}
+
+extension PlanStatus {
+    /// The busy nodes of one change that all approvers of the admitted plan saw.
+    package func drains(of change: String, seenIn approvals: ApprovalStatus?) -> [String] {
+        let listed = changes.first { $0.name == change }?.evictions?.nodeNames ?? []
+        // An earlier release admitted the plan.
+        guard let terms else { return listed }
+        let named = Set((approvals?.given ?? []).filter(\.counts).map(\.digest))
+        let seen = [terms] + (approvals?.terms ?? []).filter { named.contains(DigestDigits.whole($0.digest)) }
+        return listed.filter { node in seen.allSatisfy { $0.drain(of: change)?.nodes.contains(node) == true } }
+    }
+}

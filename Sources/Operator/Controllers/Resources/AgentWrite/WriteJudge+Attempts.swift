@@ -1,0 +1,71 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Providers
+
+/// Only a stored write uses up an approval, a rate or a reservation. An attempt holds them until its outcome is known.
+extension WriteJudge {
+    /// Settles the earlier attempts on the same target, and returns the one that this write repeats while it is open.
+    func attempt(repeatedBy write: AgentWrite) async throws -> PendingWrite? {
+        let sent: SentWrite? = write.review.isDryRun ? nil : write.review.sent(write.write)
+        for earlier in context.pendingWrites.writes(to: write.targetKey)
+        where try await earlier.makeWay(for: sent, by: write.review.user) {
+            return earlier
+        }
+        return nil
+    }
+
+    /// Records a refusal at once, and a write that passes when the API server has stored it.
+    func follow(_ verdict: WriteVerdict, of write: AgentWrite, answered answer: WriteAnswer, under policy: String?)
+        async
+    {
+        guard verdict.passes else { return record(verdict, of: write, under: policy, outcome: nil) }
+        guard let sent = write.review.sent(write.write) else {
+            return record(verdict, of: write, under: policy, outcome: .unknown)
+        }
+        let task: ObjectKey? =
+            verdict.outcome == .approved ? verdict.task.map { ObjectKey(namespace: write.namespace, name: $0) } : nil
+        let target = ResourceReference(kind: write.target.kind, key: write.review.key)
+        let actions = PendingWrite.Actions(
+            read: { try await context.client.get(target) },
+            record: { record(verdict, of: write, under: policy, outcome: $0) },
+            settle: { outcome in
+                if outcome == .lost { try await pipeline.ledgers.release(verdict.hold) }
+                if let task { try await settleStep(of: task, holding: sent.attempt, of: write, as: outcome) }
+            }, now: context.now)
+        let pending = PendingWrite(
+            sent, to: write.targetKey, by: write.review.user, task: task, warnings: answer.warnings, actions)
+        // Two equal requests that were judged at the same time both hold a rate, but only one of them can be stored.
+        for earlier in context.pendingWrites.add(pending) where await earlier.isAttempt(sent, by: write.review.user) {
+            await pending.giveUp()
+        }
+    }
+
+    private func settleStep(
+        of key: ObjectKey, holding attempt: WriteAttempt, of write: AgentWrite, as outcome: AttemptOutcome
+    ) async throws {
+        guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else { return }
+        let task = try AgentTask(json: json)
+        var status = task.status
+        let name: String? = write.step(in: task)
+        guard let index = status.steps.firstIndex(where: { $0.name == name }), status.steps[index].attempt == attempt
+        else { return }
+        status.steps[index] = WriteMachine.settled(status.steps[index], of: write.write.target, as: outcome)
+        guard try await context.write(status, of: task) != .outdated else {
+            throw ControllerError.outdatedRead("AgentTask \(key)")
+        }
+        // The event Succeeded includes the only change.
+        if status.steps.count > 1 { context.record(task, TaskEvents.between(task.status, status)) }
+    }
+}
+
+/// An approval is held by an attempt that the API server may still store, and this write could be stored beside it.
+struct ApprovalHeld: Error, CustomStringConvertible {
+    let task: String
+
+    var description: String {
+        "it is not yet known whether an earlier attempt at this write was stored, and AgentTask \(task) allows it only once"
+    }
+}

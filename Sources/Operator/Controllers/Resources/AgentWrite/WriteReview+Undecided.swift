@@ -1,0 +1,46 @@
+import Findings
+import Gate
+import InterlockAPI
+import KubeCore
+
+/// Answers from the review alone, for a write that cannot be read or judged.
+extension WriteReview {
+    /// An audit refuses nothing because of an error. It needs no leader and no proof for that, because it records
+    /// nothing.
+    func answer(undecidedBecause reason: String, in cluster: ClusterCache) -> WriteAnswer {
+        isOnlyAudited(in: cluster)
+            ? WriteAnswer(warnings: [WriteVerdict.unevaluated(because: reason)]) : .undecided(reason)
+    }
+
+    func isOnlyAudited(in cluster: ClusterCache) -> Bool {
+        guard cluster.notReadyReason(among: [cluster.policies, cluster.agents, cluster.namespaces]) == nil else {
+            return false
+        }
+        let (policies, sender) = (cluster.policySetNow, WriteSender(of: self, in: cluster))
+        let request = outline(by: sender, in: cluster)
+        return sender.agent?.isDenied != true && policies.halting(request) == nil
+            && policies.audits(request.changes[0], of: request)
+    }
+
+    /// Why the write is denied whatever its content is; nil if a policy lists its kind.
+    func closedKind(in cluster: ClusterCache) -> RuleVerdict? {
+        guard cluster.policySetNow.listedKind(of: resource) == nil else { return nil }
+        let finding = Finding.kindNotAllowed(
+            target: "\(resource.plural) \(key.name)", kind: "the kind of \(resource.qualifiedPlural)", through: nil)
+        return RuleVerdict(
+            policy: RuleName.baseline, rule: "kind", kind: .closedTarget, decision: .deny, finding: finding)
+    }
+
+    /// The request without its content.
+    private func outline(by sender: WriteSender, in cluster: ClusterCache) -> ChangeRequest {
+        let kind: TargetKind =
+            cluster.policySetNow.listedKind(of: resource) ?? TargetKind(group: resource.group, name: resource.kind)
+        var change = TargetChange(
+            name: AgentWrite.name, kind: kind, target: key.name,
+            operation: operation == "DELETE" || subresource == "eviction" ? .delete : .apply, before: nil, after: nil)
+        change.direct = DirectChange(verb: .update)
+        change.unprovenLabels.others = "the object was not read"
+        return cluster.planner(in: sender.namespace).request(
+            for: .object(uid: uid), by: sender.requester, changes: [change])
+    }
+}

@@ -1,0 +1,139 @@
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeCore
+import Providers
+import Synchronization
+import Testing
+
+@testable import Controllers
+
+@Suite("Only a stored write uses something up", .timeLimit(.minutes(10)))
+struct WriteOutcomeTests {
+    private static let four = WriteStage.replicas(4)
+
+    @Sendable private static func asks(_ spec: inout GuardPolicySpec) {
+        spec.approvals = [.make(quorum: 1, when: "true")]
+    }
+
+    @Test(
+        "after a person has reverted an approved write, the same write needs a new approval", arguments: [false, true])
+    func reverted(hasGeneration: Bool) async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.objects.write(.configMap, "chat", ["data": ["mode": "slow"]])
+            let kind = hasGeneration ? WriteStage.deployment : .configMap
+            let patch = hasGeneration ? Self.four : ["data": ["mode": "fast"]]
+            #expect(try await !stage.write(patch, to: "chat", kind))
+            let task = try await stage.approve()
+            #expect(try await stage.write(patch, to: "chat", kind))
+            try await stage.cluster.expectPhase(.succeeded, of: task.key)
+            try await stage.edit(hasGeneration ? WriteStage.replicas(2) : ["data": ["mode": "slow"]], of: "chat", kind)
+            #expect(try await !stage.write(patch, to: "chat", kind))
+            #expect(try await stage.tasks().count == 2)
+        }
+    }
+
+    @Test("the API server's retry after a conflict passes, and is the one stored write")
+    func retry() async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.write(Self.four)
+            let task = try await stage.approve()
+            let first = try await stage.attempt(Self.four)
+            _ = try await stage.cluster.access.merge(first.target, ["status": ["replicas": 2]], into: .status)
+            #expect(first.isAllowed)
+            #expect(try await !stage.store(first))
+            #expect(try await stage.write(Self.four))
+            try await stage.cluster.expectPhase(.succeeded, of: task.key)
+            #expect(try await stage.tasks().count == 1)
+        }
+    }
+
+    @Test("a write that something else rejects keeps its approval", arguments: [0, 600])
+    func rejected(seconds: Int) async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.write(Self.four)
+            let task = try await stage.approve()
+            #expect(try await stage.attempt(Self.four).isAllowed)
+            try await stage.leases.clock.advance(by: .seconds(seconds))
+            #expect(try await stage.write(Self.four))
+            try await stage.cluster.expectPhase(.succeeded, of: task.key)
+        }
+    }
+
+    @Test("a rejected write gives back its reservation, and a stored one keeps it")
+    func reservation() async throws {
+        try await WriteStage.run(policy: { _ in }) { stage in
+            try await stage.addWorkload("search")
+            // The pool has 16 GPUs, and the workloads have 4.
+            try await stage.policy {
+                $0.bounds = PolicyBounds()
+                $0.bounds?.maxGPUs = 22
+            }
+            let policy = ObjectKey(name: "guard")
+            try await stage.cluster.expect(GuardPolicy.self, policy, to: "count all") { $0.status.gpusCommitted == 20 }
+            #expect(try await stage.attempt(Self.four).isAllowed)
+            #expect(try await !stage.attempt(Self.four, on: "search").isAllowed)
+            try await stage.leases.clock.advance(by: WorkloadList.writeTime)
+            try await stage.cluster.expect(GuardPolicy.self, policy, to: "free it") { $0.status.gpusCommitted == 20 }
+            #expect(try await stage.write(Self.four, to: "search"))
+            #expect(try await !stage.write(Self.four))
+        }
+    }
+
+    @Test("while the ledger cannot be written, at most one write passes without a record")
+    func ledgerOutage() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let isDown = Atomic(false)
+            let access = FaultyAccess(leases.cluster.controller.access) { moment, call in
+                guard moment == .before, case .merge(let reference, _) = call, reference.kind == SpendLedger.kind,
+                    isDown.load(ordering: .relaxed)
+                else { return }
+                throw Status(code: 500, reason: "InternalError", message: "the store is down")
+            }
+            try await WriteStage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy { _ in }
+                #expect(try await stage.write(WriteStage.replicas(3)))
+                isDown.store(true, ordering: .relaxed)
+                try await stage.write(Self.four)
+                #expect(try await stage.attempt(WriteStage.replicas(5)).answer.refusal?.code == 503)
+                isDown.store(false, ordering: .relaxed)
+                #expect(try await stage.write(WriteStage.replicas(6)))
+            }
+        }
+    }
+
+    @Test("a request whose object has changed is outdated, before and after its approval", arguments: [false, true])
+    func outdated(isApproved: Bool) async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.write(Self.four)
+            let task = try await isApproved ? stage.approve() : stage.waitingTask()
+            try await stage.edit(["spec": ["minReadySeconds": 5]])
+            try await stage.leases.clock.advance(by: .seconds(700))
+            try await stage.cluster.expectPhase(.outdated, of: task.key)
+            #expect(try await !stage.write(Self.four))
+            #expect(try await stage.tasks().count == 2)
+        }
+    }
+
+    @Test("a task shows no value of a ConfigMap, changed or not, and only a reader of the ConfigMap can open its write")
+    func secrets() async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            let stored = try await stage.objects.write(
+                .configMap, "database", ["data": ["password": "kept-secret", "token": "old-secret"]])
+            try await stage.write(["data": ["token": "new-secret"]], to: "database", .configMap)
+            let task = try await stage.approve()
+            for kind: ResourceKind in [AgentTask.kind, .event, GuardPolicy.kind] {
+                for object in try await stage.cluster.access.list(kind, in: "", labelled: nil) {
+                    #expect(!object.description.contains("-secret"), "\(object)")
+                }
+            }
+            let write = try #require(task.spec.writes.first)
+            #expect(write.opened(with: stored)?.patch.map { $0["value"] } == ["new-secret"])
+            #expect(write.opened(with: stored.merging(patch: ["metadata": ["uid": "guessed"]])) == nil)
+            #expect(try await !stage.write(["data": ["token": "other-secret"]], to: "database", .configMap))
+            #expect(try await stage.write(["data": ["token": "new-secret"]], to: "database", .configMap))
+        }
+    }
+}
