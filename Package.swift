@@ -305,7 +305,7 @@ let package = Package(
         Layer.domain.tests(
             "GateTests",
             [
-                "Cryptography", "Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds",
+                "Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "Seeds",
                 "SSHSignature",
                 "Text", "TimeZones", "YAML",
             ], exclude: ["Workloads/Kinds"]),

@@ -34,7 +34,7 @@ extension ChangeDifference {
             planned.operation == .delete || patch != nil || (known.omitted == 0 && !known.lacksAfter && !isSealed)
         isVerified = isWhole && !isOutdated
         let missing =
-            "the task or \(planned.kind.name) \(planned.target) has changed since this plan was made; wait for the next plan"
+            "the task or \(planned.kind.name) \(planned.target) has changed since this plan was made"
         let isWithheld = isSealed && opened == nil && !isOutdated
         gap = (isVerified ? gaps.ofBefore : isWithheld ? gaps.ofSealed : missing).map { TerminalText.line($0) }
     }

@@ -70,6 +70,8 @@ extension DecodedChange {
 
         if change.direct?.verb == .connect {
             let way = others.first.flatMap { FieldPath($0).steps.first } ?? ""
+            // The API server shows neither to a webhook.
+            if way == "proxy" { return ("Connect to", " with proxy, for any HTTP method and query") }
             return way == "exec" ? ("Run a command in", "") : ("Connect to", way.isPlainName ? " with \(way)" : "")
         }
         if let operation, operation != .scale {

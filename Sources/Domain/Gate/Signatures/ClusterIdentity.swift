@@ -2,7 +2,7 @@
 package struct ClusterIdentity: Sendable, Hashable {
     /// The namespace whose UID is the ID of a cluster. It cannot be deleted, and no user chooses a UID.
     package static let namespace: String = "kube-system"
-    package static let nameSyntax: String = "1 to 100 ASCII characters without spaces"
+    package static let nameSyntax: String = "1 to 100 ASCII characters without spaces or commas"
 
     private let names: [String]
 
@@ -10,7 +10,7 @@ package struct ClusterIdentity: Sendable, Hashable {
     package init(name: String?, id: String?) { names = [name, id].compactMap(\.self) }
 
     package static func isName(_ text: String) -> Bool {
-        (1...100).contains(text.utf8.count) && text.utf8.allSatisfy { 0x21...0x7E ~= $0 }
+        (1...100).contains(text.utf8.count) && text.utf8.allSatisfy { 0x21...0x7E ~= $0 && $0 != UInt8(ascii: ",") }
     }
 
     /// Why a statement does not count here; nil if it names this cluster or none.

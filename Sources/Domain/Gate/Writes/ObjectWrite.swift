@@ -168,6 +168,12 @@ package struct ObjectWrite: Sendable, Hashable {
         return texts
     }
 
+    /// Whether a target still has the content from which a plan starts, including replicas that no autoscaler sets.
+    package static func isPlanned(_ live: JSONValue, asStartOf planned: PlannedChange) -> Bool {
+        let content: JSONValue = WrittenContent.of(live, kind: planned.kind)[planned.kind.contentField] ?? [:]
+        return planned.beforeDigest.map { $0 == FieldSummary.digest(before: content, after: nil, of: planned) } ?? true
+    }
+
     /// Whether it is the change that a plan has, and so the one that approvers saw.
     package func isPlanned(as planned: PlannedChange) -> Bool {
         let change = change(named: planned.name)

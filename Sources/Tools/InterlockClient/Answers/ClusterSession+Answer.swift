@@ -133,7 +133,8 @@ package struct GivenAnswer: Sendable {
         guard currentDigest != draft.digest, !draft.isReview else { return nil }
         return """
             the plan of \(draft.object.title) changed before your decision was written, so the decision on \
-            \(DigestText.short(draft.digest)) does not count; \(Invocation.command("why \(draft.object.argument)")) \
+            \(DigestText.short(draft.digest)) does not count unless the new plan stays within its terms; \
+            \(Invocation.command("why \(draft.object.argument)")) \
             shows the new plan
             """
     }

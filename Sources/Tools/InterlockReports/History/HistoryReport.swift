@@ -69,7 +69,7 @@ package struct HistoryReport {
     }
 
     private static func details(of entry: HistoryEntry) -> [String] {
-        let change = entry.change ?? "Earlier plan \(DigestText.short(entry.digest)), which the object no longer stores"
+        let change = entry.change ?? "Plan \(DigestText.short(entry.digest)), whose changes the object no longer stores"
         return [change + (entry.requester.map { "; requested by \($0)" } ?? "")]
             + (entry.justification.isEmpty ? [] : ["Reason: \"\(entry.justification)\""])
     }

@@ -12,7 +12,9 @@ extension WhyReport {
             if let person = approval.person, person != approval.by { line += " (\(person))" }
             if let at = approval.at { line += " at \(at)" }
             line += ", \(Self.proof(of: approval.method))"
-            if let key = approval.key { line += " \(key)" }
+            if let key = approval.key {
+                line += " with \(approval.method == .securityKey ? "hardware key" : "key") \(key)"
+            }
             if !approval.justification.isEmpty { line += ": \(approval.justification)" }
             return facts.lines(Self.label(of: approval.answer), line) + effects(of: approval, on: object)
         }
@@ -78,8 +80,7 @@ extension WhyReport {
     private static func proof(of method: ApprovalMethod) -> String {
         switch method {
         case .apiServer: "proven by the API server"
-        case .signature: "signed with key"
-        case .securityKey: "signed with hardware key"
+        case .signature, .securityKey: "signed"
         case .unverified: "not proven (Unverified)"
         }
     }

@@ -150,7 +150,7 @@ extension ContractSuite {
                 try await team.sync()
                 try await team.pool("Ready", named: "other")
                 let history = try await team.run(
-                    ["history", "gpunodepool/other", "-n", team.sandbox.namespace], as: "admin")
+                    ["history", "-n", team.sandbox.namespace], as: "admin")
                 #expect(history.contains("alice") && !history.contains("unverified"), "\(history)")
             }
         }

@@ -86,6 +86,7 @@ extension ContractSuite {
                     let answer = try await agent.run("delete pod \(pod) --wait=false")
                     #expect(answer.code == 0, "\(pod): \(answer.errors)")
                 }
+                #expect(try await agent.tasks().isEmpty)
                 for pod in [bound[5], unscheduled[1]] {
                     let command = "delete pod \(pod) --wait=false"
                     try await agent.expectUse(of: agent.approved(command), by: command)
@@ -100,9 +101,9 @@ extension ContractSuite {
         func rejectedElsewhere() async throws {
             try await GuardedAgent.open { agent in
                 let pod = try await Self.runningPod(of: agent)
-                try await agent.admin("create quota full --hard count/jobs.batch=0")
+                try await agent.admin("create quota full --hard count/pods=0")
                 try await agent.admin("wait quota/full --for jsonpath={.status.used}")
-                let create = "create job once --image example.com/web:1.0"
+                let create = "run single --image example.com/web:1.0"
                 let task = try await agent.approved(create)
                 #expect(try await agent.run(create).errors.contains("exceeded quota"))
                 try await agent.admin("delete quota full")
@@ -126,8 +127,8 @@ extension ContractSuite {
                 #expect(try await !agent.run(cordon).isRefused)
                 try await agent.admin("uncordon \(agent.node)")
                 #expect(try await agent.run(cordon).isRefused)
-                #expect(
-                    try await agent.run("taint node \(agent.node) a=b:NoSchedule").errors.contains("denied this write"))
+                let taint = try await agent.run("taint node \(agent.node) a=b:NoSchedule")
+                #expect(taint.errors.contains("denied this write"), "\(taint)")
                 #expect(try await agent.run("drain \(agent.node) --timeout 5s").isRefused)
             }
         }

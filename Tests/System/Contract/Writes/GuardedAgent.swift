@@ -27,7 +27,11 @@ struct GuardedAgent {
                 return print("contract: direct writes need the subresources and controllers of Kubernetes itself")
             }
             var agent = try #require(Kubectl.find(kubeconfig: try server.kubeconfig(of: "agent-bot")))
-            agent.environment = ["KUBE_EDITOR": "sed -i s/slow/fast/"]
+            // Without a kubelet, a WebSocket fails, and kubectl would send a second request with its older protocol.
+            agent.environment = [
+                "KUBE_EDITOR": "sed -i s/slow/fast/", "KUBECTL_REMOTE_COMMAND_WEBSOCKETS": "false",
+                "KUBECTL_PORT_FORWARD_WEBSOCKETS": "false",
+            ]
             let guarded = GuardedAgent(
                 sandbox: sandbox, agent: agent, person: try #require(Kubectl.find(kubeconfig: server.kubeconfig)))
             let folder = FileManager.default.temporaryDirectory.appending(path: sandbox.name("webhook")).path
@@ -36,6 +40,7 @@ struct GuardedAgent {
             // The next test on this server must find neither the webhook nor the node.
             let result: Result<Void, any Error>
             do {
+                try await guarded.forgetEarlierWrites()
                 try await guarded.install(policy: policy)
                 try await ClusterSession(client: sandbox.client, namespace: sandbox.namespace)
                     .guardEmbeddedWrites(certificateIn: folder, port: port)
@@ -57,10 +62,22 @@ struct GuardedAgent {
                 "delete validatingwebhookconfiguration/\(WriteWebhook.name) node/\(guarded.node) --ignore-not-found")
             try await guarded.admin("delete deployments,pods --all --force --grace-period 0")
             try await guarded.admin("delete clusterrolebinding,clusterrole -l \(Sandbox.label)=\(sandbox.suffix)")
+            try await guarded.forgetEarlierWrites()
             try await eventually("the webhook to be gone") {
                 try await guarded.run("create configmap gone --dry-run=server").code == 0
             }
             try result.get()
+        }
+    }
+
+    /// Rates count by user, and the tests of one server share the ledger and agent-bot.
+    private func forgetEarlierWrites() async throws {
+        do throws(APIError) {
+            _ = try await sandbox.server.controller.mergePatch(
+                SpendLedger.kind, name: SpendLedger.workloadsName,
+                patch: ["status": ["operations": .null, "increases": .null, "workloads": .null]], subresource: "status")
+        } catch {
+            guard error.isNotFound else { throw error }
         }
     }
 

@@ -224,9 +224,9 @@ struct DirectWriteTests {
                 let answers = try output.split(separator: "\n").map { try JSONValue(parsing: String($0)) }
                 return try #require(answers.first { $0["id"] == 2 }?["result"], "\(output)")
             }
-            // A token of such JSON has more than three bytes.
+            // The tokenizers cl100k and o200k need one token for 4.2 bytes of this list.
             let listed = try await result("tools/list", [:])
-            #expect(listed.text().utf8.count < 9_000)
+            #expect(listed.text().utf8.count < 12_000)
             let released: Set<JSONValue> = [
                 "whoami", "list_pools", "list_prices", "list_budgets", "list_rules", "list_objects", "get_object",
                 "operate", "check_change", "request_change", "get_change", "wait_for_change", "list_changes",

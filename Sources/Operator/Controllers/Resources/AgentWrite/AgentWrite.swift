@@ -62,7 +62,8 @@ struct AgentWrite: Sendable {
         let resource = review.resource
         return (
             ResourceKind(
-                group: resource.group, version: resource.version, kind: write.target.kind.name, plural: resource.plural),
+                group: resource.group, version: resource.version, kind: write.target.kind.name, plural: resource.plural,
+                isNamespaced: resource.isNamespaced),
             metadata
         )
     }

@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Providers
+import Summaries
 
 /// A write that needs approval becomes an AgentTask, so that approvers, the console and the journal treat it like any other.
 extension WriteJudge {
@@ -63,6 +64,13 @@ extension WriteJudge {
         var verdict = WriteVerdict(.approved)
         verdict.task = task.metadata.name
         verdict.routine = task.status.plan?.changes.first { $0.name == step }?.routine ?? []
+        if let plan = task.status.plan, task.spec.writes.count == 1 {
+            verdict.summary = PlanSummary(
+                PlanSummary.Source(
+                    namespace: write.namespace, plan: plan, verdict: task.status.verdict,
+                    approvals: task.status.approvals,
+                    task: task.spec, wasAdmitted: true))
+        }
         func stoppedVerdict(_ stop: AdmissionStop) -> WriteVerdict {
             WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
         }

@@ -17,9 +17,36 @@ extension WriteReview {
             return ObjectWrite(deleting: try await parent(through: client), options: object?["deleteOptions"])
         }
         if subresource == "scale" { return try scaling(try await parent(through: client)) }
-        if operation == "DELETE", let oldObject { return ObjectWrite(deleting: oldObject, options: options) }
+        if operation == "DELETE", let oldObject {
+            return ObjectWrite(deleting: try await markedPod(oldObject, through: client) ?? oldObject, options: options)
+        }
         guard let object else { throw Status(code: 400, reason: "BadRequest", message: "the review has no object") }
         return ObjectWrite(from: oldObject, to: object)
+    }
+
+    /// The pod of a deletion, if it has been marked for deletion since the version in the review.
+    ///
+    /// The API server deletes a pod without a grace period in two steps, and asks about each. For the second, it first
+    /// shows the pod from its cache, where the mark of the first step is still missing.
+    private func markedPod(_ old: JSONValue, through client: ReadingClient) async throws -> JSONValue? {
+        guard resource.group.isEmpty, resource.plural == "pods",
+            old[path: "metadata", "deletionGracePeriodSeconds"] != 0
+        else { return nil }
+        let live: JSONValue?
+        do { live = try await client.get(ResourceReference(kind: resource, key: key)) } catch let status as Status
+            where status.hasCode(.forbidden)
+        {
+            // The gate denies a kind that no policy opens.
+            return nil
+        }
+        let isSame: Bool = live?[path: "metadata", "uid"] == old[path: "metadata", "uid"]
+        // If it is gone, a controller has finished the deletion, and this one will find nothing.
+        guard isSame else {
+            return old.merging(patch: [
+                "metadata": ["deletionTimestamp": "1970-01-01T00:00:00Z", "deletionGracePeriodSeconds": 0]
+            ])
+        }
+        return live?[path: "metadata", "deletionTimestamp"] == nil ? nil : live
     }
 
     /// The write as its target will show it; nil if it leaves no trace that Interlock may read.

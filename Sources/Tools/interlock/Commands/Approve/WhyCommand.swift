@@ -110,7 +110,7 @@ struct WhyCommand: AsyncParsableCommand {
         let code: CommandStatus? =
             switch object.state {
             case ConditionReason.awaitingApproval: .approvalNeeded
-            case ConditionReason.denied: .denied
+            case ConditionReason.denied, TaskPhase.outdated.rawValue: .denied
             default: nil
             }
         try damage.exitUnlessWhole(code: code ?? .journalNotWhole)

@@ -117,6 +117,17 @@ struct WriteOutcomeTests {
         }
     }
 
+    @Test("an approved write is outdated when a person scales its target")
+    func scaledMeanwhile() async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.write(["spec": ["minReadySeconds": 5]])
+            let task = try await stage.approve()
+            try await stage.edit(WriteStage.replicas(3))
+            try await stage.leases.clock.advance(by: .seconds(20))
+            try await stage.cluster.expectPhase(.outdated, of: task.key)
+        }
+    }
+
     @Test("a task shows no value of a ConfigMap, changed or not, and only a reader of the ConfigMap can open its write")
     func secrets() async throws {
         try await WriteStage.run(policy: Self.asks) { stage in

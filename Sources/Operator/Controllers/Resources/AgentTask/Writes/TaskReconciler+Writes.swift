@@ -17,7 +17,14 @@ extension TaskReconciler {
                 let admitted = admission.targets.first(where: { $0.change == step.name })
             else { continue }
             let live = try await targets(of: task).object(of: write, named: step.attempt?.name)
-            let progress = ObjectWrite.progress(of: write, admitted: admitted, live: live)
+            var progress = ObjectWrite.progress(of: write, admitted: admitted, live: live)
+            // After a scale, the write would still apply, but the webhook no longer finds it in the plan.
+            if phase == .pending, progress == .unchanged, let live,
+                let planned = status.plan?.changes.first(where: { $0.name == step.name }),
+                !ObjectWrite.isPlanned(live, asStartOf: planned)
+            {
+                progress = .changed
+            }
             status.steps[index] = WriteMachine.next(
                 step, of: write, live: live, progress: progress, admittedAt: admission.at ?? now, now: now)
 
