@@ -89,7 +89,7 @@ extension WriteJudge {
             return verdict
         }
         status.steps[index] = WriteMachine.attempted(
-            status.steps[index], write.review.sent(write.write)?.attempt, at: now)
+            status.steps[index], write.review.sentWrite(write.write)?.attempt, at: now)
         // The status write is conditional on the version in which the step was pending, so the write is allowed only
         // once.
         switch try await pipeline.admit(

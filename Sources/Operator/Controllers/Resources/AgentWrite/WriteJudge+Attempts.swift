@@ -9,7 +9,7 @@ import Providers
 extension WriteJudge {
     /// Settles the earlier attempts on the same target, and returns the one that this write repeats while it is open.
     func attempt(repeatedBy write: AgentWrite) async throws -> PendingWrite? {
-        let sent: SentWrite? = write.review.isDryRun ? nil : write.review.sent(write.write)
+        let sent: SentWrite? = write.review.isDryRun ? nil : write.review.sentWrite(write.write)
         for earlier in context.pendingWrites.writes(to: write.targetKey)
         where try await earlier.makeWay(for: sent, by: write.review.user) {
             return earlier
@@ -22,7 +22,7 @@ extension WriteJudge {
         async
     {
         guard verdict.passes else { return record(verdict, of: write, under: policy, outcome: nil) }
-        guard let sent = write.review.sent(write.write) else {
+        guard let sent = write.review.sentWrite(write.write) else {
             return record(verdict, of: write, under: policy, outcome: .unknown)
         }
         let task: ObjectKey? =

@@ -50,7 +50,7 @@ extension WriteReview {
     }
 
     /// The write as its target will show it; nil if it leaves no trace that Interlock may read.
-    func sent(_ write: ObjectWrite) -> SentWrite? {
+    func sentWrite(_ write: ObjectWrite) -> SentWrite? {
         let isTraceless = write.verb == .connect || write.verb == .create && !subresource.isEmpty
         guard !isTraceless, write.target.kind == .node || ProtectedKinds.reason(write.target.kind) == nil else {
             return nil
