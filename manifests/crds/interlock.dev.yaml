@@ -644,7 +644,6 @@ spec:
                 enum:
                 - Planning
                 - Denied
-                - Outdated
                 - AwaitingApproval
                 - Applying
                 - Verifying

@@ -45,7 +45,7 @@ struct WorkloadSituation: Sendable {
         guard let task else { return .activate }
         if task.isRefused { return .restart }
         return switch task.status.phase {
-        case .applying, .verifying, .succeeded, .outdated, .failed, .rollingBack, .rolledBack: .activate
+        case .applying, .verifying, .succeeded, .failed, .rollingBack, .rolledBack: .activate
         case .denied: workload.waitsFor == denial(of: task) ? .rest(nil) : .deactivate(denial(of: task))
         case .awaitingApproval, .planning, .stalled, .suspended, nil: .rest(nil)
         }
@@ -96,7 +96,7 @@ struct WorkloadSituation: Sendable {
             let since = task.status.session?.lastProgressAt ?? now
             return since + Self.retry <= now ? .release : again(after: task)
         case .denied: return .deactivate(denial(of: task))
-        case .outdated, .failed, .rollingBack, .rolledBack: return again(after: task)
+        case .failed, .rollingBack, .rolledBack: return again(after: task)
         case .awaitingApproval: return deactivated(task)
         case .planning, .stalled, .suspended, nil:
             let since = task.status.session?.startedAt ?? now

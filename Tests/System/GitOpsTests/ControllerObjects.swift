@@ -26,7 +26,6 @@ enum ControllerObjects {
         let messages: [TaskPhase: String] = [
             .planning: "waiting until agenttasks have been fully synced; nothing is admitted until then",
             .denied: "GPU class nvidia-a100-80gb is denied in this namespace",
-            .outdated: "Deployment web has changed; if the change is still needed, request it again",
             .awaitingApproval: "waiting for approval of plan \(digest.prefix(19)): 2 of group platform-approvers",
             .applying: "written; waiting for GPUNodePool h100",
             .verifying: "p95 is measured for 10m",

@@ -54,7 +54,6 @@ data:
       Succeeded = "Healthy",
       RollingBack = "Progressing",
       Denied = "Degraded",
-      Outdated = "Degraded",
       RolledBack = "Degraded",
       Failed = "Degraded",
       Stalled = "Degraded",

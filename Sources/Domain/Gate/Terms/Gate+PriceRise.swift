@@ -4,15 +4,20 @@ extension Gate {
     /// Why the writes of `request` exceed the terms of their admitted plan; nil if they do not.
     ///
     /// A task's own changes follow its admission at once. An agent has an hour for its writes, in which prices can rise.
-    package static func priceRise(of request: ChangeRequest, since plan: PlanStatus, in context: GateContext) -> String?
-    {
+    package static func priceRise(
+        of request: ChangeRequest, since plan: PlanStatus, approvedIn approvals: ApprovalStatus?,
+        in context: GateContext
+    ) -> String? {
         // An earlier release admitted the plan, and stored no amounts for single writes.
         guard plan.terms != nil else { return nil }
         let input = GateInput(request, in: context)
         for change in input.changes {
             guard let now = input.hourlyIncrease(of: change), let currency = input.estimate.currency else { continue }
             let planned: Money? = plan.changes.first { $0.name == change.change.name }?.hourlyIncrease
-            let admitted: Money = currency == plan.cost?.currency ? planned ?? .zero : .zero
+            // The price may have fallen before the admission. Terms have only a total, so this works for a single write.
+            let seen: [PlanTerms] = plan.changes.count { $0.verb != nil } == 1 ? plan.terms(approvedIn: approvals) : []
+            let approved: Money? = seen.map { $0.hourlyIncrease ?? .zero }.min()
+            let admitted: Money = currency == plan.cost?.currency ? max(planned ?? .zero, approved ?? .zero) : .zero
             guard now > admitted else { continue }
             return
                 "the write to \(change.title) now adds \(now.text) \(currency) per hour, and \(admitted.text) was admitted"

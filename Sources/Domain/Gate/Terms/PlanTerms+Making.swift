@@ -67,13 +67,19 @@ extension PlanTerms {
 }
 
 extension PlanStatus {
+    /// The terms of each plan that an approval names and for which it counts.
+    func terms(approvedIn approvals: ApprovalStatus?) -> [PlanTerms] {
+        let named = Set((approvals?.given ?? []).filter(\.counts).map(\.digest))
+        return ((terms.map { [$0] } ?? []) + (approvals?.terms ?? [])).filter {
+            named.contains(DigestDigits.whole($0.digest))
+        }
+    }
     /// The busy nodes of one change that all approvers of the admitted plan saw.
     package func drains(of change: String, seenIn approvals: ApprovalStatus?) -> [String] {
         let listed = changes.first { $0.name == change }?.evictions?.nodeNames ?? []
         // An earlier release admitted the plan.
         guard let terms else { return listed }
-        let named = Set((approvals?.given ?? []).filter(\.counts).map(\.digest))
-        let seen = [terms] + (approvals?.terms ?? []).filter { named.contains(DigestDigits.whole($0.digest)) }
+        let seen: [PlanTerms] = [terms] + self.terms(approvedIn: approvals)
         return listed.filter { node in seen.allSatisfy { $0.drain(of: change)?.nodes.contains(node) == true } }
     }
 }

@@ -116,3 +116,10 @@ public struct Session: SchemaObject {
         .optional("lastProgressAt", \.lastProgressAt, "When the task last made progress."),
     ]
 }
+
+extension AgentTaskStatus {
+    /// Whether the task failed because its request no longer fits. It is no phase, because programs list the final ones.
+    package var isOutdated: Bool {
+        phase == .failed && conditions[ConditionType.ready]?.reason == ConditionReason.outdated
+    }
+}

@@ -4,8 +4,6 @@ public enum TaskPhase: String, SchemaEnum {
     case planning = "Planning"
     /// A policy or an approver denied the task, or the task cannot be planned.
     case denied = "Denied"
-    /// The target of a direct write has changed since the write was requested. The requester has to request it again.
-    case outdated = "Outdated"
     /// The plan requires approval.
     case awaitingApproval = "AwaitingApproval"
     /// The task is admitted, and Interlock is applying its changes.
@@ -29,14 +27,14 @@ public enum TaskPhase: String, SchemaEnum {
     public var isInProgress: Bool {
         switch self {
         case .applying, .verifying, .rollingBack, .stalled: true
-        case .planning, .denied, .outdated, .awaitingApproval, .succeeded, .rolledBack, .failed, .suspended: false
+        case .planning, .denied, .awaitingApproval, .succeeded, .rolledBack, .failed, .suspended: false
         }
     }
 
     /// Whether the task stays in this phase until its spec changes.
     public var isEnd: Bool {
         switch self {
-        case .denied, .outdated, .succeeded, .rolledBack, .failed: true
+        case .denied, .succeeded, .rolledBack, .failed: true
         case .planning, .awaitingApproval, .applying, .verifying, .rollingBack, .stalled, .suspended: false
         }
     }

@@ -1,6 +1,6 @@
 /// The reasons of the conditions of Interlock's resources. Health checks and events contain them, so they never change.
 ///
-/// The condition `Ready` of a task has its phase as its reason, and `ProvisioningError` has more for pools. The marks
+/// The condition `Ready` of a task has its phase as its reason unless it is outdated, and `ProvisioningError` has more for pools. The marks
 /// and comments are the manual's reference.
 package enum ConditionReason {
     // MARK: Ready, of every resource
@@ -11,6 +11,12 @@ package enum ConditionReason {
     package static let valid = "Valid"
     /// The PriceBook contradicts another one.
     package static let conflict = "Conflict"
+
+    // MARK: Ready, of a task
+
+    /// The target of a direct write changed before the write was made, or its price rose after the admission. The phase
+    /// is `Failed`, and the agent can request the write again.
+    package static let outdated: String = "Outdated"
 
     // MARK: Ready, of a pool or agent whose change is not in effect yet
 

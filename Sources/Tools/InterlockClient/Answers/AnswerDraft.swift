@@ -55,8 +55,8 @@ package struct AnswerDraft: Sendable {
             let advice = "\(Invocation.command("halt")) stops steps that have not started"
             return "\(title) is already admitted and is \(object.state); \(advice)"
         }
-        if object.state == TaskPhase.outdated.rawValue {
-            return "\(title) is outdated and will not run: \(printable(object.message ?? ""))"
+        if object.isOutdated {
+            return "\(title) will not run, because it is \(printable(object.message ?? ""))"
         }
         // An emergency approval can override a freeze, which denies.
         guard verb == .approve, object.state == ConditionReason.denied else { return nil }

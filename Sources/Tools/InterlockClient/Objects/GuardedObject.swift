@@ -9,6 +9,8 @@ package struct GuardedObject: Sendable {
     package var kind: ResourceKind
     package var metadata: ObjectMeta
     package var state: String
+    /// For a task: whether it failed because the targets of its direct writes have changed.
+    package var isOutdated: Bool = false
     package var message: String?
     package var requester: String?
     package var agent: String?
@@ -110,6 +112,7 @@ package struct GuardedObject: Sendable {
         kind = AgentTask.kind
         metadata = task.metadata
         state = task.status.phase?.rawValue ?? "not seen yet"
+        isOutdated = task.status.isOutdated
         message = task.status.message
         requester = task.metadata.annotations[InterlockKey.requestedBy]
         agent = task.spec.agent

@@ -24,7 +24,7 @@ package enum RequestState: String, Sendable {
         switch (object.task == nil ? nil : TaskPhase(rawValue: object.state), object.state) {
         case (_, TaskPhase.awaitingApproval.rawValue): self = .approvalNeeded
         case (_, TaskPhase.denied.rawValue): self = .denied
-        case (.outdated?, _): self = .outdated
+        case (.failed?, _) where object.isOutdated: self = .outdated
         case (.succeeded?, _), (nil, ConditionReason.ready): self = .succeeded
         case (.failed?, _), (.rolledBack?, _), (.rollingBack?, _): self = .failed
         case (let phase?, _): self = phase.isInProgress ? .admitted : .undecided

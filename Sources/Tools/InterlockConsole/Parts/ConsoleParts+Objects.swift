@@ -30,7 +30,7 @@ extension ConsoleParts {
         case .denied?, .failed?, .stalled?, .rollingBack?, .rolledBack?: .danger
         case .awaitingApproval?: .wait
         case .applying?, .verifying?: .info
-        case .planning?, .outdated?, .suspended?: .plain
+        case .planning?, .suspended?: .plain
         case nil: tone(ofReason: state)
         }
     }

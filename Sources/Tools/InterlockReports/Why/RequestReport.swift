@@ -42,7 +42,7 @@ package struct RequestReport {
         case .undecided:
             return ["\(object.title) is not decided yet: \(message)", "To wait for the decision, run: \(again)"]
         case .denied: return ["\(object.title) is denied: \(message)"]
-        case .outdated: return ["\(object.title) is outdated: \(message)"]
+        case .outdated: return ["\(object.title) is \(message)"]
         case .failed: return ["\(object.title) has failed: \(message)"]
         case .succeeded: return ["\(object.title) is done: \(message)"]
         case .admitted:

@@ -28,7 +28,7 @@ struct TaskTrace: Sendable, Hashable {
     ///
     /// - Parameter acts: in the order of their times.
     init?(of acts: [JournalEntry]) {
-        let ends = [TaskPhase.succeeded, .outdated, .failed, .rolledBack].map(\.rawValue) + [ActName.taskDenied]
+        let ends = [TaskPhase.succeeded, .failed, .rolledBack].map(\.rawValue) + [ActName.taskDenied]
         guard let requested = acts.last(where: { $0.act == ActName.requested }),
             let end = acts.last(where: { ends.contains($0.act) }), end.at >= requested.at
         else { return nil }

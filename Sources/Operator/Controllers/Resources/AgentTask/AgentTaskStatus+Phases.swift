@@ -6,7 +6,7 @@ extension AgentTaskStatus {
     static func progress(of phase: TaskPhase) -> ReadyState.Progress {
         switch phase {
         case .planning, .awaitingApproval, .applying, .verifying, .rollingBack: .reconciling
-        case .denied, .outdated, .failed, .rolledBack, .stalled: .stalled
+        case .denied, .failed, .rolledBack, .stalled: .stalled
         case .succeeded: .ready
         case .suspended: .paused
         }
@@ -22,6 +22,14 @@ extension AgentTaskStatus {
         observedGeneration = generation
         ReadyState(progress: Self.progress(of: phase), reason: phase.rawValue, message: message)
             .set(in: &conditions, generation: generation, at: now)
+    }
+
+    /// Ends a task whose direct writes no longer fit their targets.
+    mutating func outdate(because cause: String, generation: Int, at now: Timestamp) {
+        let message: String = WriteMachine.outdated(because: cause)
+        enter(.failed, message: message, generation: generation, at: now)
+        ReadyState(progress: .stalled, reason: ConditionReason.outdated, message: message).set(
+            in: &conditions, generation: generation, at: now)
     }
 
     /// Enters a phase in which the task is held by a temporary condition.

@@ -235,10 +235,10 @@ struct TaskReconciler: Reconciler {
                 || status.admission?.withoutSealedData == task.status.admission?.withoutSealedData
         else { throw TerminalError(ControllerError.notAdmitting("AgentTask \(task.key)")) }
         // The agent's limits count only tasks that were admitted. A change by somebody else is not the agent's failure.
-        let wasAdmitted = status.phase != .denied && (status.phase != .outdated || status.admission != nil)
+        let wasAdmitted = status.phase != .denied && (!status.isOutdated || status.admission != nil)
         if let phase = status.phase, phase.isEnd, wasAdmitted, task.status.phase?.isEnd != true {
             try await pipeline.autonomy.end(
-                task, hasFailed: phase != .succeeded && phase != .outdated, at: context.now())
+                task, hasFailed: phase != .succeeded && !status.isOutdated, at: context.now())
         }
         context.confirmedTasks.forget(task.key)
         let result = try await context.write(status, of: task)

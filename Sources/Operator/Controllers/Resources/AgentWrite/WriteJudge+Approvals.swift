@@ -77,7 +77,9 @@ extension WriteJudge {
         let now = context.now()
         var status = task.status
         let gate = pipeline.gateContext(for: request, isStored: false, at: now)
-        if let plan = status.plan, let cause = Gate.priceRise(of: change, since: plan, in: gate) {
+        if let plan = status.plan,
+            let cause = Gate.priceRise(of: change, since: plan, approvedIn: status.approvals, in: gate)
+        {
             guard !write.review.isDryRun else { return nil }
             status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
             _ = try await context.write(status, of: task)

@@ -18,7 +18,7 @@ struct WhyCommand: AsyncParsableCommand {
               interlock why restore-checkout-latency -A                    # in any namespace
               interlock why restore-checkout-latency --journal ./journal   # even after it was deleted
 
-            Exit codes: 2 if the object is pending approval, 3 if it was denied, otherwise 4 if the journal is \
+            Exit codes: 2 if the object is pending approval, 3 if it is denied or outdated, otherwise 4 if the journal is \
             damaged, or 0.
             """)
 
@@ -110,8 +110,8 @@ struct WhyCommand: AsyncParsableCommand {
         let code: CommandStatus? =
             switch object.state {
             case ConditionReason.awaitingApproval: .approvalNeeded
-            case ConditionReason.denied, TaskPhase.outdated.rawValue: .denied
-            default: nil
+            case ConditionReason.denied: .denied
+            default: object.isOutdated ? .denied : nil
             }
         try damage.exitUnlessWhole(code: code ?? .journalNotWhole)
         if let code { throw CommandExit(code: code, message: nil) }

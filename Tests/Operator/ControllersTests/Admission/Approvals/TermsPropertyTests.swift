@@ -151,10 +151,11 @@ struct TermsPropertyTests {
             #expect(
                 isAdmitted == (approved.price <= shown.price && approved.quorum == shown.quorum),
                 "INTERLOCK_TEST_SEED=\(seed): \(world)")
-            try await Self.stir(&world, leases, &random)
+            // Otherwise a falling price would still admit the task, at a moment that the model cannot know.
+            if isAdmitted { try await Self.stir(&world, leases, &random) }
             let stored = try await Self.storedWrites(of: four, leases, &random)
             #expect(
-                stored == (isAdmitted && world.price <= approved.price ? 1 : 0),
+                stored == (isAdmitted && world.price <= shown.price ? 1 : 0),
                 "INTERLOCK_TEST_SEED=\(seed): \(approved), then \(world)")
         }
     }

@@ -20,7 +20,8 @@ struct MachinePropertyTests {
             for pool in MachineLife.pools { try await bill.addPool(pool, of: BillScenario.small) }
             for step in 0..<45 { try await life.step(step) }
             // A run in which nothing happens would pass, too.
-            #expect(life.admitted > 5 && life.denied > 0 && life.mostHourly > MachineLife.budget / 2, "seed \(seed)")
+            #expect(life.admitted > 5 && life.denied > 0, "seed \(seed)")
+            #expect(life.mostHourly > MachineLife.budget / 2, "seed \(seed)")
         }
     }
 }
@@ -106,7 +107,8 @@ private struct MachineLife {
                     && (!drains || status.leaving.isEmpty && status.hourlyCost == status.admittedHourlyCost)
             }
         }
-        for machines in bill.takeLaunches() {
+        // On a busy machine, the list after a launch can come too late to show the nodes of a lease.
+        for machines in bill.takeLaunches() + [try await bill.machines()] {
             let all = machines.reduce(0) { $0 + $1.hourly }
             let staying = machines.filter { !$0.isLeaving }.reduce(0) { $0 + $1.hourly }
             #expect(staying <= Self.budget, "\(place): \(machines)")

@@ -111,7 +111,7 @@ struct WriteOutcomeTests {
             let task = try await isApproved ? stage.approve() : stage.waitingTask()
             try await stage.edit(["spec": ["minReadySeconds": 5]])
             try await stage.leases.clock.advance(by: .seconds(700))
-            try await stage.cluster.expectPhase(.outdated, of: task.key)
+            #expect(try await stage.cluster.expectPhase(.failed, of: task.key).status.isOutdated)
             #expect(try await !stage.write(Self.four))
             #expect(try await stage.tasks().count == 2)
         }
@@ -124,7 +124,7 @@ struct WriteOutcomeTests {
             let task = try await stage.approve()
             try await stage.edit(WriteStage.replicas(3))
             try await stage.leases.clock.advance(by: .seconds(20))
-            try await stage.cluster.expectPhase(.outdated, of: task.key)
+            #expect(try await stage.cluster.expectPhase(.failed, of: task.key).status.isOutdated)
         }
     }
 

@@ -32,7 +32,7 @@ extension TaskReconciler {
             status.enter(.planning, message: message, generation: generation, at: now)
             return Update(status: status, outcome: .after(.seconds(30)))
         case .outdated(let cause):
-            status.enter(.outdated, message: WriteMachine.outdated(because: cause), generation: generation, at: now)
+            status.outdate(because: cause, generation: generation, at: now)
             return Update(status: status)
         case .denied(let verdict):
             status.plan = nil

@@ -34,7 +34,7 @@ extension TaskReconciler {
             let outdated = status.steps.first(where: { $0.phase == .skipped })?.message,
             status.steps.allSatisfy({ $0.phase == .pending || $0.phase == .skipped })
         {
-            status.enter(.outdated, message: WriteMachine.outdated(because: outdated), generation: generation, at: now)
+            status.outdate(because: outdated, generation: generation, at: now)
             return Update(status: status, outcome: .done)
         }
         let open = status.steps.filter { $0.phase == .pending || $0.phase == .waiting }

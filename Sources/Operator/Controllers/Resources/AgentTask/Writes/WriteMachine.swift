@@ -11,7 +11,7 @@ enum WriteMachine {
 
     /// The message of a task whose target has changed, with the one thing to do.
     static func outdated(because cause: String) -> String {
-        "\(cause); if the change is still needed, request it again"
+        "outdated: \(cause); if the change is still needed, request it again"
     }
 
     /// A step that is Pending, after its admission has ceased to cover the write.

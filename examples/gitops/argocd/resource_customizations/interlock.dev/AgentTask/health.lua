@@ -8,7 +8,6 @@ local health = {
   Succeeded = "Healthy",
   RollingBack = "Progressing",
   Denied = "Degraded",
-  Outdated = "Degraded",
   RolledBack = "Degraded",
   Failed = "Degraded",
   Stalled = "Degraded",

@@ -12,10 +12,6 @@ tests:
     message: 'Denied: GPU class nvidia-a100-80gb is denied in this namespace'
   inputPath: testdata/denied.yaml
 - healthStatus:
-    status: Degraded
-    message: 'Outdated: Deployment web has changed; if the change is still needed, request it again'
-  inputPath: testdata/outdated.yaml
-- healthStatus:
     status: Progressing
     message: 'Applying: written; waiting for GPUNodePool h100'
   inputPath: testdata/applying.yaml
