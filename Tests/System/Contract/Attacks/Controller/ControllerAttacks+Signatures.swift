@@ -103,7 +103,8 @@ extension ControllerAttack {
         row(
             "a statement has a field that nobody reads",
             """
-            has fields other than apiVersion, decision, digest, expires, justification, kind, principal, task, time
+            has fields other than apiVersion, decision, digest, expires, justification, kind, principal, task, time \
+            and clusters
             """, by: "letter-0"
         ) { fixture in
             try await fixture.carry(fixture.statement { $0.others = ["unless": "it is Friday"] }.signed(by: .alice))
