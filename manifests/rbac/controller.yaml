@@ -85,11 +85,11 @@ rules:
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch, patch]
-# To list in a plan the pods that it evicts, to choose the node that loses the least work, and to name a pod that blocks a drain.
-# It reads the pod of an agent's eviction or exec.
+# To measure what pods cost, to list in a plan the pods that it evicts, to choose the node that loses the least work, and to name
+# a pod that blocks a drain. It reads the pod of an agent's eviction or exec.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list]
+  verbs: [get, list, watch]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
@@ -110,13 +110,39 @@ rules:
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [list, watch]
-# To count the GPUs of existing workloads and their claims. It watches only the kinds that a policy limits.
+- apiGroups: [keda.sh]
+  resources: [scaledobjects]
+  verbs: [list, watch]
+# To find the top owner of a pod, and to estimate what workloads can still add. It watches a kind only if a policy limits it, or
+# if it owns a pod with accelerators.
 - apiGroups: [apps]
   resources: [deployments, statefulsets]
   verbs: [get, list, watch]
+- apiGroups: [apps]
+  resources: [replicasets]
+  verbs: [list, watch]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [list, watch]
+- apiGroups: [ray.io]
+  resources: [rayclusters]
+  verbs: [list, watch]
+- apiGroups: [jobset.x-k8s.io]
+  resources: [jobsets]
+  verbs: [list, watch]
+- apiGroups: [leaderworkerset.x-k8s.io]
+  resources: [leaderworkersets]
+  verbs: [list, watch]
+- apiGroups: [serving.knative.dev]
+  resources: [services, configurations, revisions]
+  verbs: [list, watch]
+# A backlog counts only as far as its quota lets it run.
+- apiGroups: [kueue.x-k8s.io]
+  resources: [localqueues, clusterqueues, admissionchecks]
+  verbs: [list, watch]
 # To recognize the undo of a rollout.
 - apiGroups: [apps]
-  resources: [replicasets, controllerrevisions]
+  resources: [controllerrevisions]
   verbs: [list]
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]

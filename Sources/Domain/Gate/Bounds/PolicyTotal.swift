@@ -57,7 +57,7 @@ struct PolicyTotal {
         forecastAfter.add(others)
         // Closing a budget scales down only pools, so workloads do not count toward these measures.
         if measure == .closable || measure == .closing { return }
-        if !input.workloads.isEmpty { add(WorkloadTotal(of: policy, measure, for: scope, input: input)) }
+        add(WorkloadTotal(of: policy, measure, for: scope, input.workloads, request: request, in: context))
         guard measure == .cost else { return }
         if let budget = policy.content.budget, budget.chargesRunning, budget.division == scope.per {
             let closable = PolicyTotal(of: policy, .closable, for: scope, input: input)
@@ -93,8 +93,8 @@ struct PolicyTotal {
     /// Workloads count with today's prices on later dates, too.
     private mutating func add(_ workloads: WorkloadTotal) {
         increase += workloads.increase
-        problem = problem ?? workloads.problem
-        otherWorkloadProblem = workloads.problem
+        problem = problem ?? workloads.problems.first
+        otherWorkloadProblem = workloads.problems.first
         unknownIncrease = workloads.unknownIncrease
         hasWorkloads = !workloads.isNothing
         guard hasWorkloads else { return }

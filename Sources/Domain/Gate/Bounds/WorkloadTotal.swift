@@ -1,99 +1,109 @@
 import InterlockAPI
 import KubeCore
 
-/// What the workloads of one scope add to the total of a policy, before and after a request.
+/// What the workloads of one scope add to the total of a policy, before and after a request. Verdicts and the policy's
+/// status both use this sum.
 struct WorkloadTotal {
-    private(set) var before = HourlyCost.nothing
-    private(set) var after = HourlyCost.nothing
+    private(set) var before: HourlyCost = .nothing
+    private(set) var after: HourlyCost = .nothing
     /// What the request adds, whoever pays.
     private(set) var increase: Int128 = 0
-    /// Why the amount of a workload that the request does not change is not known.
-    private(set) var problem: String?
+    /// Why the amounts of workloads that the request does not change are not known, sorted.
+    private(set) var problems: [String] = []
     /// Why it is not known what the request adds.
     private(set) var unknownIncrease: ChangeProblem?
 
-    init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, input: GateInput) {
-        let request = input.request
-        func amount(gpus: Int, hourly: Money) -> Int128 { measure == .cost ? Int128(hourly.millionths) : Int128(gpus) }
-        for other in input.workloads.others(of: policy, in: input.context) {
-            let entry = other.entry
+    /// - Parameter request: nil for the total as it is.
+    init(
+        of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, _ survey: WorkloadSurvey,
+        request: ChangeRequest?, in context: GateContext
+    ) {
+        var sum = WorkloadSum(in: context)
+        survey.forEachOther(of: policy, for: scope, in: context) { namespace, traits, amount, unknown in
+            guard scope.counts(namespace: namespace, agent: traits.agent, task: traits.task) else { return }
+            sum.add(
+                amount.value(of: measure), gpus: amount.value(of: .count(.gpus)), traits.time, queue: traits.queue,
+                isWaiting: traits.isWaiting, in: namespace)
+            if let reason = unknown.reason(for: measure) { problems.append(reason) }
+        }
+        for unread in survey.unread(by: policy, in: context) {
             // Unreadable objects could be in any namespace, so they count toward this one. No agent or task owns them.
-            let namespace = entry.namespace.isEmpty ? request.namespace : entry.namespace
-            guard scope.counts(namespace: namespace, agent: entry.agent, task: entry.task) else { continue }
-            let cost = HourlyCost(mostOf: [(amount: amount(gpus: entry.gpus, hourly: entry.hourly), until: entry.until)]
-            )
-            before.add(cost)
-            after.add(cost)
-            let reason = entry.unknownGPUs ?? (measure == .cost ? entry.unknownPrice : nil)
-            problem = [problem, reason.map { "\(entry.title): \($0)" }].compactMap(\.self).min()
+            let namespace = unread.namespace.isEmpty ? request?.namespace ?? "" : unread.namespace
+            if scope.counts(namespace: namespace, agent: nil, task: nil) { problems.append(unread.message) }
         }
-        for workload in input.workloads.changed {
-            let change = workload.change
-            let isCounted = policy.content.match.covers(
-                change.kind, labels: change.labels, unknown: change.unprovenLabels, namespace: request.namespace,
-                namespaceLabels: request.namespaceLabels)
-            guard isCounted else { continue }
-            func amounts(_ sizes: WorkloadChange.Sizes) -> (old: Int128, new: Int128) {
-                (
-                    amount(gpus: sizes.before.gpusOutside, hourly: sizes.before.hourly),
-                    amount(gpus: sizes.after.gpusOutside, hourly: sizes.after.hourly)
-                )
-            }
-            var (old, new) = amounts(workload.most)
-            // A missing price must not look like a saving.
-            if measure == .cost, workload.most.after.problem != nil { new = old }
-            // Raising an autoscaler's minimum is also an increase. The maximum was already counted, so the previous
-            // amount is lowered and the new total stays the same.
-            let least = amounts(workload.least)
-            if least.new > least.old { old = max(0, min(old, new - (least.new - least.old))) }
-            // The change adds nothing, so a previous amount that was unknown is at least the new one.
-            if !workload.raises { old = max(old, new) }
-            // The owner already counts with this object's previous size, so only the increase is added.
-            if input.context.policies.countedOwners(for: policy).contains(
-                change.state.owner, hasLabel: change.labels.keys.contains)
-            {
-                (old, new) = (0, max(0, new - old))
-            }
-            increase += new - old
-            // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0023`.
-            let wasOwn = scope.counts(
-                namespace: request.namespace, agent: workload.counted?.agent, task: workload.counted?.task)
-            let isOwn =
-                workload.raises
-                ? scope.counts(namespace: request.namespace, agent: request.agent?.name, task: request.taskName)
-                : wasOwn
-            let now = input.context.now
-            let untilBefore = workload.counted?.until ?? workload.durationBefore.map { now + $0.duration }
-            let until = workload.raises ? workload.duration.map { now + $0.duration } : untilBefore
-            if wasOwn { before.add(HourlyCost(mostOf: [(amount: old, until: untilBefore)])) }
-            if isOwn { after.add(HourlyCost(mostOf: [(amount: new, until: until)])) }
-            if measure == .cost || workload.after.unknownOutside != nil {
-                unknownIncrease = unknownIncrease ?? workload.problem.map { ChangeProblem($0, of: workload.change) }
+        problems.sort()
+        var sums = (before: sum, after: sum)
+        if let request {
+            for workload in survey.changed where policy.counts(workload.change, of: request) {
+                add(workload, measure, for: scope, of: request, to: &sums)
             }
         }
+        before = sums.before.total
+        after = survey.changes.isEmpty ? before : sums.after.total
     }
 
     var isNothing: Bool { before.isNothing && after.isNothing }
+
+    private mutating func add(
+        _ workload: WorkloadChange, _ measure: Measure, for scope: SpendScope, of request: ChangeRequest,
+        to sums: inout (before: WorkloadSum, after: WorkloadSum)
+    ) {
+        let values = workload.counts(measure)
+        let gpus = workload.counts(.count(.gpus))
+        increase += values.increase
+        // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0023`.
+        let wasOwn = scope.counts(
+            namespace: request.namespace, agent: workload.counted?.agent, task: workload.counted?.task)
+        let isOwn =
+            workload.raises
+            ? scope.counts(namespace: request.namespace, agent: request.agent?.name, task: request.taskName) : wasOwn
+        if wasOwn {
+            sums.before.add(
+                values.before, gpus: gpus.before, workload.timeBefore, queue: workload.queue,
+                isWaiting: workload.isWaiting, in: request.namespace)
+        }
+        if isOwn {
+            sums.after.add(
+                values.after, gpus: gpus.after, workload.timeAfter, queue: workload.queue,
+                isWaiting: workload.isWaiting, in: request.namespace)
+        }
+        if measure == .cost || workload.after.unknownOutside != nil {
+            unknownIncrease = unknownIncrease ?? workload.problem.map { ChangeProblem($0, of: workload.change) }
+        }
+    }
+}
+
+extension WorkloadChange {
+    /// What the workload counts before and after the change, with the pods that it has.
+    fileprivate func counts(_ measure: Measure) -> (before: Int128, after: Int128, increase: Int128) {
+        func value(_ size: WorkloadSize) -> Int128 { WorkloadAmount(size).value(of: measure) }
+        let estimated = value(most.before)
+        var (old, new) = (estimated, value(most.after))
+        // A missing price must not look like a saving.
+        if measure == .cost, most.after.problem != nil { new = old }
+        // Raising an autoscaler's minimum is also an increase. The maximum was already counted, so the previous
+        // amount is lowered and the new total stays the same.
+        let addedLeast = value(least.after) - value(least.before)
+        if addedLeast > 0 { old = max(0, min(old, new - addedLeast)) }
+        // The change adds nothing, so a previous amount that was unknown is at least the new one.
+        if !raises { old = max(old, new) }
+        guard let present else { return (old, new, new - old) }
+        // Its top owner already counts with this object's previous size, so only the increase is added.
+        guard present.place != nil else { return (0, max(0, new - old), max(0, new - old)) }
+        // The estimates give the difference. The pods give the level: they can be more than the definition knows, or
+        // run on cheaper nodes than it has to assume.
+        let level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
+        // Stopping a schedule does not stop the runs that it has started.
+        let floor = isScheduled ? present.pods.value(of: measure) : 0
+        let before = max(0, old + level)
+        return (before, max(min(floor, before), new + level), new - old)
+    }
 }
 
 extension CompiledPolicy {
-    /// Whether the policy may limit the GPUs or the cost of workloads of a kind.
-    public func limitsWorkloads(of kind: TargetKind, in namespace: String) -> Bool {
-        !totalChecks.isEmpty && matches(kind) && covers(namespace: namespace, labels: nil)
-    }
-
-    func matches(_ kind: TargetKind) -> Bool {
-        let kinds = content.match.kinds
-        return kinds.isEmpty || kinds.contains(kind)
-    }
-
-    /// The workloads of the ledger that count toward this policy now.
-    func workloads(in commitments: Commitments) -> [CountedWorkload] {
-        commitments.workloads.filter {
-            $0.endedAt == nil
-                && covers(
-                    $0.kind, labels: $0.labels, namespace: $0.namespace,
-                    namespaceLabels: commitments.namespaceLabels[$0.namespace])
-        }
+    fileprivate func counts(_ change: TargetChange, of request: ChangeRequest) -> Bool {
+        content.match.covers(
+            change.kind, labels: change.labels, unknown: change.unprovenLabels, namespace: request.namespace,
+            namespaceLabels: request.namespaceLabels)
     }
 }

@@ -25,9 +25,9 @@ public struct Commitments: Sendable {
     private var ledgers: [String: PolicyLedger] = [:]
     /// How many pools were priced to make this value.
     private(set) var appraisals = 0
-    /// The workloads to which tasks have added GPUs. They are few, and are added up for each request.
+    /// The workloads to which admitted changes have added GPUs: who pays for them, and what is still reserved.
     public var workloads: [CountedWorkload] = []
-    /// The workloads of the kinds that policies name, whoever created them.
+    /// The pods and workloads that exist, whoever created them.
     package var existing: WorkloadInventory = .empty
     /// The recent increases without approval.
     package var increases: [RecentIncrease] = []

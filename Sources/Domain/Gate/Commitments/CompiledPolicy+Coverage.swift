@@ -31,13 +31,12 @@ extension CompiledPolicy {
         content.match.answer(for: request) != .no
     }
 
-    /// The sums of the pools and workloads that the policy matches; nil if the commitments are not prepared for the policy.
+    /// The sums of the pools that the policy matches; nil if the commitments are not prepared for the policy.
     public func totals(in commitments: Commitments) -> CommittedTotals? {
-        commitments.hasLedger(of: self)
-            ? CommittedTotals(commitments.ledger(of: self), workloads(in: commitments), self) : nil
+        commitments.hasLedger(of: self) ? CommittedTotals(commitments.ledger(of: self), self) : nil
     }
 
-    /// The same with the existing workloads, prepared if necessary.
+    /// The same with its workloads, as the gate counts them.
     ///
     /// - Parameter others: all policies, for their definitions of kinds.
     public func totals(in commitments: Commitments, prices: PriceTable, among others: PolicySet = PolicySet([]))
@@ -45,32 +44,28 @@ extension CompiledPolicy {
     {
         let policies = PolicySet(others.policies.filter { $0.name != name } + [self])
         let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
-        let workloads = WorkloadSurvey(for: self, in: context).others(of: self, in: context).map(\.entry)
-        var totals = CommittedTotals(context.commitments.ledger(of: self), workloads, self)
+        let (ledger, survey) = (context.commitments.ledger(of: self), WorkloadSurvey(for: self, in: context))
+        func workloads(_ measure: Measure, _ scope: SpendScope = .all) -> WorkloadTotal {
+            WorkloadTotal(of: self, measure, for: scope, survey, request: nil, in: context)
+        }
+        let (gpus, cost) = (workloads(.count(.gpus)), workloads(.cost))
+        var totals = CommittedTotals(ledger, self, adding: (gpus.before.peak, cost.before.peak))
         if let per = content.budget?.division, per != .policy, totals.hourlyAdmitted != nil {
-            totals.hourlyOfLargestScope = largestCost(per: per, context.commitments.ledger(of: self), workloads)
+            var scopes = ledger.scopes(of: .cost, per: per)
+            survey.forEachOther(of: self, in: context) { namespace, traits, _, _ in
+                scopes.insert(SpendScope(per, teams, namespace: namespace, agent: traits.agent, task: traits.task))
+            }
+            let costs = scopes.filter(\.hasOwner).map { scope in
+                (ledger.forecast(.cost, of: scope)?.now.peak ?? 0) + workloads(.cost, scope).before.peak
+            }
+            totals.hourlyOfLargestScope = Money(clamping: costs.max() ?? 0)
         }
         guard !totalChecks.isEmpty else { return totals }
-        let limitsCost = totalChecks.contains { $0.measure == .cost }
-        totals.unknownWorkloads =
-            workloads.compactMap { entry in
-                (entry.unknownGPUs ?? (limitsCost ? entry.unknownPrice : nil)).map { "\(entry.title): \($0)" }
-            }.sorted()
+        totals.unknownWorkloads = (totalChecks.contains { $0.measure == .cost } ? cost : gpus).problems
         totals.undefinedKinds = content.match.kinds.filter {
             policies.workloadKinds.mayRunPods($0) && policies.workloadKinds[$0] == nil
         }
         return totals
-    }
-
-    private func largestCost(per: BudgetDivision, _ ledger: PolicyLedger, _ workloads: [CountedWorkload]) -> Money {
-        var costs: [SpendScope: Int128] = [:]
-        for scope in ledger.scopes(of: .cost, per: per) { costs[scope] = ledger.forecast(.cost, of: scope)?.now.peak }
-        for workload in workloads {
-            let scope = SpendScope(
-                per, teams, namespace: workload.namespace, agent: workload.agent, task: workload.task)
-            costs[scope, default: 0] += Int128(workload.hourly.millionths)
-        }
-        return Money(clamping: costs.filter(\.key.hasOwner).values.max() ?? 0)
     }
 }
 
@@ -92,12 +87,10 @@ public struct CommittedTotals: Sendable, Hashable {
     /// The kinds that the policy limits, and whose objects cannot be counted.
     package var undefinedKinds: [TargetKind] = []
 
-    init(_ ledger: PolicyLedger, _ workloads: [CountedWorkload], _ policy: CompiledPolicy) {
+    init(_ ledger: PolicyLedger, _ policy: CompiledPolicy, adding workloads: (gpus: Int128, cost: Int128) = (0, 0)) {
         pools = ledger.pools
-        gpus = Int(
-            clamping: workloads.reduce(ledger.forecast(.count(.gpus), of: .all)?.now.peak ?? 0) { $0 + Int128($1.gpus) }
-        )
-        hourlyAdmitted = ledger.hourlyAdmitted.map { pools in workloads.reduce(pools) { $0 + $1.hourly } }
+        gpus = Int(clamping: (ledger.forecast(.count(.gpus), of: .all)?.now.peak ?? 0) + workloads.gpus)
+        hourlyAdmitted = ledger.hourlyAdmitted.map { $0 + Money(clamping: workloads.cost) }
         overruns = policy.isEnforced ? policy.totalChecks.compactMap { $0.overrun(ledger) } : []
     }
 }

@@ -27,9 +27,21 @@ final class WorkloadChange: Sendable {
     let raises: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
+    /// Whether it is deleted without its pods.
+    private let isOrphaning: Bool
     /// How long it may run, before and after the change; nil for what lasts.
     let durationBefore: DurationString?
     let duration: DurationString?
+    /// How long the totals count it, before and after the change.
+    let timeBefore: WorkloadTime
+    let timeAfter: WorkloadTime
+    /// Whether a schedule starts its pods, which then outlast a change of the schedule.
+    let isScheduled: Bool
+    /// Its LocalQueue, and whether it waits there after the change.
+    let queue: String?
+    let isWaiting: Bool
+    /// The workload and its pods as they are observed; nil if they count nothing yet.
+    let present: NamespaceSums.Workload?
     /// The workload's current entry in the ledger.
     let counted: CountedWorkload?
     /// Its smallest size before the recent increases without approval; nil if the change counts alone.
@@ -42,18 +54,25 @@ final class WorkloadChange: Sendable {
 
     /// - Parameter changes: of the workload, the direct one first. Not empty.
     init(
-        _ changes: [TargetChange], counted: CountedWorkload?, of request: ChangeRequest, _ pools: PoolRoom,
-        in context: GateContext
+        _ changes: [TargetChange], counted: CountedWorkload?, present: NamespaceSums.Workload?,
+        of request: ChangeRequest, _ pools: PoolRoom, in context: GateContext
     ) {
         let change = changes[0]
         var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
         let mayGrow = Self.mayGrow(from: old, to: new, changes)
         isRestored = !mayGrow && change.state.owner != nil && old != new
-        if isRestored { new = old }
+        isOrphaning = change.direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true
+        if isRestored || isOrphaning { new = old }
+        // No limit holds waiting work in full, so leaving its queue adds all of it.
+        if old?.isWaiting == true, let new, !new.isWaiting || new.queue != old?.queue { old = WorkloadShape() }
+        // Other selectors can move the pods to dearer nodes without raising the estimate, which is an upper bound.
+        let isMoved = present?.hasPods == true && old?.podSets.map(\.placement) != new?.podSets.map(\.placement)
+        let paid: Money? = isMoved && mayGrow ? present?.whole.hourly : nil
         func sizes(_ bound: WorkloadShape.Bound) -> Sizes {
             let pool = change.pool.map { ObjectKey(namespace: request.namespace, name: $0) }
             return Sizes(
-                before: WorkloadSize(of: old, bound, in: request.namespace, on: pool, pools, prices: context.prices),
+                before: WorkloadSize(of: old, bound, in: request.namespace, on: pool, pools, prices: context.prices)
+                    .costing(atMost: paid),
                 after: WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices))
         }
         let (least, most) = (sizes(.least), sizes(.most))
@@ -67,6 +86,14 @@ final class WorkloadChange: Sendable {
         (self.change, self.counted, self.least, self.most) = (change, counted, least, most)
         (self.isAboutLeast, self.raises, self.window) = (isAboutLeast, raises, window)
         (durationBefore, duration) = (old?.deadline, new?.deadline)
+        let declared = WorkloadTime(deadline: old?.deadline, duty: old?.duty)
+        let observed = counted?.isObserved == true || counted == nil ? present?.time : counted?.until.map(WorkloadTime.until)
+        timeBefore = old?.deadline == nil ? declared : observed ?? declared
+        timeAfter = raises || new?.duty != nil ? WorkloadTime(deadline: new?.deadline, duty: new?.duty) : timeBefore
+        isScheduled = old?.isScheduled == true
+        queue = (new ?? old)?.queue
+        isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
+        self.present = present
         let steps = counted?.unapproved.filter { ($0.isMinimum == true) == isAboutLeast } ?? []
         start =
             raises ? steps.smallest(below: (isAboutLeast ? least : most).before, within: window, at: context.now) : nil
@@ -145,7 +172,7 @@ final class WorkloadChange: Sendable {
         if isRestored, before.hasAccelerators, let owner = change.state.owner {
             return "no GPU is freed, because its \(owner.name) recreates it"
         }
-        guard before.hasAccelerators || after.hasAccelerators else { return nil }
+        guard !isOrphaning, before.hasAccelerators || after.hasAccelerators else { return nil }
         guard after.unknownGPUs == nil else { return "an unknown number of GPUs" }
         let old = before.unknownGPUs == nil && before.gpus != after.gpus ? "\(before.gpus) → " : ""
         var gpus = "\(old)\(after.gpus) \(after.gpus == 1 ? "GPU" : "GPUs")"

@@ -81,21 +81,16 @@ public struct WorkloadList: Sendable, Hashable {
         // A Job uses capacity on its pool even if it adds no cost.
         guard changed.contains(where: \.grows) else { return hold }
         let now = context.now.withoutFraction
-        for workload in changed where !workload.most.after.isUncountable {
-            // A workload that the request scales down freed the budget for its other changes, so it is tracked from now
-            // on too.
-            guard
-                workload.grows
-                    || (workload.counted == nil && workload.most.before.gpusOutside > 0 && !workload.isRestored)
-            else { continue }
+        for workload in changed where workload.grows && !workload.most.after.isUncountable {
             var entry = CountedWorkload(workload.change, in: request.namespace)
             entry.name = jobs[workload.change.name] ?? entry.name
-            entry.set(workload.grows ? workload.most.after : workload.most.before)
-            entry.setMinimum(workload.grows ? workload.least.after : workload.least.before)
+            entry.set(workload.most.after)
+            entry.setMinimum(workload.least.after)
             entry.scaler = workload.scaler ?? workload.counted?.scaler
-            entry.running = workload.counted?.running ?? .zero
+            entry.isCreated = workload.change.before == nil ? true : workload.counted?.isCreated
+            entry.isWaiting = workload.isWaiting ? true : nil
             entry.from = now
-            if workload.grows { entry.raise(workload, by: request, isApproved: isApproved, at: now) }
+            entry.raise(workload, by: request, isApproved: isApproved, at: now)
             if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime) }
             // If two writes race for one object, either can win, so the larger size is reserved.
             if let other = workload.counted, other.isReserved(at: now),
@@ -120,11 +115,34 @@ public struct WorkloadList: Sendable, Hashable {
                 $0.endedAt == nil && $0.title == held.title && $0.reservedUntil == held.reservedUntil
                     && $0.unapproved == held.unapproved && $0.gpus == held.gpus
             }
-            if let current { replace(current, by: before, at: now.withoutFraction) }
+            if let current { replace(current, by: before, at: now.withoutFraction, keepingPayer: false) }
         }
     }
 
-    /// Updates an entry from the workload's current state. Does nothing if the entry has changed since it was read.
+    /// Ends the reservations that their workloads show by now, and the entries of workloads that are gone.
+    package mutating func settle(in namespace: String?, _ context: GateContext) {
+        let open = entries.filter { $0.endedAt == nil && (namespace == nil || $0.namespace == namespace) }
+        for (namespace, entries) in Dictionary(grouping: open, by: \.namespace) {
+            let workloads = context.workloads(in: namespace)
+            for entry in entries {
+                let seen = workloads[entry.id]
+                if entry.isObserved == true {
+                    // An object that cannot be read is not gone.
+                    let isGone = seen == nil && !context.commitments.existing.hides(entry.kind, in: namespace)
+                    if isGone { replace(entry, by: nil, at: context.now.withoutFraction) }
+                } else if entry.isShown(by: seen),
+                    // An existing workload can have this estimate before the change, and pods that cost less.
+                    entry.isCreated == true || entry.amount.beyond(seen?.whole ?? .zero) == .zero,
+                    entry.gpus > 0 || entry.hourly > .zero
+                {
+                    replace(entry, by: entry.observed, at: context.now.withoutFraction)
+                }
+            }
+        }
+    }
+
+    /// Updates a reservation that its workload does not show, from a reading of that workload. Does nothing if the entry
+    /// has changed since it was read.
     public mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in context: GateContext) {
         let live = reading.live
         guard entries.contains(entry) else { return }
@@ -138,29 +156,32 @@ public struct WorkloadList: Sendable, Hashable {
                 .scaled(least: live.state.minReplicasAfter, most: live.mostReplicas)
         }
         func size(_ bound: WorkloadShape.Bound) -> WorkloadSize {
-            let pool = entry.kind == .job ? entry.pool?.split(separator: "/").last.map(String.init) : nil
-            let key = pool.map { ObjectKey(namespace: entry.namespace, name: $0) }
-            return WorkloadSize(of: shape, bound, in: entry.namespace, on: key, pools, prices: context.prices)
+            WorkloadSize(of: shape, bound, in: entry.namespace, on: entry.namedPool, pools, prices: context.prices)
         }
         let most = size(.most)
         let isStored = live != nil && most.gpusOutside >= entry.gpus && most.hourly >= entry.hourly
         let isReserved = entry.isReserved(at: now) && !isStored
         let keepsAdmittedSize = reading.mayStillBeWritten || isReserved
-        guard keepsAdmittedSize || most.isUnbound else { return replace(entry, by: nil, at: now) }
+        let seen = context.workloads(in: entry.namespace)[entry.id]
+        guard keepsAdmittedSize || most.isUnbound || seen?.hasPods == true else {
+            return replace(entry, by: nil, at: now)
+        }
         var next = entry
         if !isReserved { next.reservedUntil = nil }
         next.labels = live?.labels ?? entry.labels
         if !keepsAdmittedSize {
             next.set(most)
             next.setMinimum(size(.least))
+            next.isWaiting = shape?.isWaiting == true ? true : nil
             next.until = nil
         }
         if let deadline = shape?.deadline, !keepsAdmittedSize || entry.kind == .job {
             next.until = (reading.startedAt ?? now) + deadline.duration
         }
         // If the price is missing, the last known cost continues to apply.
-        if most.problem == nil { next.running = size(.current).hourly } else { next.hourly = entry.hourly }
-        replace(entry, by: next, at: now)
+        if most.problem != nil { next.hourly = entry.hourly }
+        let isShown = !keepsAdmittedSize && (next.isShown(by: seen) || !most.isUnbound)
+        replace(entry, by: isShown ? next.observed : next, at: now)
     }
 
     /// Removes the ended entries that every ledger has counted, and the oldest beyond the most that are kept.
@@ -170,14 +191,16 @@ public struct WorkloadList: Sendable, Hashable {
         for index in surplus.reversed() { entries.remove(at: index) }
     }
 
-    /// Replaces an entry. If its cost or owner changes, the spend so far is preserved in an ended entry.
-    private mutating func replace(_ old: CountedWorkload?, by new: CountedWorkload?, at now: Timestamp) {
+    /// Replaces an entry. If its payer changes, an ended entry keeps the earlier one for the ledgers to charge.
+    private mutating func replace(
+        _ old: CountedWorkload?, by new: CountedWorkload?, at now: Timestamp, keepingPayer: Bool = true
+    ) {
         var new = new
         guard let old, let index = entries.firstIndex(of: old) else { return entries += [new].compactMap(\.self) }
-        let isSame = new.map { $0.running == old.running && $0.agent == old.agent && $0.task == old.task } ?? false
+        let isSame = new.map { $0.agent == old.agent && $0.task == old.task } ?? false
         new?.from = isSame ? old.from : now
         entries.replaceSubrange(index...index, with: [new].compactMap(\.self))
-        guard !isSame, old.running > .zero else { return }
+        guard !isSame, keepingPayer else { return }
         var ended = old
         ended.endedAt = now
         ended.unapproved = []
@@ -194,6 +217,19 @@ extension CountedWorkload {
     /// Reserves the size until `end`, because a direct write has no task to keep it reserved.
     fileprivate mutating func reserve(until end: Timestamp) {
         (task, taskUID, change, reservedUntil) = (nil, nil, nil, end)
+    }
+
+    fileprivate func isShown(by seen: NamespaceSums.Workload?) -> Bool {
+        shown(by: seen).map { amount.beyond($0) == .zero } ?? false
+    }
+
+    /// The same entry without its reservation.
+    fileprivate var observed: CountedWorkload {
+        var entry = self
+        entry.isObserved = true
+        entry.reservedUntil = nil
+        entry.running = .zero
+        return entry
     }
 
     fileprivate func isReserved(at now: Timestamp) -> Bool { reservedUntil.map { $0 > now } ?? false }
@@ -222,15 +258,5 @@ extension CountedWorkload {
             let oldest = unapproved.removeLast()
             unapproved[unapproved.count - 1] = unapproved[unapproved.count - 1].merged(with: oldest)
         }
-    }
-
-    /// What it has cost, and will cost if nothing changes. Its account has the kind and the name in place of a pool.
-    public var usage: PoolUsage {
-        // All Jobs share one key. Each Job has a unique name and would otherwise get its own account and metric series.
-        let key = ObjectKey(namespace: namespace, name: "\(kind.rawValue)/\(kind == .job ? "*" : name)")
-        let nodes = from.map {
-            NodeCostInterval(name: name, hourly: running, from: $0, until: endedAt ?? until, agent: agent, task: task)
-        }
-        return PoolUsage(key: key, nodes: [nodes].compactMap(\.self))
     }
 }

@@ -3,42 +3,35 @@ import KubeCore
 
 /// The workloads that count for one request: those that it changes, and all others.
 struct WorkloadSurvey: Sendable {
-    /// Workloads that the request leaves as they are.
-    final class Other: Sendable {
-        let entry: CountedWorkload
-        let owner: TargetKind?
-        /// Whether it stands for objects that cannot be read, whose labels are therefore unknown.
-        let isUnread: Bool
-
-        init(_ entry: CountedWorkload, owner: TargetKind? = nil, isUnread: Bool = false) {
-            (self.entry, self.owner, self.isUnread) = (entry, owner, isUnread)
-        }
-    }
-
     /// By the place of the change in the request.
     private(set) var changes: [Int: WorkloadChange] = [:]
-    private(set) var others: [Other] = []
+    /// The workloads that the request leaves as they are, by namespace.
+    private var others: [String: [WorkloadShare]] = [:]
     private(set) var pools: PoolRoom
     /// Those of the request's namespace, which may be newer than those of the commitments.
     private var ownLabels: [String: [String: String]] = [:]
 
     init(of request: ChangeRequest, in context: GateContext) {
-        var listed = context.commitments.workloads.filter { $0.endedAt == nil }
         pools = PoolRoom(context.commitments)
         ownLabels[request.namespace] = request.namespaceLabels
         let groups = Self.groups(in: request, context.policies.workloadKinds)
-        for change in request.changes where change.kind == .gpuNodePool && !groups.isEmpty {
-            pools.assume(DecodedChange(change).pool, for: ObjectKey(namespace: request.namespace, name: change.target))
-        }
-        let targets = request.changes.filter { $0.operation != .run }.map { CountedWorkload($0, in: request.namespace) }
-        let known = listed + targets
+        guard !groups.isEmpty || context.policies.limitsPods else { return }
+        var listed = context.commitments.workloads.filter { $0.endedAt == nil }
         let counted = groups.map { places in
             listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
         }
-        add(listed, and: context.commitments.existing.sections, besides: known, in: context)
-        for (places, counted) in zip(groups, counted) {
+        let targets: [WorkloadID?] = zip(groups, counted).map { places, counted in
+            let change = request.changes[places[0]]
+            return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
+        }
+        let present = add(listed, besides: targets, in: request.namespace, context) { _ in true }
+        for change in request.changes where change.kind == .gpuNodePool && !groups.isEmpty {
+            pools.assume(DecodedChange(change).pool, for: ObjectKey(namespace: request.namespace, name: change.target))
+        }
+        for (index, places) in groups.enumerated() {
             let change = WorkloadChange(
-                places.map { request.changes[$0] }, counted: counted, of: request, pools, in: context)
+                places.map { request.changes[$0] }, counted: counted[index], present: present[index], of: request,
+                pools, in: context)
             pools.take(change.most.after)
             changes[places[0]] = change
         }
@@ -46,16 +39,11 @@ struct WorkloadSurvey: Sendable {
 
     /// Without a request: the workloads in the namespaces of one policy.
     init(for policy: CompiledPolicy, in context: GateContext) {
-        let listed = context.commitments.workloads.filter { $0.endedAt == nil }
         pools = PoolRoom(context.commitments)
-        let existing = context.commitments.existing.sections.filter {
-            $0.namespace.isEmpty
-                || policy.covers(namespace: $0.namespace, labels: context.commitments.namespaceLabels[$0.namespace])
+        _ = add(context.commitments.workloads.filter { $0.endedAt == nil }, besides: [], in: "", context) {
+            policy.countsPods(in: $0, labels: context.commitments.namespaceLabels[$0], context.policies.workloadKinds)
         }
-        add(listed, and: existing, besides: listed, in: context)
     }
-
-    var isEmpty: Bool { changes.isEmpty && others.isEmpty }
 
     /// In the order of the request.
     var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value) }
@@ -80,122 +68,86 @@ struct WorkloadSurvey: Sendable {
 
     /// - Parameters:
     ///   - listed: the entries of the ledger.
-    ///   - known: the workloads that count in another way.
+    ///   - targets: the workloads in `namespace` that count as changed ones.
+    /// - Returns: the present state of each target.
     private mutating func add(
-        _ listed: [CountedWorkload], and existing: [WorkloadInventory.Section], besides known: [CountedWorkload],
-        in context: GateContext
+        _ listed: [CountedWorkload], besides targets: [WorkloadID?], in namespace: String, _ context: GateContext,
+        where isNeeded: (String) -> Bool
+    ) -> [NamespaceSums.Workload?] {
+        let trees = context.ownerTrees(where: isNeeded)
+        var commitments = context.commitments
+        let held = trees.reduce(into: [:]) { $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +) }
+        commitments.gpusHeld = held.mapValues(Accelerators.gpus(inUnits:))
+        pools = PoolRoom(commitments)
+        var sums: [String: NamespaceSums] = [:]
+        for tree in trees { sums[tree.namespace] = tree.sums(&pools, prices: context.prices) }
+        let present = targets.map { $0.flatMap { sums[namespace]?.workloads[$0] } }
+        for case let id? in targets { sums[namespace]?.remove(id) }
+        for case let workload? in present { pools.release(workload.gpusOnPool, of: workload.pool) }
+        others = sums.mapValues(\.shares)
+        for entry in listed where entry.isObserved != true {
+            let seen = sums[entry.namespace]?.workloads[entry.id]
+            pools.take((entry.gpusOnPool ?? 0) - (seen?.gpusOnPool ?? 0), of: entry.pool)
+            others[entry.namespace, default: []].append(entry.reservation(beyond: seen))
+        }
+        return present
+    }
+
+    /// Calls `body` for the other workloads that count toward a policy, with the amount that counts.
+    func forEachOther(
+        of policy: CompiledPolicy, for scope: SpendScope = .all, in context: GateContext,
+        _ body: (_ namespace: String, WorkloadShare.Traits, WorkloadAmount, UnknownAmount) -> Void
     ) {
-        for entry in listed { pools.take(entry.gpusOnPool ?? 0, of: entry.pool) }
-        others = listed.map { Other($0) }
-        guard !existing.isEmpty else { return }
-        let byNamespace = Dictionary(grouping: known, by: \.namespace)
-        let kinds = context.policies.countedKinds
-        for section in existing {
-            let labels = ownLabels[section.namespace] ?? context.commitments.namespaceLabels[section.namespace]
-            let isNamed = kinds[section.kind]?.contains {
-                section.namespace.isEmpty || $0.covers(namespace: section.namespace, labels: labels)
+        guard !others.isEmpty, policy.countsPods(context.policies.workloadKinds) else { return }
+        for (namespace, shares) in others
+        where scope.isAbout(namespace) && policy.covers(namespace: namespace, labels: labels(namespace, context)) {
+            for share in shares where policy.selects(share.traits.labels) {
+                // Pods count whatever owns them. What is still to come counts only for the kinds that the policy matches.
+                let isNamed = share.traits.kinds.contains(where: policy.matches)
+                var unknown = share.unknown
+                // Most unknown devices are no accelerators, so they hold back only a policy that names their pods' kind.
+                if !isNamed, !policy.content.match.kinds.contains(.pod) { unknown.gpus = nil }
+                if !isNamed, share.pods == .zero { unknown.price = nil }
+                body(namespace, share.traits, isNamed ? share.whole : share.pods, unknown)
             }
-            guard isNamed == true else { continue }
-            let names = Set((byNamespace[section.namespace] ?? []).filter { $0.kind == section.kind }.map(\.name))
-            let found =
-                names.isEmpty
-                ? section.sizes(at: context.prices) { sizes(of: section, besides: [], in: context) }
-                : sizes(of: section, besides: names, in: context)
-            others += found
         }
     }
 
-    /// Workloads that no policy can tell apart become one entry.
-    private mutating func sizes(
-        of section: WorkloadInventory.Section, besides names: Set<String>, in context: GateContext
-    )
-        -> [Other]
-    {
-        var found: [(entry: CountedWorkload, owner: TargetKind?, isUnread: Bool)] = []
-        var places: [Likeness: Int] = [:]
-        for group in section.groups {
-            let twice = names.filter(group.names.contains)
-            guard group.names.isEmpty || group.names.count > twice.count else { continue }
-            let size = WorkloadSize(
-                of: group.shape, copies: group.names.count - twice.count, in: group.namespace, pools,
-                prices: context.prices)
-            guard size.isUnbound else { continue }
-            pools.take(size)
-            if size.problem == nil {
-                let likeness = Likeness(labels: group.labels, owner: group.owner, deadline: group.shape.deadline)
-                if let place = places[likeness] {
-                    found[place].entry.gpus += size.gpusOutside
-                    found[place].entry.hourly = found[place].entry.hourly + size.hourly
-                    continue
-                }
-                places[likeness] = found.count
-            }
-            var entry = CountedWorkload()
-            (entry.namespace, entry.kind, entry.labels) = (group.namespace, group.kind, group.labels)
-            // Only a message needs the name.
-            if size.problem != nil { entry.name = group.names.subtracting(twice).min() ?? "" }
-            entry.until = group.shape.deadline.map { context.now + $0.duration }
-            entry.set(size)
-            found.append((entry, group.owner, group.names.isEmpty))
+    /// The objects that a total of the policy depends on, and that cannot be read.
+    func unread(by policy: CompiledPolicy, in context: GateContext) -> [UnreadWorkloads] {
+        let kinds = context.policies.workloadKinds
+        let all = context.commitments.existing.unread
+        guard !all.isEmpty, policy.countsPods(kinds) else { return [] }
+        // An autoscaler that cannot be read hides the size of the workload that it scales.
+        let isScaled = policy.content.match.kinds.contains { kinds[$0]?.hasReplicas == true }
+        return all.filter { unread in
+            let namespace = unread.namespace
+            return (unread.isNeededByAll || policy.matches(unread.kind)
+                || (isScaled && kinds.autoscalerKinds.contains(unread.kind)))
+                && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels(namespace, context)))
         }
-        return found.map { Other($0.entry, owner: $0.owner, isUnread: $0.isUnread) }
     }
 
-    private struct Likeness: Hashable {
-        let labels: [String: String]
-        let owner: TargetKind?
-        let deadline: DurationString?
-    }
-
-    /// The other workloads that count toward a policy. An object whose owner counts is left out.
-    func others(of policy: CompiledPolicy, in context: GateContext) -> [Other] {
-        guard !others.isEmpty else { return [] }
-        let owners = context.policies.countedOwners(for: policy)
-        return others.filter { other in
-            let (kind, namespace) = (other.entry.kind, other.entry.namespace)
-            let labels = ownLabels[namespace] ?? context.commitments.namespaceLabels[namespace]
-            guard !other.isUnread else {
-                // An autoscaler that cannot be read hides the size of the workload that it scales.
-                let scaled = policy.content.match.kinds.contains {
-                    context.policies.workloadKinds[$0]?.hasReplicas == true
-                }
-                return (policy.matches(kind) || (kind == .horizontalPodAutoscaler && scaled))
-                    && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels))
-            }
-            return !owners.contains(other.owner, hasLabel: other.entry.labels.keys.contains)
-                && policy.covers(kind, labels: other.entry.labels, namespace: namespace, namespaceLabels: labels)
-        }
+    private func labels(_ namespace: String, _ context: GateContext) -> [String: String]? {
+        ownLabels[namespace] ?? context.commitments.namespaceLabels[namespace]
     }
 }
 
-extension CountedWorkload {
-    init(_ change: TargetChange, in namespace: String) {
-        self.init()
-        self.namespace = namespace
-        kind = change.kind
-        apiVersion = change.apiVersion ?? ""
-        name = change.target
-        labels = change.labels
+extension GateContext {
+    /// The pods and workloads of some namespaces.
+    func ownerTrees(where isNeeded: (String) -> Bool) -> [OwnerTree] {
+        let sections = commitments.existing.sections.filter { isNeeded($0.namespace) }
+        let raised = sections.isEmpty ? [:] : commitments.raised
+        return sections.map { section in
+            let basis = WorkloadInventory.Basis(
+                prices: prices, machines: commitments.machines, raised: raised[section.namespace] ?? [])
+            return section.tree(basis, pricing: PodPricing(commitments, prices: prices))
+        }
     }
 
-    /// The Job of a task has another name than its change's target.
-    public func isTarget(of other: TargetChange, in request: ChangeRequest) -> Bool {
-        guard namespace == request.namespace, kind == other.kind, endedAt == nil else { return false }
-        return other.operation == .run ? taskUID == request.uid && change == other.name : name == other.target
-    }
-
-    mutating func set(_ size: WorkloadSize) {
-        gpus = size.gpusOutside
-        hourly = size.hourly
-        pool = size.pool?.description
-        gpusOnPool = size.pool == nil ? nil : size.gpusOnPool
-        unknownGPUs = size.unknownOutside
-        unknownPrice = size.unknownPrice
-    }
-
-    /// `Deployment shop/web`.
-    public var title: String {
-        guard name.isEmpty else { return "\(kind.name) \(namespace)/\(name)" }
-        return "objects of kind \(kind.rawValue)" + (namespace.isEmpty ? "" : " in namespace \(namespace)")
+    /// The workloads of one namespace, as if no other took room in a pool.
+    func workloads(in namespace: String) -> [WorkloadID: NamespaceSums.Workload] {
+        var pools = PoolRoom(commitments)
+        return ownerTrees { $0 == namespace }.first?.sums(&pools, prices: prices).workloads ?? [:]
     }
 }

@@ -10,6 +10,7 @@ package struct WorkloadState: Sendable, Hashable {
     package var status: JSONValue?
     /// The kind of the object that controls it, and so restores what a change takes away.
     package var owner: TargetKind?
+    private var ownerName: String?
     /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
     package var references: [String: JSONValue] = [:]
     /// The minimum replicas of its autoscalers, before and after the change; nil if it has none.
@@ -30,15 +31,20 @@ package struct WorkloadState: Sendable, Hashable {
         }
         status = object["status"]
         managers = ObjectManagers(of: object)
-        owner = Self.owner(in: object[path: "metadata", "ownerReferences"])
+        let controller = Self.controller(in: object[path: "metadata", "ownerReferences"])
+        owner = controller?.kind
+        ownerName = controller?.name
     }
 
-    /// The kind of the controller among the owner references of an object.
-    package static func owner(in references: JSONValue?) -> TargetKind? {
+    /// The controller among the owner references of an object.
+    package static func controller(in references: JSONValue?) -> ChangeTarget? {
         references?.arrayValue?.first { $0["controller"] == true }.map { owner in
             ChangeTarget(
-                apiVersion: owner["apiVersion"]?.stringValue ?? "v1", kind: owner["kind"]?.stringValue ?? "", name: ""
-            ).kind
+                apiVersion: owner["apiVersion"]?.stringValue ?? "v1", kind: owner["kind"]?.stringValue ?? "",
+                name: owner["name"]?.stringValue ?? "")
         }
     }
+
+    /// The workload that it is a part of.
+    var controller: WorkloadID? { owner.flatMap { WorkloadID(owner: $0, ownerName ?? "") } }
 }

@@ -1,6 +1,7 @@
 import KubeCore
 
-/// A workload to which a task has added GPUs. It counts to limits and budgets as long as it exists.
+/// A workload to which an admitted change has added GPUs. The entry reserves the admitted size until the workload shows it,
+/// and names who pays for its pods as long as it exists.
 public struct CountedWorkload: SchemaObject {
     /// The most that count at a time, and the most ended ones that are kept. All of them fit into one object.
     public static let maximumKept = 500
@@ -26,6 +27,9 @@ public struct CountedWorkload: SchemaObject {
     public var taskUID: String?
     public var change: String?
     package var reservedUntil: Timestamp?
+    package var isObserved: Bool?
+    package var isCreated: Bool?
+    package var isWaiting: Bool?
     public var from: Timestamp?
     public var until: Timestamp?
     public var endedAt: Timestamp?
@@ -40,10 +44,10 @@ public struct CountedWorkload: SchemaObject {
         .required("name", \.name, "Name of the workload."),
         .collection("labels", \.labels, "Its labels, by which policies match it."),
         .optional("scaler", \.scaler, "Autoscaler whose maximum a task has raised."),
-        .required("gpus", \.gpus, "Maximum number of GPUs that it may have outside of pools."),
+        .required("gpus", \.gpus, "Maximum number of GPUs outside of pools, as admitted."),
         .required("hourly", \.hourly, "Hourly cost of these GPUs."),
         .optional("minHourly", \.minHourly, "Hourly cost at its minimum size, if that is lower."),
-        .required("running", \.running, "Hourly cost of its current replicas. It counts as spent."),
+        .required("running", \.running, "Deprecated and always zero. status.running has the cost of its pods."),
         .optional("pool", \.pool, "GPUNodePool that pays for a part of its GPUs, as namespace/name."),
         .optional("gpusOnPool", \.gpusOnPool, "Number of these GPUs."),
         .optional("unknownGPUs", \.unknownGPUs, "Why its GPUs have become unknown."),
@@ -55,7 +59,12 @@ public struct CountedWorkload: SchemaObject {
         .optional(
             "reservedUntil", \.reservedUntil,
             "For a write by an agent: until when the admitted size counts, if the API server does not store it."),
-        .optional("from", \.from, "Since when it has this cost and this owner."),
+        .optional(
+            "observed", \.isObserved,
+            "Whether the workload has shown the admitted size. From then on, the entry reserves nothing."),
+        .optional("created", \.isCreated, "Whether an admitted change created it. It then counts apart from its owner."),
+        .optional("waiting", \.isWaiting, "Whether it was admitted to wait in a queue of Kueue."),
+        .optional("from", \.from, "Since when this agent and this task are charged for it."),
         .optional("until", \.until, "Deadline of the workload."),
         .optional("endedAt", \.endedAt, "When that ended. The entry stays until every ledger has counted it."),
         .collection(

@@ -16,6 +16,8 @@ public struct SpendLedgerStatus: SchemaObject {
     public var days: [SpentAmount] = []
     public var daily: [DailySpend] = []
     public var accounts: [SpendAccount] = []
+    package var running: [RunningCost] = []
+    package var podsSince: Timestamp?
     public var prices: [KnownPrice] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
@@ -36,13 +38,13 @@ public struct SpendLedgerStatus: SchemaObject {
         .optional("spent", \.spent, "Spend in the period."),
         .optional(
             "committed", \.committed,
-            "Cost of the running nodes until the end of the period or of their lease, or until the budget closes their pool."
+            "Cost of the running nodes and pods until the end of the period, their lease or their deadline, or until the budget closes their pool."
         ),
         .optional("forecast", \.forecast, "Expected total at the end of the period."),
         .optional("breakdown", \.breakdown, "The committed cost by namespace, pool and agent."),
         .optional(
             "ungoverned", \.ungoverned,
-            "Only in the cluster-wide ledger: running GPU nodes that no pool governs. No other field includes them."
+            "Only in the cluster-wide ledger: running GPU nodes that no pool governs. The other fields include only the shares that pods hold."
         ),
         .optional("budget", \.budget, "The policy's budget.maxMonthly, if it is one amount for everything."),
         .optional(
@@ -52,7 +54,14 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection(
             "daily", \.daily, "Only in the cluster-wide ledger: daily spend by pool and agent.",
             .maximumItems(DailySpend.maximumKept), .atomicItems),
-        .collection("accounts", \.accounts, "Spend by pool, agent and task.", .atomicItems),
+        .collection("accounts", \.accounts, "Spend by pool or workload, agent and task.", .atomicItems),
+        .collection(
+            "running", \.running, "Hourly cost of the pods that run outside of pools, the most expensive first.",
+            .maximumItems(RunningCost.maximumKept), .atomicItems),
+        .optional(
+            "podsSince", \.podsSince,
+            "Since when pods are counted. It is after the start of the period only in the month of an upgrade from 0.3.0."
+        ),
         .collection(
             "prices", \.prices,
             "Only in the cluster-wide ledger: the last known node prices, which apply while the PriceBooks have none.",
@@ -60,7 +69,7 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection("reservations", \.reservations, "All reservations.", .itemsByKey(["uid"])),
         .collection(
             "workloads", \.workloads,
-            "Only in the ledger interlock-workloads: the workloads to which tasks have added GPUs.", .atomicItems),
+            "Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.", .atomicItems),
         .collection(
             "increases", \.increases,
             "Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved.",

@@ -59,12 +59,16 @@ extension Controllers {
                 && cluster.countedWorkloads.contains { $0.namespace == namespace && $0.endedAt == nil }
             return isDue ? [LedgerOwner.workloadsKey(of: namespace)] : []
         }
-        // A person, an autoscaler or an agent has changed a workload that the ledger counts.
+        // A workload shows its admitted size, or is gone.
         cluster.workloads.onObjectChange { [ledgers] kind, key in
             let isCounted = cluster.countedWorkloads.contains {
                 $0.endedAt == nil && $0.name == key.name && $0.namespace == key.namespace && $0.kind == kind
             }
             if isCounted { ledgers.enqueue(LedgerOwner.workloadsKey(of: key.namespace)) }
+        }
+        // No ledger is counted before the pods and their owners have been listed.
+        cluster.workloads.onListed { [ledgers] in
+            for key in cluster.policies.store.keys + [LedgerOwner.clusterKey] { ledgers.enqueue(key) }
         }
         // A deleted ledger is created again.
         ledgers.watch(cluster.ledgers) { change in

@@ -17,6 +17,7 @@ extension SpendLedger {
         var ledger = self
         ledger.status.accounts.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.daily.removeAll { !namespaces.contains($0.namespace) }
+        ledger.status.running.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.workloads.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.increases.removeAll { !namespaces.contains($0.namespace) }
         ledger.status.operations.removeAll { !namespaces.contains($0.namespace) }

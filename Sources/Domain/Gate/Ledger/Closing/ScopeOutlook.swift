@@ -74,14 +74,9 @@ extension ScopeOutlook {
         _ totals: PolicyLedger, _ ledger: SpendLedgerStatus, _ count: BudgetClosings.Count, _ context: GateContext
     ) {
         let commitments = context.commitments
-        var committed = commitments.forecast(.cost, of: scope, totals)
-        for workload in policy.workloads(in: commitments)
-        where scope.counts(namespace: workload.namespace, agent: workload.agent, task: workload.task) {
-            let hourly = HourlyCost(mostOf: [(amount: Int128(workload.hourly.millionths), until: workload.until)])
-            committed.add(CostForecast(commitments.dates.map { _ in hourly }, from: commitments.dates))
-        }
+        // What workloads will cost is an estimate, so they close pools only through what their pods have spent.
         cost = ChargedCost(
-            committed, closable: commitments.forecast(.closable, of: scope, totals),
+            commitments.forecast(.cost, of: scope, totals), closable: commitments.forecast(.closable, of: scope, totals),
             closing: commitments.forecast(.closing, of: scope, totals))
         now = context.now
         amounts = Amount.all(of: budget, for: scope, in: ledger, at: context.now, zone: zone)

@@ -44,11 +44,18 @@ extension LedgerUpdate {
 }
 
 extension SpendLedgerStatus {
-    /// The measured node spend, which is the only spend that can remove nodes. It excludes assumed spend and model call
+    /// The measured spend, which is the only spend that can remove nodes. It excludes assumed spend and model call
     /// costs, which agents report themselves.
     var ofNodes: SpendLedgerStatus {
         var nodes = self
-        nodes.accounts.removeAll { $0.pool == ModelCosts.account || $0.isAssumed == true }
+        nodes.accounts.removeAll { $0.pool == ModelCosts.account || $0.isAssumed == true || isNewSinceUpgrade($0) }
         return nodes
+    }
+
+    /// Version 0.3.0 did not count the pods of people, so its budgets have no room for them. They close no pool in the
+    /// month of the upgrade, which leaves time to adjust the budget.
+    private func isNewSinceUpgrade(_ account: SpendAccount) -> Bool {
+        guard let podsSince, let start = account.month.since, podsSince > start else { return false }
+        return account.agent == nil && account.task == nil && WorkloadID(account: account.pool) != nil
     }
 }

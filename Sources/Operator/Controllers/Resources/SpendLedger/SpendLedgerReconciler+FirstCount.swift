@@ -11,7 +11,7 @@ extension SpendLedgerReconciler {
 }
 
 extension ControllerContext {
-    /// Seeds a budget's new ledger with this month's accounts for its pools from the cluster-wide ledger. Those were
+    /// Seeds a budget's new ledger with this month's accounts for its pools and pods from the cluster-wide ledger. Those were
     /// measured while the nodes ran. Reconstructing them later would use the admitted node counts, and could exhaust a
     /// new budget on its first day.
     ///
@@ -23,22 +23,19 @@ extension ControllerContext {
             [.policy, .team, .namespace].contains(budget.division) || budget.chargesRunning,
             let clusterLedger = clusterLedger(like: ledger.spec, inAnyZone: budget.chargesRunning)
         else { return ledger }
+        let (kinds, existing) = (cluster.policySetNow.workloadKinds, cluster.workloads.existing)
         var filled = ledger
         filled.status.through = clusterLedger.status.through
         filled.status.accounts = clusterLedger.status.accounts.filter { account in
-            let pool = ObjectKey(namespace: account.namespace, name: account.pool)
-            var labels: [String: String] = [:]
-            if let pool = cluster.pools.store[pool]?.value { labels = pool.metadata.labels }
-            // A workload's account name contains its kind and its name.
-            let parts = account.pool.split(separator: "/").map(String.init)
-            let kind = parts.count == 2 ? TargetKind(rawValue: parts[0]) : nil
-            if let kind, let entry = cluster.countedWorkloads.first(where: { $0.kind == kind && $0.usage.key == pool })
-            {
-                labels = entry.labels
+            let namespaceLabels = cluster.labels(ofNamespace: account.namespace)
+            if let workload = WorkloadID(account: account.pool) {
+                return policy.countsPods(in: account.namespace, labels: namespaceLabels, kinds)
+                    && policy.selects(existing.labels(of: workload, in: account.namespace) ?? [:])
             }
+            let pool = cluster.pools.store[ObjectKey(namespace: account.namespace, name: account.pool)]?.value
             return policy.covers(
-                kind ?? .gpuNodePool, labels: labels, namespace: account.namespace,
-                namespaceLabels: cluster.labels(ofNamespace: account.namespace))
+                .gpuNodePool, labels: pool?.metadata.labels ?? [:], namespace: account.namespace,
+                namespaceLabels: namespaceLabels)
         }
         if clusterLedger.spec.start != ledger.spec.start, let through = filled.status.through,
             let zone = policy.budgetZone

@@ -52,7 +52,9 @@ struct SpendLedgerReconciler: Reconciler {
             return .waitForChange
         }
         // Do not count from caches that are behind. The next count includes this time.
-        guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
+        guard context.cluster.notReadyReason() == nil, context.cluster.workloads.hasReadAll else {
+            return .after(.seconds(5))
+        }
         let time = context.now()
         // Count only up to the first admission that the cache lacks, because what has run since then is not known yet.
         let known = min(time, ledgers.lock.assumed.firstMissingPool ?? time)
@@ -101,11 +103,16 @@ struct SpendLedgerReconciler: Reconciler {
         guard let zone = owner.zone else { return }
         let counted = withEarlierAccounts(ledger, for: owner)
         var update = LedgerUpdate(counted, owner: owner, zone: zone, now: now)
+        update.status.podsSince = ledger.status.podsSince ?? ledger.status.through ?? ledger.spec.start
         do throws(UnknownUsage) {
+            let pods = ledgers.podUsage(for: owner, since: counted, at: now)
             update.count(
-                try ledgers.usage(for: owner, since: counted, to: now)
+                try ledgers.usage(for: owner, since: counted, to: now, pods: pods)
                     + ledgers.expectedUsage(for: owner, until: ledger.spec.end ?? now, from: now))
-            update.report(ledger.isOver(at: now) ? [] : ledgers.missingPrices(for: owner, at: now))
+            let isOver = ledger.isOver(at: now)
+            update.status.running = isOver ? [] : pods.running
+            let unpriced = pods.missingPrices.map { MissingPrice(isUpperBound: $0.value, message: $0.key) }
+            update.report(isOver ? [] : ledgers.missingPrices(for: owner, at: now) + unpriced)
         } catch {
             update.stall(error.description)
         }

@@ -176,6 +176,7 @@ final class ClusterCache: Sendable {
         }
         ledgers.onChange { [self] change in
             guard change.key.name != SpendLedger.workloadsName else {
+                workloads.expect(kindsOf: countedWorkloads)
                 return recordUnreadable(change, of: SpendLedger.kind)
             }
             openLedgers.withLock { $0.record(change) }
@@ -183,6 +184,7 @@ final class ClusterCache: Sendable {
         pools.onChange { [self] change in
             recordUnreadable(change, of: GPUNodePool.kind)
             committed.recount(pool: change.key)
+            workloads.note(pool: change.key, admitted: pools.store[change.key]?.value?.status.admitted)
         }
         tasks.onChange { [self] change in committed.recount(task: change.key) }
         tasks.onChange { [self] change in taskVersion.withLock { $0 = UInt64(change.object.resourceVersion) ?? 0 } }
@@ -237,7 +239,7 @@ final class ClusterCache: Sendable {
         let set = PolicySet(Array(policies))
         // Do this first, so that no decision under these policies mistakes a kind that has not been read for one
         // without objects.
-        workloads.expect(Set(set.countedKinds.keys))
+        workloads.expect(set)
         policySet.withLock { $0 = set }
         committed.use(set)
     }

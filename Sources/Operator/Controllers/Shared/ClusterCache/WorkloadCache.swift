@@ -1,154 +1,173 @@
 import Gate
 import InterlockAPI
-import JSON
 import KubeCore
 import Synchronization
 
-/// The existing workloads of the kinds that policies limit, reduced to what determines their cost.
-///
-/// No objects are kept. Workloads without a cost are omitted, and identical ones share one description, so a cluster's
-/// pods take little more memory than their names. `WorkloadWatcher` fills the cache.
+/// The pods, workloads, nodes and queues of the cluster, reduced to what determines their cost, and how completely they
+/// have been read. `WorkloadWatcher` fills the cache.
 final class WorkloadCache: Sendable {
-    /// The summary that is kept of one object.
-    enum Summary: Sendable, Hashable {
-        /// Without names.
-        case workload(ExistingWorkloads)
-        case autoscaler(of: TargetKind, name: String, replicas: ClosedRange<Int>)
-    }
+    private struct State {
+        var workloads: ClusterWorkloads = ClusterWorkloads()
+        var policies: PolicySet = PolicySet([])
+        var ofPolicies: [TargetKind: WatchedKind] = WatchedKind.all(of: PolicySet([]))
+        var raised: Set<TargetKind> = []
+        var wanted: [TargetKind: WatchedKind] = WatchedKind.all(of: PolicySet([]))
+        /// For each kind whose first listing has finished or failed: why its objects cannot be read, by namespace.
+        var problems: [WatchedKind: [String: String]] = [:]
+        var podsWatchedSince: Timestamp?
+        /// The admitted spec of each pool, without its size.
+        var pools: [ObjectKey: GPUNodePoolSpec] = [:]
+        /// The number of reasons for watching further kinds when `wanted` was computed.
+        var demands: Int = 0
 
-    /// The objects of one kind.
-    struct Listing: Sendable {
-        private(set) var summaries: [ObjectKey: Summary] = [:]
-        private(set) var names: [Summary: Set<String>] = [:]
-        /// Why objects cannot be read, by namespace; an empty name stands for all.
-        var problems: [String: String] = [:]
-        /// Whether the whole cluster could not be listed.
-        var isOfSingleNamespaces: Bool = false
+        var kindBeingListed: TargetKind? { wanted.first { problems[$0.value] == nil }?.key }
 
-        /// - Returns: whether anything changed.
-        @discardableResult
-        mutating func set(_ summary: Summary?, for key: ObjectKey) -> Bool {
-            let old = summaries[key]
-            guard old != summary else { return false }
-            if let old {
-                names[old]?.remove(key.name)
-                if names[old]?.isEmpty == true { names[old] = nil }
+        /// Derives what is wanted and what is unread.
+        mutating func refresh() {
+            wanted = ofPolicies
+            WatchedKind.add(to: &wanted, raised: raised, of: workloads, policies)
+            demands = workloads.demands
+            let unread = wanted.values.sorted { $0.kind.rawValue < $1.kind.rawValue }.flatMap { watched in
+                let known = problems[watched].map { watched.isRequired ? $0 : [:] }
+                return (known ?? ["": "they have not been read yet"]).sorted { $0.key < $1.key }.map {
+                    UnreadWorkloads(
+                        watched.kind, in: $0.key, because: $0.value,
+                        isNeededByAll: ![.workloads, .autoscalers].contains(watched.role))
+                }
             }
-            // The stored copy, so that equal summaries share their memory.
-            let shared = summary.map { new in names.index(forKey: new).map { names.keys[$0] } ?? new }
-            summaries[key] = shared
-            if let shared { names[shared, default: []].insert(key.name) }
-            return true
+            workloads.set(unread)
+            var queues = workloads.queues
+            queues.isKnown = Queues.kinds.allSatisfy { wanted[$0].flatMap { problems[$0] }?.isEmpty == true }
+            workloads.set(queues)
         }
     }
 
-    private struct State {
-        var wanted: Set<TargetKind> = []
-        var listings: [TargetKind: Listing] = [:]
-        /// Nil after a change.
-        var existing: WorkloadInventory?
+    private struct Listeners {
+        var change: [@Sendable () -> Void] = []
+        var object: [@Sendable (TargetKind, ObjectKey) -> Void] = []
+        var wanted: [@Sendable () -> Void] = []
+        var listed: [@Sendable () -> Void] = []
     }
 
     // Mutexes: watches write, and decisions read.
-    private let state: Mutex<State> = Mutex(State())
-    private let listeners: Mutex<[@Sendable () -> Void]> = Mutex([])
+    private let state: Mutex<State>
+    private let listeners: Mutex<Listeners> = Mutex(Listeners())
 
-    private let objectListeners: Mutex<[@Sendable (TargetKind, ObjectKey) -> Void]> = Mutex([])
+    init() {
+        var first = State()
+        first.refresh()
+        state = Mutex(first)
+    }
 
-    /// Calls `listener` with each single object whose summary changes.
+    /// Calls `listener` after each change that may affect a total.
+    func onChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.change.append(listener) } }
+
+    /// Calls `listener` with each single object that causes such a change.
     func onObjectChange(_ listener: @escaping @Sendable (TargetKind, ObjectKey) -> Void) {
-        objectListeners.withLock { $0.append(listener) }
+        listeners.withLock { $0.object.append(listener) }
     }
 
-    /// Calls `listener` after each change.
-    func onChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.append(listener) } }
+    /// Calls `listener` when other kinds have to be watched.
+    func onWantedChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.wanted.append(listener) } }
 
-    /// From now on, each of these kinds counts as unknown until it has been read.
-    func expect(_ kinds: Set<TargetKind>) {
-        update { state in
-            guard state.wanted != kinds else { return false }
-            state.wanted = kinds
-            return true
-        }
-    }
+    /// Calls `listener` when `hasReadAll` becomes true.
+    func onListed(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.listed.append(listener) } }
+
+    // MARK: Reading
+
+    var existing: WorkloadInventory { state.withLock { $0.workloads.inventory() } }
+
+    var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
     /// A kind whose first listing has neither finished nor failed.
-    var kindBeingListed: TargetKind? { state.withLock { state in state.wanted.first { state.listings[$0] == nil } } }
+    var kindBeingListed: TargetKind? { state.withLock { $0.kindBeingListed } }
 
-    /// - Parameter listing: nil if the kind has to be read again.
-    func replace(_ kind: TargetKind, by listing: Listing?) {
-        update { state in
-            let old = state.listings[kind]
-            state.listings[kind] = listing
-            return old?.names != listing?.names || old?.problems != listing?.problems
+    var hasReadAll: Bool { kindBeingListed == nil }
+
+    /// The time from which every pod was seen; nil while some cannot be read.
+    var podsWatchedSince: Timestamp? { state.withLock { $0.podsWatchedSince } }
+
+    // MARK: Writing
+
+    /// From now on, each kind that these policies need counts as unknown until it has been read.
+    func expect(_ policies: PolicySet) {
+        let kinds = WatchedKind.all(of: policies)
+        reconfigure { state in
+            state.policies = policies
+            state.ofPolicies = kinds
         }
     }
 
-    /// - Parameter isNew: pass false to update only an existing entry, so that an object removed since it was read is
-    ///   not added again.
-    func set(_ summary: Summary?, for key: ObjectKey, of kind: TargetKind, isNew: Bool = true) {
-        let hasChanged = update { state in
-            guard isNew || state.listings[kind]?.summaries[key] != nil else { return false }
-            return state.listings[kind]?.set(summary, for: key) ?? false
-        }
-        if hasChanged { for listener in objectListeners.withLock({ $0 }) { listener(kind, key) } }
+    /// The workloads of these entries are watched, too, so that their reservations can end.
+    func expect(kindsOf entries: [CountedWorkload]) {
+        let kinds = Set(entries.map(\.kind))
+        guard !state.withLock({ $0.raised.isSuperset(of: kinds) }) else { return }
+        reconfigure { $0.raised.formUnion(kinds) }
     }
 
-    /// Whether each kind has been listed, or has failed to be.
-    var hasReadAll: Bool { state.withLock { state in state.wanted.allSatisfy { state.listings[$0] != nil } } }
-
-    /// The objects whose size may become known when another object is created.
-    func incomplete(of kind: TargetKind) -> [ObjectKey] {
-        (state.withLock { $0.listings[kind]?.names } ?? [:]).flatMap { summary, names -> [ObjectKey] in
-            guard case .workload(let group) = summary, group.shape.lacksDependencies else { return [] }
-            return names.map { ObjectKey(namespace: group.namespace, name: $0) }
+    /// Records the result of a listing.
+    ///
+    /// - Parameter problems: why objects cannot be read, by namespace, where an empty name stands for all; nil if the
+    ///   kind is no longer watched.
+    func report(_ problems: [String: String]?, of watched: WatchedKind, at now: Timestamp) {
+        guard state.withLock({ $0.problems[watched] }) != problems else { return }
+        reconfigure { state in
+            state.problems[watched] = problems
+            guard watched.role == .pods, let problems else { return }
+            state.podsWatchedSince = problems.isEmpty ? state.podsWatchedSince ?? now : nil
         }
     }
 
-    /// In a fixed order, because pools pay for the workloads that come first.
-    var existing: WorkloadInventory {
+    /// - Parameters:
+    ///   - object: the object that has changed.
+    ///   - change: returns whether a total may have changed.
+    func update(_ object: (kind: TargetKind, key: ObjectKey)?, _ change: (inout ClusterWorkloads) -> Bool) {
+        var hasChanged = false
+        // Under the same lock, so that no decision sees a pod whose owners are neither read nor marked as unread.
+        reconfigure(if: { state in
+            hasChanged = change(&state.workloads)
+            return state.demands != state.workloads.demands
+        })
+        guard hasChanged else { return }
+        let all = listeners.withLock { $0 }
+        for listener in all.change { listener() }
+        if let object { for listener in all.object { listener(object.kind, object.key) } }
+    }
+
+    /// Whether a pool pays for a node, and can run a pod, depends on everything in its spec but the size.
+    func note(pool key: ObjectKey, admitted: GPUNodePoolSpec?) {
+        var spec = admitted
+        spec?.replicas = 0
         state.withLock { state in
-            let existing = state.existing ?? WorkloadInventory(Self.existing(in: state))
-            state.existing = existing
-            return existing
+            guard state.pools[key] != spec else { return }
+            state.pools[key] = spec
+            state.workloads.forgetSums()
         }
     }
 
-    @discardableResult
-    private func update(_ change: (inout State) -> Bool) -> Bool {
-        let hasChanged = state.withLock { state in
-            guard change(&state) else { return false }
-            state.existing = nil
+    private func reconfigure(_ change: (inout State) -> Void) {
+        reconfigure(if: { state in
+            change(&state)
             return true
-        }
-        if hasChanged { for listener in listeners.withLock({ $0 }) { listener() } }
-        return hasChanged
+        })
     }
 
-    private struct Place: Hashable {
-        let namespace: String
-        let kind: TargetKind
+    private func reconfigure(if change: (inout State) -> Bool) {
+        let result: (isOther: Bool, isListed: Bool)? = state.withLock { state in
+            let (wanted, wasListing) = (state.wanted, state.kindBeingListed != nil)
+            guard change(&state) else { return nil }
+            state.refresh()
+            return (state.wanted != wanted, wasListing && state.kindBeingListed == nil)
+        }
+        guard let result else { return }
+        let all = listeners.withLock { $0 }
+        for listener in all.change + (result.isOther ? all.wanted : []) + (result.isListed ? all.listed : []) {
+            listener()
+        }
     }
+}
 
-    private static func existing(in state: State) -> [ExistingWorkloads] {
-        var scaled: [Place: [String: ClosedRange<Int>]] = [:]
-        for (key, summary) in state.listings[.horizontalPodAutoscaler]?.summaries ?? [:] {
-            guard case .autoscaler(let kind, let name, let range) = summary else { continue }
-            let place = Place(namespace: key.namespace, kind: kind)
-            let other = scaled[place]?[name] ?? range
-            scaled[place, default: [:]][name] =
-                max(range.lowerBound, other.lowerBound)...max(range.upperBound, other.upperBound)
-        }
-        var all: [ExistingWorkloads] = []
-        for kind in state.wanted.union(state.listings.keys) {
-            let problems = state.listings[kind]?.problems ?? ["": "they have not been read yet"]
-            all += problems.map { ExistingWorkloads(unread: kind, in: $0.key, because: $0.value) }
-            for case (.workload(var group), let names) in state.listings[kind]?.names ?? [:] {
-                group.names = names
-                all += group.split(by: scaled[Place(namespace: group.namespace, kind: kind)] ?? [:])
-            }
-        }
-        return all.map { (order: ($0.namespace, $0.kind.name, $0.names.min() ?? ""), group: $0) }
-            .sorted { $0.order < $1.order }.map(\.group)
-    }
+extension ClusterWorkloads {
+    /// It only grows, so a different number means that there are new reasons.
+    fileprivate var demands: Int { ownerKinds.count + (hasQueuedWork ? 1 : 0) }
 }

@@ -72,7 +72,7 @@ extension CheckJudge {
                 for: .manifest(uid: manifest.title), by: requester, changes: changes)
             checked.request = request
             judge(request, &checked)
-            if checked.verdict.rules.allSatisfy({ $0.decision < .deny }), !policies.workloadKinds.mayGrow(by: changes) {
+            if checked.verdict.rules.allSatisfy({ $0.decision < .deny }) {
                 var result = changes[0]
                 result.before = result.after
                 result.mostReplicas =
@@ -96,11 +96,10 @@ extension CheckJudge {
     /// Replaces what counts for a workload.
     private mutating func count(_ workload: TargetChange, in namespace: String) {
         let labels = labels(ofNamespace: namespace)
-        let group = ExistingWorkloads(
-            workload, in: namespace, selectedBy: policies.selectedLabels, policies.workloadKinds)
+        let record = WorkloadRecord(workload, selectedBy: policies.selectedLabels, policies.workloadKinds)
         updateCommitments { commitments in
             commitments.namespaceLabels[namespace] = labels
-            commitments.replace(workload, in: namespace, by: group)
+            commitments.replace(workload, in: namespace, by: record)
         }
     }
 }

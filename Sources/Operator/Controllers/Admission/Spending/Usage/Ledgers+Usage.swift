@@ -4,9 +4,11 @@ import KubeCore
 import KubeRuntime
 
 extension Ledgers {
-    /// The usage since a ledger was last counted, of all pools, workloads and model calls that its owner covers. Throws if some of it is unknown.
+    /// The usage since a ledger was last counted, of all pools, pods and model calls that its owner covers. Throws if some of it is unknown.
+    ///
+    /// - Parameter pods: the result of `podUsage`, if the caller needs it, too.
     func usage(
-        for owner: LedgerOwner, since ledger: SpendLedger, to now: Timestamp
+        for owner: LedgerOwner, since ledger: SpendLedger, to now: Timestamp, pods: PodUsage? = nil
     ) throws(UnknownUsage) -> [PoolUsage] {
         let start = max(ledger.status.through ?? ledger.spec.start ?? now, ledger.spec.start ?? now)
         let end = min(now, ledger.spec.end ?? now)
@@ -33,7 +35,8 @@ extension Ledgers {
             }
             try count.add(deleted)
         }
-        return count.usage + modelUsage(for: owner, from: start, to: end) + workloadUsage(for: owner)
+        return count.usage + modelUsage(for: owner, from: start, to: end)
+            + (pods ?? podUsage(for: owner, since: ledger, at: now)).usage
     }
 
     private func modelUsage(for owner: LedgerOwner, from start: Timestamp, to end: Timestamp) -> [PoolUsage] {

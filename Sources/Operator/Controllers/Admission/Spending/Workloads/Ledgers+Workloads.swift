@@ -5,7 +5,7 @@ import KubeCore
 import KubeRuntime
 import Logging
 
-/// Maintains the list of workloads that tasks have scaled up, and of recent increases.
+/// Maintains the reservations and payers of workloads that admitted changes have scaled up, and the recent increases.
 ///
 /// Tasks can be deleted, and workloads have no Interlock status, so the list is stored in a ledger, which only the
 /// controller writes. An entry is written before the admission, with the resource version that the decision was based
@@ -41,7 +41,7 @@ extension Ledgers {
         let hold = list.admit(
             request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
         // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
-        // could hide a workload. One that is listed is read again anyway. See `docs/decisions/0045`.
+        // could hide a workload. One that is listed is watched anyway. See `docs/decisions/0045`.
         guard request.isWriteWithoutTask, !hold.addsWorkload, context.cluster.ledgerCache.isOwn(ledger) else {
             try await write(list, to: ledger)
             return hold
@@ -97,7 +97,8 @@ extension Ledgers {
         requests.requestUpdate(of: LedgerOwner.workloadsKey(of: request.namespace), after: .seconds(1))
     }
 
-    /// Refreshes the counted workloads from the API server, because users and autoscalers also change them.
+    /// Ends the reservations that are no longer needed. Only a workload that does not show its admitted size is read, to
+    /// find out whether its write has failed or the watch is behind.
     ///
     /// - Parameter namespace: nil for all.
     func followWorkloads(in namespace: String?) async throws {
@@ -105,8 +106,10 @@ extension Ledgers {
         // Check the tasks before reading the workloads. Otherwise a task that writes and finishes in between would
         // leave its workload counted at the earlier size.
         let entries = await lock.betweenAdmissions {
-            let open = context.cluster.countedWorkloads.filter {
-                $0.endedAt == nil && (namespace == nil || $0.namespace == namespace)
+            var list = WorkloadList(context.cluster.countedWorkloads)
+            list.settle(in: namespace, lock.assumed.gateContext(for: "", at: context.now()))
+            let open = list.entries.filter {
+                $0.endedAt == nil && $0.isObserved != true && (namespace == nil || $0.namespace == namespace)
             }
             return open.map { (entry: $0, mayStillBeWritten: mayStillBeWritten($0)) }
         }
@@ -119,7 +122,7 @@ extension Ledgers {
                 )
             } catch let status as Status {
                 context.logger.warning(
-                    "cannot read a workload; using its last known size",
+                    "cannot read a workload; its admitted size stays reserved",
                     metadata: ["workload": "\(entry.title)", "error": "\(status)"])
             }
         }
@@ -129,19 +132,26 @@ extension Ledgers {
             let gate = lock.assumed.gateContext(for: "", at: now)
             var list = WorkloadList(ledger.status)
             list.forget(endedBefore: context.cluster.countedUntil ?? now)
+            list.settle(in: namespace, gate)
             for (entry, reading) in readings { list.follow(entry, reading, in: gate) }
             try await write(list, to: ledger)
         }
     }
 
-    /// What the workloads that a ledger's owner covers have cost, and will cost.
-    func workloadUsage(for owner: LedgerOwner) -> [PoolUsage] {
-        let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
-        return context.cluster.countedWorkloads.filter { entry in
-            policy?.covers(
-                entry.kind, labels: entry.labels, namespace: entry.namespace,
-                namespaceLabels: context.cluster.labels(ofNamespace: entry.namespace)) ?? true
-        }.map(\.usage)
+    /// What the pods that a ledger's owner covers have cost since the ledger was counted, and will cost.
+    func podUsage(for owner: LedgerOwner, since ledger: SpendLedger, at now: Timestamp) -> PodUsage {
+        let cluster = context.cluster
+        let start = max(ledger.status.through ?? ledger.spec.start ?? now, ledger.spec.start ?? now)
+        var commitments = cluster.commitments()
+        // Without its labels, a deleted namespace would match every selector.
+        for namespace in commitments.existing.namespaces where commitments.namespaceLabels[namespace] == nil {
+            commitments.namespaceLabels[namespace] = history?.pastLabels(ofNamespace: namespace).last?.labels
+        }
+        let gate = GateContext(
+            policies: cluster.policySetNow, prices: cluster.prices(at: context.now()), commitments: commitments, now: now)
+        return PodUsage(
+            for: ledger.status, of: owner.policy.flatMap { cluster.compiledPolicy($0) }, since: start,
+            watchedSince: cluster.workloads.podsWatchedSince, in: gate)
     }
 
     /// Whether the entry's task may still write the workload.

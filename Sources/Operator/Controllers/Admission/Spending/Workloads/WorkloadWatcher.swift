@@ -1,59 +1,137 @@
 import Gate
 import InterlockAPI
 import JSON
-import KubeClient
 import KubeCore
 import KubeRuntime
 import Logging
-import Providers
 import ServiceLifecycle
 
-/// Keeps the `WorkloadCache` up to date, with one watch for each kind that a policy limits.
-///
-/// It does not use an informer, whose store would keep every object in memory. Without permission to list and watch a
-/// kind cluster-wide, it periodically lists the namespaces that policies match.
+/// Keeps the `WorkloadCache` up to date, with one informer for each kind that the cache wants.
 struct WorkloadWatcher: Sendable {
-    static let interval: Duration = .seconds(30)
-
     let context: ControllerContext
     let sources: any InformerFactory
     let clock: any Clock<Duration>
 
     private var cache: WorkloadCache { context.cluster.workloads }
 
-    /// Follows the policies and their kinds until the task is cancelled.
+    /// A running informer. When it is cancelled, it returns the keys of the objects that it has recorded.
+    private struct Feed {
+        let watched: WatchedKind
+        let task: Task<Set<ObjectKey>, Never>
+    }
+
+    /// Follows the wanted kinds until the task is cancelled.
     func run() async {
         let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        context.cluster.policies.onChange { if $0.changesSpec { continuation.yield() } }
+        cache.onWantedChange { continuation.yield() }
         await cancelWhenGracefulShutdown {
-            // Wait for the namespace cache. Otherwise listing namespace by namespace would miss some.
-            guard await context.cluster.namespaces.waitUntilSynced() else { return }
-            var running: [CountedKind: Task<Void, Never>] = [:]
-            var reminder: Task<Void, any Error>?
-            for await _ in changes {
-                let wanted = CountedKind.all(of: context.cluster.policySetNow)
-                let isSettling = context.cluster.settlingPolicies(at: context.now()) != nil
-                for (kind, task) in running where !wanted.contains(kind) {
-                    // A deleted policy still counts its workloads until its settling time has passed.
-                    if isSettling, !wanted.contains(where: { $0.kind == kind.kind }) {
-                        reminder?.cancel()
-                        reminder = Task {
-                            try await clock.sleep(for: Self.interval)
-                            continuation.yield()
-                        }
-                        continue
-                    }
-                    task.cancel()
-                    await task.value
-                    running[kind] = nil
-                    cache.replace(kind.kind, by: nil)
-                }
-                for kind in wanted where running[kind] == nil { running[kind] = Task { await follow(kind) } }
+            // Listing namespace by namespace would otherwise miss some, and the policies would restart every informer.
+            for other: any Syncing in [context.cluster.namespaces, context.cluster.policies] {
+                guard await other.waitUntilSynced() else { return }
             }
-            reminder?.cancel()
-            for task in running.values { task.cancel() }
-            for task in running.values { await task.value }
+            let timer = Task { await tick { continuation.yield() } }
+            var feeds: [TargetKind: Feed] = [:]
+            continuation.yield()
+            for await _ in changes {
+                await adjust(&feeds)
+            }
+            timer.cancel()
+            for feed in feeds.values { feed.task.cancel() }
+            for feed in feeds.values { _ = await feed.task.value }
         }
+    }
+
+    private func adjust(_ feeds: inout [TargetKind: Feed]) async {
+        let wanted = Dictionary(uniqueKeysWithValues: cache.wanted.map { ($0.kind, $0) })
+        // A deleted policy still counts its workloads until its settling time has passed.
+        let isSettling = context.cluster.settlingPolicies(at: context.now()) != nil
+        var inherited: [TargetKind: Set<ObjectKey>] = [:]
+        for (kind, feed) in feeds where wanted[kind] != feed.watched && !(isSettling && wanted[kind] == nil) {
+            feed.task.cancel()
+            inherited[kind] = await feed.task.value
+            feeds[kind] = nil
+            cache.report(nil, of: feed.watched, at: context.now())
+            // A successor keeps the records until its own list is complete, because pods must not end in between.
+            guard wanted[kind]?.role != feed.watched.role else { continue }
+            var recorder = WorkloadRecorder(feed.watched, context)
+            for key in inherited.removeValue(forKey: kind) ?? [] { recorder.delete(key) }
+        }
+        for (kind, watched) in wanted where feeds[kind] == nil {
+            let keys = inherited[kind] ?? []
+            feeds[kind] = Feed(watched: watched, task: Task { await follow(watched, inheriting: keys) })
+        }
+    }
+
+    /// Drops what every ledger has counted, and calls `body`, at intervals.
+    private func tick(_ body: () -> Void) async {
+        while await sleep() {
+            let now = context.now()
+            let counted = max(now + (.zero - HistoryRetention.maximum), min(now, context.cluster.countedUntil ?? now))
+            cache.update(nil) { workloads in
+                workloads.forget(endedBefore: counted + .seconds(-60))
+                return false
+            }
+            body()
+        }
+    }
+
+    /// False if the task was cancelled.
+    private func sleep() async -> Bool {
+        do { try await clock.sleep(for: WorkloadSource.interval) } catch { return false }
+        return true
+    }
+
+    private enum Step: Sendable {
+        case change(Change<JSONValue>, lastSeen: Timestamp?)
+        case listEnd(problems: [String: String])
+        case retry
+    }
+
+    /// Recording an object can take requests, so the informer's changes pass through a queue.
+    private func follow(_ watched: WatchedKind, inheriting keys: Set<ObjectKey>) async -> Set<ObjectKey> {
+        let (steps, queue) = AsyncStream.makeStream(of: Step.self)
+        let source = source(of: watched, orIn: { namespaces(of: watched) }) { queue.yield(.listEnd(problems: $0)) }
+        let informer = Informer<JSONValue>(
+            name: "workloads/\(watched.kind.rawValue)", source: source, logger: context.logger
+        ) { json throws(DecodingFailure) in json }
+        informer.onChange { [weak informer, now = context.now] change in
+            // A list does not say when the objects that it lacks were deleted.
+            let silence = source.state.isListing ? informer?.sinceLastContact : nil
+            queue.yield(.change(change, lastSeen: silence.map { now() + (.zero - $0) }))
+        }
+        return await withTaskGroup(of: Void.self) { group in
+            group.addTask { await informer.run() }
+            group.addTask { while await sleep() { queue.yield(.retry) } }
+            defer { group.cancelAll() }
+            return await apply(steps, of: watched, informer, inheriting: keys)
+        }
+    }
+
+    private func apply(
+        _ steps: AsyncStream<Step>, of watched: WatchedKind, _ informer: Informer<JSONValue>,
+        inheriting keys: Set<ObjectKey>
+    ) async -> Set<ObjectKey> {
+        var recorder = WorkloadRecorder(watched, context)
+        var inherited = keys
+        for await step in steps {
+            switch step {
+            case .change(.deleted(let object), let lastSeen): recorder.delete(object.key, lastSeen: lastSeen)
+            case .change(let change, _): await recorder.record(change.object.document, as: change.key)
+            case .listEnd(let problems):
+                if informer.hasSynced {
+                    for key in inherited where informer.store[key] == nil { recorder.delete(key) }
+                    inherited = []
+                }
+                cache.report(problems, of: watched, at: context.now())
+            case .retry:
+                // Creating a missing claim or runtime causes no event on the workload.
+                recorder.forgetDependencies()
+                for key in recorder.incomplete.shuffled().prefix(100) {
+                    if let object = informer.store[key] { await recorder.record(object.document, as: key) }
+                }
+            }
+        }
+        return inherited.union(informer.store.keys)
     }
 
     /// For a preview: reads each kind once, and leaves out what its user may not read.
@@ -62,215 +140,51 @@ struct WorkloadWatcher: Sendable {
     /// - Returns: the kinds that were not read completely.
     func readOnce(within namespace: String?) async throws -> [TargetKind] {
         var incomplete: [TargetKind] = []
-        for kind in CountedKind.all(of: context.cluster.policySetNow) {
-            let matched = namespaces(of: kind)
+        var done: Set<WatchedKind> = []
+        let limitsPods = context.cluster.policySetNow.limitsPods
+        // Pods reveal the kinds of their owners, so the wanted kinds grow during the loop.
+        while let watched = cache.wanted.subtracting(done).first {
+            done.insert(watched)
+            let matched = namespaces(of: watched)
             let tried = matched.filter { namespace == nil || $0 == namespace }
-            var (listing, _) = try await list(kind, WorkloadReader.Memory(), orIn: tried)
-            if !listing.problems.isEmpty || (listing.isOfSingleNamespaces && tried != matched) {
-                incomplete.append(kind.kind)
+            let source = source(of: watched, orIn: { tried })
+            var recorder = WorkloadRecorder(watched, context)
+            var page: ObjectPage?
+            while watched.role != .pods || limitsPods, page == nil || page?.continueToken?.isEmpty == false {
+                page = try await source.page(after: page?.continueToken)
+                for item in page?.items ?? [] { await recorder.record(item, as: item.key) }
             }
-            listing.problems = [:]
-            cache.replace(kind.kind, by: listing)
+            let state = source.state
+            if watched.isRequired, !state.problems.isEmpty || (state.isOfSingleNamespaces && tried != matched) {
+                incomplete.append(watched.kind)
+            }
+            cache.report(watched.isRequired ? [:] : state.problems, of: watched, at: context.now())
         }
         return incomplete
     }
 
-    private func follow(_ kind: CountedKind) async {
-        var backoff = Duration.seconds(1)
-        while !Task.isCancelled {
-            let start = context.now()
-            var (isListed, delay) = (false, Self.interval)
-            do {
-                let memory = WorkloadReader.Memory()
-                let (listing, version) = try await list(kind, memory, orIn: namespaces(of: kind))
-                cache.replace(kind.kind, by: listing)
-                isListed = true
-                if let version { try await watch(kind, since: version, memory) }
-            } catch {
-                if Task.isCancelled { return }
-                if !isListed { report(error, of: kind) }
-                // A watch ends like this when the API server restarts, or if the role allows only lists.
-                backoff = context.now() - start > Self.interval * 10 ? .seconds(1) : min(backoff * 2, Self.interval)
-                delay = backoff
-            }
-            do { try await clock.sleep(for: delay) } catch { return }
-        }
+    private func source(
+        of watched: WatchedKind, orIn namespaces: @escaping @Sendable () -> [String],
+        onListEnd: @escaping @Sendable ([String: String]) -> Void = { _ in }
+    ) -> WorkloadSource {
+        let projection = WorkloadProjection(watched: watched, kinds: context.cluster.policySetNow.workloadKinds)
+        return WorkloadSource(
+            watched, client: context.client, sources: sources, clock: clock, namespaces: namespaces,
+            reduce: projection.reduced, onListEnd: onListEnd)
     }
 
-    private func report(_ error: any Error, of kind: CountedKind) {
-        context.logger.warning(
-            "workloads cannot be listed", metadata: ["kind": "\(kind.kind.rawValue)", "error": "\(error)"])
-        var listing = WorkloadCache.Listing()
-        listing.problems[""] = "the API server cannot list them at the moment"
-        cache.replace(kind.kind, by: listing)
-    }
-
-    private func namespaces(of kind: CountedKind) -> [String] {
-        let policies = context.cluster.policySetNow.countedKinds[kind.kind] ?? []
+    /// The namespaces in which a policy counts a kind.
+    private func namespaces(of watched: WatchedKind) -> [String] {
+        let all = context.cluster.policySetNow
+        let policies = watched.role == .pods ? all.policiesLimitingPods : all.countedKinds[watched.kind] ?? []
         return context.cluster.namespaces.store.objects.filter { namespace in
             policies.contains { $0.covers(namespace: namespace.key.name, labels: namespace.namespaceLabels) }
         }.map(\.key.name).sorted()
     }
-
-    /// - Returns: with the version of the list, if it is one of the whole cluster.
-    private func list(
-        _ kind: CountedKind, _ memory: WorkloadReader.Memory, orIn namespaces: @autoclosure () -> [String]
-    )
-        async throws -> (WorkloadCache.Listing, version: (ResourceKind, String)?)
-    {
-        var listing = WorkloadCache.Listing()
-        guard let resource = try await resource(of: kind) else { return (listing, nil) }
-        func add(_ namespace: String) async throws -> String {
-            let source = try sources.source(of: resource, in: namespace)
-            var page: ObjectPage?
-            repeat {
-                page = try await source.page(after: page?.continueToken)
-                for item in page?.items ?? [] {
-                    listing.set(try await summary(of: item, kind, memory), for: Self.key(of: item))
-                }
-            } while page?.continueToken?.isEmpty == false
-            return page?.resourceVersion ?? ""
-        }
-        do {
-            let version = try await add("")
-            return (listing, (resource, version))
-        } catch  where Self.isForbidden(error) {
-            listing.isOfSingleNamespaces = true
-            for namespace in namespaces() {
-                do { _ = try await add(namespace) } catch  where Self.isForbidden(error) {
-                    listing.problems[namespace] =
-                        "the controller needs permission to list and watch \(resource.qualifiedPlural)"
-                }
-            }
-            return (listing, nil)
-        }
-    }
-
-    /// Nil if the kind is not installed. An older operator may serve only another version, whose objects must count, too.
-    private func resource(of kind: CountedKind) async throws -> ResourceKind? {
-        let others = kind.kind.group.contains(".") ? ["v1", "v1beta2", "v1beta1", "v1alpha2", "v1alpha1"] : []
-        for version in [kind.apiVersion] + others.map({ "\(kind.kind.group)/\($0)" }).filter({ $0 != kind.apiVersion })
-        {
-            if let found = try await context.client.resourceKind(kind.kind.name, apiVersion: version) { return found }
-        }
-        return nil
-    }
-
-    /// Ends only with an error.
-    private func watch(_ kind: CountedKind, since list: (ResourceKind, String), _ memory: WorkloadReader.Memory)
-        async throws
-    {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await apply(try sources.source(of: list.0, in: ""), since: list.1, kind, memory) }
-            group.addTask { try await completeAtIntervals(kind, list.0, memory) }
-            defer { group.cancelAll() }
-            try await group.next()
-        }
-    }
-
-    private func apply(
-        _ source: some ObjectSource, since start: String, _ kind: CountedKind, _ memory: WorkloadReader.Memory
-    )
-        async throws
-    {
-        var version = start
-        while true {
-            for try await event in try await source.events(since: version) {
-                switch event {
-                case .applied(let object):
-                    cache.set(try await summary(of: object, kind, memory), for: Self.key(of: object), of: kind.kind)
-                    version = object.string(at: "metadata", "resourceVersion") ?? version
-                case .deleted(let object):
-                    cache.set(nil, for: Self.key(of: object), of: kind.kind)
-                    version = object.string(at: "metadata", "resourceVersion") ?? version
-                case .bookmark(let seen, _): version = seen
-                case .failed(let status): throw status
-                }
-            }
-            // Avoid a busy loop against a server that closes every watch immediately.
-            try await clock.sleep(for: .milliseconds(100))
-        }
-    }
-
-    /// Periodically retries workloads with a missing claim or runtime, because creating those causes no event on the
-    /// workload.
-    private func completeAtIntervals(_ kind: CountedKind, _ resource: ResourceKind, _ memory: WorkloadReader.Memory)
-        async throws
-    {
-        while true {
-            try await clock.sleep(for: Self.interval)
-            memory.forget()
-            for key in cache.incomplete(of: kind.kind).shuffled().prefix(20) {
-                let reader = WorkloadReader(context, in: key.namespace)
-                guard let object = try await reader.readable(ResourceReference(kind: resource, key: key)) else {
-                    continue
-                }
-                cache.set(
-                    try await summary(of: PackedJSON(object), kind, memory), for: key, of: kind.kind, isNew: false)
-            }
-        }
-    }
-
-    private func summary(of packed: PackedJSON, _ kind: CountedKind, _ memory: WorkloadReader.Memory) async throws
-        -> WorkloadCache.Summary?
-    {
-        if kind.kind == .horizontalPodAutoscaler {
-            return ActedTarget.scaling(by: packed.value).map {
-                .autoscaler(of: $0.target.kind, name: $0.target.name, replicas: $0.replicas)
-            }
-        }
-        // Most pods are filtered out here, before they are decoded.
-        let owner = WorkloadState.owner(in: packed["metadata"]?["ownerReferences"]?.value)
-        let countsThroughOwner = kind.countedOwners.allSatisfy { owners in
-            owners.contains(owner) { packed.string(at: "metadata", "labels", $0) != nil }
-        }
-        guard !countsThroughOwner, packed.string(at: "metadata", "deletionTimestamp") == nil
-        else {
-            return nil
-        }
-        var object = packed.value
-        (object["apiVersion"], object["kind"]) = (.string(kind.apiVersion), .string(kind.kind.name))
-        // Drop the node name, so that identical pods on different nodes share one description.
-        object["spec"]?["nodeName"] = nil
-        let namespace = Self.key(of: packed).namespace
-        let reader = WorkloadReader(context, in: namespace, remembering: memory)
-        let change = try await reader.withDependencies(TargetChange(unchanged: object))
-        guard var group = ExistingWorkloads(change, in: namespace, selectedBy: kind.labels, reader.kinds) else {
-            return nil
-        }
-        group.names = []
-        return .workload(group)
-    }
-
-    private static func key(of object: PackedJSON) -> ObjectKey {
-        ObjectKey(
-            namespace: object.string(at: "metadata", "namespace") ?? "",
-            name: object.string(at: "metadata", "name") ?? "")
-    }
-
-    private static func isForbidden(_ error: any Error) -> Bool {
-        (error as? Status ?? (error as? APIError)?.status)?.hasCode(.forbidden) == true
-    }
 }
 
-/// A kind to follow, with everything that the summaries of its objects depend on.
-private struct CountedKind: Sendable, Hashable {
-    let kind: TargetKind
-    let apiVersion: String
-    let definition: WorkloadKind?
-    let problem: String?
-    let countedOwners: Set<CountedOwners>
-    let labels: Set<String>
-
-    static func all(of policies: PolicySet) -> Set<CountedKind> {
-        let kinds = policies.workloadKinds
-        return Set(
-            policies.countedKinds.keys.map { kind in
-                CountedKind(
-                    kind: kind,
-                    apiVersion: kinds[kind]?.listedVersion ?? ResourceKind.horizontalPodAutoscaler.apiVersion,
-                    definition: kinds[kind]?.definition, problem: kinds.problem(with: kind),
-                    countedOwners: policies.countedOwners(of: kind), labels: policies.selectedLabels)
-            })
+extension PackedJSON {
+    fileprivate var key: ObjectKey {
+        ObjectKey(namespace: string(at: "metadata", "namespace") ?? "", name: string(at: "metadata", "name") ?? "")
     }
 }

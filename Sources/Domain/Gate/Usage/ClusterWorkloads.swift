@@ -1,0 +1,183 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What runs in a cluster and what may still come, kept up to date one object at a time. See `docs/decisions/0023`.
+///
+/// Each method that changes it returns whether a total may have changed.
+package struct ClusterWorkloads: Sendable {
+    private var namespaces: [String: NamespaceWorkloads] = [:]
+    private var nodes: [String: KnownNode] = [:]
+    private var nodePools: [String: JSONValue] = [:]
+    package private(set) var queues: Queues = Queues()
+    private var unread: [UnreadWorkloads] = []
+    /// The kinds of objects that own something which may cost.
+    package private(set) var ownerKinds: Set<TargetKind> = []
+    /// Whether something that may cost is in a queue of Kueue.
+    package private(set) var hasQueuedWork: Bool = false
+
+    // The parts of the last inventory that are still valid.
+    private var sections: [String: WorkloadInventory.Section] = [:]
+    private var outdated: Set<String> = []
+    private var machines: ClusterMachines?
+    private var current: WorkloadInventory?
+
+    package init() {}
+
+    /// A snapshot for decisions. It shares the sums of all namespaces that have not changed with the previous one.
+    package mutating func inventory() -> WorkloadInventory {
+        if let current { return current }
+        for name in outdated {
+            sections[name] = namespaces[name].flatMap { $0.mayCost ? WorkloadInventory.Section(name, $0) : nil }
+        }
+        outdated = []
+        let machines =
+            machines
+            ?? ClusterMachines(
+                nodes: nodes.values.filter { $0.deletedAt == nil }.map(\.node), nodePools: Array(nodePools.values))
+        let inventory = WorkloadInventory(
+            sections: sections, nodes: nodes, machines: machines, queues: queues, unread: unread)
+        self.machines = machines
+        current = inventory
+        return inventory
+    }
+
+    /// - Parameter record: nil if the object was deleted.
+    @discardableResult
+    package mutating func set(_ record: WorkloadRecord?, for id: WorkloadID, in namespace: String) -> Bool {
+        hasQueuedWork = hasQueuedWork || record?.shape?.queue != nil
+        let hasChanged = update(namespace) { $0.set(record, for: id) }
+        if hasChanged { noteKinds(from: record?.owner, in: namespace) }
+        return hasChanged
+    }
+
+    @discardableResult
+    package mutating func set(_ pod: PodRecord, for key: ObjectKey, at now: Timestamp) -> Bool {
+        hasQueuedWork = hasQueuedWork || pod.queue != nil
+        let hasChanged = update(key.namespace) { $0.set(pod, named: key.name, at: now) }
+        if hasChanged { noteKinds(from: pod.owner, in: key.namespace) }
+        return hasChanged
+    }
+
+    /// - Parameter lastSeen: nil if the deletion itself was observed.
+    @discardableResult
+    package mutating func delete(pod key: ObjectKey, at now: Timestamp, lastSeen: Timestamp? = nil) -> Bool {
+        update(key.namespace) { workloads in
+            workloads.delete(pod: key.name, at: now, lastSeen: lastSeen)
+                || workloads.set(nil, for: WorkloadID(.pod, key.name))
+        }
+    }
+
+    /// - Parameter scaling: nil if the autoscaler was deleted, or scales nothing.
+    @discardableResult
+    package mutating func set(
+        _ scaling: (target: ChangeTarget, replicas: ClosedRange<Int>)?, of scaler: WorkloadID, in namespace: String
+    ) -> Bool {
+        let scaling = scaling.map {
+            NamespaceWorkloads.Scaling(target: WorkloadID($0.target.kind, $0.target.name), replicas: $0.replicas)
+        }
+        return update(namespace) { $0.set(scaling, of: scaler) }
+    }
+
+    /// - Parameter node: nil if it was deleted.
+    @discardableResult
+    package mutating func set(_ node: ClusterNode?, named name: String, at now: Timestamp) -> Bool {
+        let new = node.map { KnownNode(node: $0) } ?? nodes[name].map { $0.deleted(at: now) }
+        guard new != nodes[name] else { return false }
+        nodes[name] = new
+        forgetSums()
+        return true
+    }
+
+    /// - Parameter object: a NodePool of Karpenter; nil if it was deleted.
+    @discardableResult
+    package mutating func set(nodePool object: JSONValue?, named name: String) -> Bool {
+        guard nodePools[name] != object else { return false }
+        nodePools[name] = object
+        forgetSums()
+        return true
+    }
+
+    @discardableResult
+    package mutating func set(_ queues: Queues) -> Bool {
+        guard queues != self.queues else { return false }
+        self.queues = queues
+        current = nil
+        return true
+    }
+
+    @discardableResult
+    package mutating func set(_ unread: [UnreadWorkloads]) -> Bool {
+        guard unread != self.unread else { return false }
+        self.unread = unread
+        current = nil
+        return true
+    }
+
+    /// Call this when the set of nodes that pools pay for may have changed.
+    package mutating func forgetSums() {
+        // Every remembered sum is valid for one instance of the machines only.
+        machines = nil
+        current = nil
+    }
+
+    /// Drops the deleted pods and nodes that every ledger has counted.
+    package mutating func forget(endedBefore time: Timestamp) {
+        for name in Array(namespaces.keys) {
+            _ = update(name) { workloads in
+                let before = workloads.deletedPods.count
+                workloads.forget(endedBefore: time)
+                return workloads.deletedPods.count != before
+            }
+        }
+        // Kubernetes deletes the pods of a deleted node with a delay, and until then they need its time of deletion.
+        let grace: Duration = .seconds(600)
+        nodes = nodes.filter { _, known in known.deletedAt.map { $0 + grace > time } ?? true }
+    }
+
+    private mutating func update(_ namespace: String, _ change: (inout NamespaceWorkloads) -> Bool) -> Bool {
+        let hasChanged = change(&namespaces[namespace, default: NamespaceWorkloads()])
+        if namespaces[namespace]?.isEmpty == true { namespaces[namespace] = nil }
+        guard hasChanged else { return false }
+        outdated.insert(namespace)
+        sections[namespace] = nil
+        current = nil
+        return true
+    }
+
+    private mutating func noteKinds(from owner: WorkloadID?, in namespace: String) {
+        guard let owner, let workloads = namespaces[namespace] else { return }
+        for id in workloads.chain(from: owner, ownedBy: workloads.owner(of: owner), isTop: { _ in false }) {
+            ownerKinds.insert(id.kind)
+        }
+    }
+}
+
+/// A node that exists, or was deleted a short while ago.
+struct KnownNode: Sendable, Hashable {
+    let node: ClusterNode
+    var deletedAt: Timestamp?
+
+    func deleted(at now: Timestamp) -> KnownNode { KnownNode(node: node, deletedAt: deletedAt ?? now) }
+}
+
+/// Stands for the objects of a kind that cannot be read.
+package struct UnreadWorkloads: Sendable, Hashable {
+    let kind: TargetKind
+    /// Empty for all namespaces.
+    let namespace: String
+    let reason: String
+    /// Whether every total depends on these objects, whichever kinds its policy names.
+    let isNeededByAll: Bool
+
+    package init(_ kind: TargetKind, in namespace: String, because reason: String, isNeededByAll: Bool = false) {
+        self.kind = kind
+        self.namespace = namespace
+        self.reason = reason
+        self.isNeededByAll = isNeededByAll
+    }
+
+    var message: String {
+        "objects of kind \(kind.rawValue)\(namespace.isEmpty ? "" : " in namespace \(namespace)"): \(reason)"
+    }
+}

@@ -1,0 +1,139 @@
+import InterlockAPI
+import KubeCore
+
+/// The pods of one namespace, the objects that own them, and their autoscalers.
+struct NamespaceWorkloads: Sendable {
+    /// No operator nests its objects more deeply. Users write owner references, so a chain can be endless.
+    static let longestChain: Int = 8
+
+    private(set) var objects: [WorkloadID: WorkloadRecord] = [:]
+    private(set) var pods: [String: PodRecord] = [:]
+    /// Deleted pods, until every ledger has counted them.
+    private(set) var deletedPods: [(name: String, pod: PodRecord)] = []
+    /// By the autoscaler.
+    private(set) var scalers: [WorkloadID: Scaling] = [:]
+    /// The direct and indirect owners of everything that may cost.
+    private(set) var owners: Set<WorkloadID> = []
+    /// Deleted objects that are kept only because they are among the `owners`.
+    private var deletedOwners: Set<WorkloadID> = []
+
+    struct Scaling: Sendable, Hashable {
+        let target: WorkloadID
+        let replicas: ClosedRange<Int>
+    }
+
+    var isEmpty: Bool { objects.isEmpty && pods.isEmpty && deletedPods.isEmpty && scalers.isEmpty }
+
+    var mayCost: Bool { !pods.isEmpty || !deletedPods.isEmpty || objects.values.contains { $0.shape != nil } }
+
+    func owner(of id: WorkloadID) -> WorkloadID? {
+        id.kind == .pod ? pods[id.name]?.owner ?? objects[id]?.owner : objects[id]?.owner
+    }
+
+    /// The object, followed by its owners up to the top one. It has no owners if their chain does not end.
+    ///
+    /// - Parameter isTop: whether an object counts by itself, whatever owns it.
+    func chain(from id: WorkloadID, ownedBy first: WorkloadID?, isTop: (WorkloadID) -> Bool) -> [WorkloadID] {
+        var chain: [WorkloadID] = [id]
+        var next: WorkloadID? = isTop(id) ? nil : first
+        while let current = next {
+            guard chain.count < Self.longestChain else { return [id] }
+            chain.append(current)
+            next = isTop(current) ? nil : owner(of: current)
+        }
+        return chain
+    }
+
+    /// The shape of each object under the widest range of its autoscalers.
+    var shapes: [WorkloadID: WorkloadShape] {
+        var ranges: [WorkloadID: ClosedRange<Int>] = [:]
+        for scaling in scalers.values {
+            let (one, other) = (scaling.replicas, ranges[scaling.target] ?? scaling.replicas)
+            ranges[scaling.target] = max(one.lowerBound, other.lowerBound)...max(one.upperBound, other.upperBound)
+        }
+        var shapes: [WorkloadID: WorkloadShape] = objects.compactMapValues(\.shape)
+        // An operator that creates its own autoscaler already has the replica range in the workload's spec.
+        for (id, range) in ranges where shapes[id]?.replicas != nil {
+            shapes[id] = shapes[id]?.scaled(least: range.lowerBound, most: range.upperBound)
+        }
+        return shapes
+    }
+
+    // MARK: Changes
+
+    /// - Parameter record: nil if the object was deleted.
+    /// - Returns: whether a total may have changed.
+    mutating func set(_ record: WorkloadRecord?, for id: WorkloadID) -> Bool {
+        let old = objects[id]
+        let isOwner = owners.contains(id)
+        let new = record ?? (isOwner ? old?.withoutShape : nil)
+        if record == nil, new != nil { deletedOwners.insert(id) } else { deletedOwners.remove(id) }
+        guard new != old else { return false }
+        objects[id] = new
+        guard isOwner || old?.shape != nil || new?.shape != nil else { return false }
+        noteOwners(from: new?.owner)
+        return true
+    }
+
+    /// - Returns: whether a total may have changed.
+    mutating func set(_ pod: PodRecord, named name: String, at now: Timestamp) -> Bool {
+        var pod = pod
+        if let old = pods[name], old.uid == pod.uid {
+            // Later events must not move a time that the ledgers have already counted with.
+            pod.from = old.from ?? pod.from
+            pod.until = old.until ?? pod.until
+            guard pod != old else { return false }
+        } else {
+            _ = delete(pod: name, at: now, lastSeen: nil)
+        }
+        pods[name] = pod
+        noteOwners(from: pod.owner)
+        return true
+    }
+
+    /// - Parameter lastSeen: nil if the deletion itself was observed.
+    mutating func delete(pod name: String, at now: Timestamp, lastSeen: Timestamp?) -> Bool {
+        guard var pod = pods.removeValue(forKey: name) else { return false }
+        let id = WorkloadID(.pod, name)
+        if owners.contains(id) {
+            objects[id] = WorkloadRecord(owner: pod.owner, labels: pod.labels)
+            deletedOwners.insert(id)
+        }
+        if pod.until == nil {
+            pod.until = now
+            pod.lastSeen = lastSeen
+        }
+        if pod.node != nil { deletedPods.append((name, pod)) }
+        return true
+    }
+
+    mutating func set(_ scaling: Scaling?, of scaler: WorkloadID) -> Bool {
+        guard scalers[scaler] != scaling else { return false }
+        scalers[scaler] = scaling
+        return true
+    }
+
+    /// For checks of files, in which a record has the range of its autoscalers already.
+    mutating func replace(_ id: WorkloadID, by record: WorkloadRecord) {
+        scalers = scalers.filter { $0.value.target != id }
+        _ = set(record, for: id)
+    }
+
+    /// Drops the deleted pods that ended before a time, and the deleted objects that only they referred to.
+    mutating func forget(endedBefore time: Timestamp) {
+        deletedPods.removeAll { ($0.pod.until ?? time) <= time }
+        owners = []
+        for pod in pods.values { noteOwners(from: pod.owner) }
+        for (_, pod) in deletedPods { noteOwners(from: pod.owner) }
+        for record in objects.values where record.shape != nil { noteOwners(from: record.owner) }
+        for id in deletedOwners.subtracting(owners) {
+            objects[id] = nil
+            deletedOwners.remove(id)
+        }
+    }
+
+    private mutating func noteOwners(from first: WorkloadID?) {
+        var next = first
+        while let current = next, owners.insert(current).inserted { next = owner(of: current) }
+    }
+}

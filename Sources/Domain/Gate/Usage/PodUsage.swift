@@ -1,0 +1,164 @@
+import InterlockAPI
+import KubeCore
+
+/// What pods outside of pools add to one ledger since it was last counted, and what they will add if they keep running.
+package struct PodUsage: Sendable {
+    /// The accounts of further workloads are merged by kind, which keeps a ledger small.
+    private static let mostNamedAccounts: Int = 200
+
+    package private(set) var usage: [PoolUsage] = []
+    /// One message for each price that running pods lack, and whether an upper bound is charged instead.
+    package private(set) var missingPrices: [String: Bool] = [:]
+    /// The rates at `now`, for the ledger to store.
+    package private(set) var running: [RunningCost] = []
+
+    /// - Parameters:
+    ///   - policy: nil for the ledger of the whole cluster.
+    ///   - watchedSince: the time from which every pod was seen; nil while pods cannot be read.
+    package init(
+        for ledger: SpendLedgerStatus, of policy: CompiledPolicy?, since start: Timestamp, watchedSince: Timestamp?,
+        in context: GateContext
+    ) {
+        let commitments = context.commitments
+        let raised = commitments.raised
+        var runs: [(namespace: String, run: PodCosts.Run, amount: WorkloadAmount)] = []
+        for section in commitments.existing.sections {
+            let labels = commitments.namespaceLabels[section.namespace]
+            guard policy?.countsPods(in: section.namespace, labels: labels, context.policies.workloadKinds) ?? true
+            else { continue }
+            let basis = WorkloadInventory.Basis(
+                prices: context.prices, machines: commitments.machines, raised: raised[section.namespace] ?? [])
+            // Ledgers are counted at different seconds, and share the result from a common earlier start.
+            let common = Timestamp(seconds: (start.second / 300 - 1) * 300)
+            let costs = section.costs(basis, since: start) {
+                PodCosts(section, since: common, raised: basis.raised, commitments, prices: context.prices)
+            }
+            for (run, amount) in costs.runs
+            where run.until.map({ $0 > start }) ?? true && policy?.selects(run.labels) ?? true {
+                runs.append((section.namespace, run, amount))
+            }
+        }
+        var accounts = AccountNames(ledger, kinds: context.policies.workloadKinds)
+        var rates = Rates()
+        // The dearest workloads get the free account names.
+        runs.sort { ($1.amount.hourly, $0.namespace, $0.run.owner) < ($0.amount.hourly, $1.namespace, $1.run.owner) }
+        for (namespace, run, amount) in runs {
+            let key = ObjectKey(namespace: namespace, name: accounts.name(of: run, in: namespace))
+            add(run, amount, to: key, at: context.now)
+            rates.add(run, amount, of: key, start: start, now: context.now)
+        }
+        usage += rates.assume(ledger.running, from: start, watchedSince: watchedSince)
+        running = rates.stored
+    }
+
+    private mutating func add(_ run: PodCosts.Run, _ amount: WorkloadAmount, to key: ObjectKey, at now: Timestamp) {
+        // A deadline only ends the forecast. Pods that outlast it are still charged.
+        let deadline = run.deadline.flatMap { $0 > now ? $0 : nil }
+        let interval = NodeCostInterval(
+            name: run.owner.name, hourly: amount.hourly, from: run.from,
+            until: [run.until, deadline].compactMap(\.self).min(), agent: run.agent, task: run.task,
+            isAssumed: run.isAssumed)
+        usage.append(PoolUsage(key: key, nodes: [interval]))
+        if let message = run.missingPrice, run.isRunning(at: now) { missingPrices[message] = amount.hourly > .zero }
+    }
+
+    private struct AccountNames {
+        private var named: Set<ObjectKey>
+        private let kinds: WorkloadKinds
+        private var lasts: [TargetKind: Bool] = [:]
+
+        init(_ ledger: SpendLedgerStatus, kinds: WorkloadKinds) {
+            self.kinds = kinds
+            named = Set(
+                ledger.accounts.filter { WorkloadID(account: $0.pool).map { $0.name != SpendScope.several } == true }
+                    .map { ObjectKey(namespace: $0.namespace, name: $0.pool) })
+        }
+
+        /// Workloads that finish usually have generated names, and each would otherwise get its own account.
+        mutating func name(of run: PodCosts.Run, in namespace: String) -> String {
+            let kind = run.owner.kind
+            let isLasting = lasts[kind] ?? kinds[kind].map { $0.definition.finished == nil } ?? false
+            lasts[kind] = isLasting
+            let key = ObjectKey(namespace: namespace, name: run.owner.account)
+            let hasRoom = named.count < PodUsage.mostNamedAccounts || run.agent != nil || run.task != nil
+            guard isLasting, hasRoom || named.contains(key) else { return WorkloadID(kind, SpendScope.several).account }
+            named.insert(key)
+            return key.name
+        }
+    }
+}
+
+/// The hourly cost of each account, from which the cost of pods that were not seen is assumed.
+private struct Rates {
+    private struct Key: Hashable {
+        let account: ObjectKey
+        let agent: String?
+        let task: String?
+    }
+
+    private var atStart: [Key: Money] = [:]
+    private var atEnd: [Key: WorkloadAmount] = [:]
+    /// The accounts with a pod for which not even an upper bound is known.
+    private var unpriced: Set<Key> = []
+
+    mutating func add(
+        _ run: PodCosts.Run, _ amount: WorkloadAmount, of account: ObjectKey, start: Timestamp, now: Timestamp
+    ) {
+        let key = Key(account: account, agent: run.agent, task: run.task)
+        if run.isRunning(at: start) { atStart[key] = atStart[key, default: .zero] + amount.hourly }
+        guard run.isRunning(at: now) else { return }
+        atEnd[key, default: .zero] += amount
+        if run.missingPrice != nil, amount.hourly == .zero { unpriced.insert(key) }
+    }
+
+    /// Pods that ran at the last count and were gone when watching began may have run until then. Pods that have lost
+    /// their price keep their last cost.
+    mutating func assume(_ earlier: [RunningCost], from start: Timestamp, watchedSince: Timestamp?) -> [PoolUsage] {
+        earlier.compactMap { rate in
+            let account = ObjectKey(namespace: rate.namespace, name: rate.workload)
+            let key = Key(account: account, agent: rate.agent, task: rate.task)
+            let missing = rate.hourly - atStart[key, default: .zero]
+            let until = unpriced.contains(key) ? nil : watchedSince
+            guard missing > .zero, until.map({ $0 > start }) ?? true else { return nil }
+            if until == nil { atEnd[key, default: .zero] += WorkloadAmount(gpuUnits: 0, hourly: missing) }
+            let interval = NodeCostInterval(
+                name: rate.workload, hourly: missing, from: start, until: until, agent: rate.agent, task: rate.task,
+                isAssumed: true)
+            return PoolUsage(key: account, nodes: [interval])
+        }
+    }
+
+    var stored: [RunningCost] {
+        let all = atEnd.map { key, amount in
+            var rate = RunningCost()
+            rate.namespace = key.account.namespace
+            rate.workload = key.account.name
+            rate.agent = key.agent
+            rate.task = key.task
+            rate.gpus = Accelerators.gpus(inUnits: amount.gpuUnits)
+            rate.hourly = amount.hourly
+            return rate
+        }
+        let dearestFirst = all.sorted {
+            ($1.hourly, $0.namespace, $0.workload, $0.agent ?? "", $0.task ?? "")
+                < ($0.hourly, $1.namespace, $1.workload, $1.agent ?? "", $1.task ?? "")
+        }
+        return Array(dearestFirst.prefix(RunningCost.maximumKept))
+    }
+}
+
+extension PodCosts.Run {
+    fileprivate func isRunning(at time: Timestamp) -> Bool { from <= time && until.map { time < $0 } ?? true }
+}
+
+extension WorkloadID {
+    /// What an account has in place of the name of a pool, such as `Deployment.apps/chat`.
+    var account: String { "\(kind.rawValue)/\(name)" }
+
+    /// Nil for the account of a pool, or of model calls.
+    package init?(account: String) {
+        let parts = account.split(separator: "/", maxSplits: 1).map(String.init)
+        guard parts.count == 2, let kind = TargetKind(rawValue: parts[0]) else { return nil }
+        self.init(kind, parts[1])
+    }
+}

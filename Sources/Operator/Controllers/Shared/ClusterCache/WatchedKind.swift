@@ -1,0 +1,81 @@
+import Gate
+import InterlockAPI
+
+/// A kind that `WorkloadWatcher` follows, with everything that the records of its objects depend on.
+struct WatchedKind: Sendable, Hashable {
+    enum Role: Sendable, Hashable {
+        case pods, nodes, nodePools, queues, autoscalers
+        /// Their definitions estimate the pods that are still to come.
+        case workloads
+        /// They only link pods to their top owners.
+        case owners
+    }
+
+    static let nodePool: TargetKind = TargetKind(group: "karpenter.sh", name: "NodePool")
+    /// Users write owner references, and each kind among them takes a watch.
+    private static let mostOwnerKinds: Int = 32
+
+    let kind: TargetKind
+    let role: Role
+    /// The versions to try, in order.
+    let apiVersions: [String]
+    private var definition: WorkloadKind?
+    private var problem: String?
+    /// The labels that policies select by.
+    private(set) var labels: Set<String> = []
+
+    /// Whether a verdict could be too generous without its objects. Without any of the others, a total can only be too
+    /// high, or is as uncertain as it was before they were known.
+    var isRequired: Bool { [.pods, .workloads].contains(role) || kind == .horizontalPodAutoscaler }
+
+    /// The kinds that the policies need, and those that are needed in every cluster.
+    static func all(of policies: PolicySet) -> [TargetKind: WatchedKind] {
+        var all: [TargetKind: WatchedKind] = [:]
+        for kind in policies.countedKinds.keys { all[kind] = WatchedKind(defined: kind, by: policies) }
+        all[.pod] = WatchedKind(kind: .pod, role: .pods, apiVersions: ["v1"], labels: policies.selectedLabels)
+        all[.node] = WatchedKind(kind: .node, role: .nodes, apiVersions: ["v1"])
+        all[nodePool] = WatchedKind(kind: nodePool, role: .nodePools, apiVersions: ["karpenter.sh/v1"])
+        return all
+    }
+
+    /// Adds the kinds that the objects of the cluster have made necessary.
+    ///
+    /// - Parameter raised: the kinds of the workloads that admitted changes have scaled up.
+    static func add(
+        to all: inout [TargetKind: WatchedKind], raised: Set<TargetKind>, of workloads: ClusterWorkloads,
+        _ policies: PolicySet
+    ) {
+        for kind in raised where all[kind] == nil { all[kind] = WatchedKind(defined: kind, by: policies) }
+        for kind in workloads.hasQueuedWork ? Queues.kinds : [] {
+            all[kind] = WatchedKind(kind: kind, role: .queues, apiVersions: versions(of: kind, first: "v1beta2"))
+        }
+        // Well-known kinds come first, so that invented ones cannot displace them.
+        let owners = workloads.ownerKinds.filter { all[$0] == nil }.sorted {
+            (policies.workloadKinds[$0] == nil ? 1 : 0, $0.rawValue) < (policies.workloadKinds[$1] == nil ? 1 : 0, $1.rawValue)
+        }
+        for kind in owners.prefix(mostOwnerKinds) {
+            all[kind] = WatchedKind(
+                kind: kind, role: .owners, apiVersions: versions(of: kind, first: "v1"), labels: policies.selectedLabels)
+        }
+    }
+
+    /// An older operator may serve only another version, whose objects must count, too.
+    fileprivate static func versions(of kind: TargetKind, first: String) -> [String] {
+        let others = kind.group.contains(".") ? ["v1", "v1beta2", "v1beta1", "v1alpha2", "v1alpha1"] : []
+        return ([first] + others.filter { $0 != first }).map { kind.group.isEmpty ? $0 : "\(kind.group)/\($0)" }
+    }
+}
+
+extension WatchedKind {
+    /// Nil for a kind whose objects are not listed.
+    fileprivate init?(defined kind: TargetKind, by policies: PolicySet) {
+        let kinds = policies.workloadKinds
+        guard let definition = kinds[kind], let listed = definition.listedVersion else { return nil }
+        let isAutoscaler = kinds.autoscalerKinds.contains(kind)
+        let version = String(listed.split(separator: "/").last ?? "")
+        self.init(
+            kind: kind, role: isAutoscaler ? .autoscalers : .workloads,
+            apiVersions: isAutoscaler ? [listed] : Self.versions(of: kind, first: version),
+            definition: definition.definition, problem: kinds.problem(with: kind), labels: policies.selectedLabels)
+    }
+}
