@@ -28,6 +28,8 @@ extension Commitments {
         var followed: GPUNodePoolSpec?
         /// The provider whose object has an autoscaler; nil if no status says so.
         var autoscaled: PoolProvider?
+        /// The name of the provider's object in the labels of its nodes; nil if no status tells it.
+        var nameOnNodes: String?
 
         public init(
             key: ObjectKey, labels: [String: String] = [:], namespaceLabels: [String: String]?,
@@ -95,6 +97,7 @@ extension Commitments.Pool {
         (followed, autoscaled) = (admitted, status.autoscaledProvider)
         (activeLeases, scaleDowns) = (status.activeLeases, status.lastingScaleDowns)
         machines = status.machineGroups
+        nameOnNodes = status.provider.map { $0.nodeGroup ?? $0.name }
         agent = status.admittedBy?.agent
         task = status.admittedBy?.task.map(PoolOwners.taskName)
     }

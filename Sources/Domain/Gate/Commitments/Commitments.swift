@@ -14,8 +14,14 @@ public struct Commitments: Sendable {
     private var unpriced: SortedKeys = SortedKeys()
     /// For each later date, the pools that have no price from then on.
     private var ending: [SortedKeys] = []
-    /// Pools that govern an existing object, or will.
-    private(set) var references: TreeSet<ObjectKey> = []
+    /// Finds the pools by the objects that make their nodes.
+    private(set) var index: PoolIndex = PoolIndex()
+    /// The nodes and NodePools of the cluster, for estimates.
+    package var machines: ClusterMachines = .unknown
+    /// The whole GPUs that running pods hold on the nodes of each pool.
+    package var gpusHeld: [ObjectKey: Int] = [:]
+    /// The part of `gpusHeld` that each workload's pods hold; nil if it is not known.
+    package var gpusHeldByWorkload: [PoolTenant: Int]?
     private var prices: PriceTable?
     /// These prices, and those that are known for later dates.
     private(set) var timeline: [PriceTable] = []
@@ -51,11 +57,7 @@ public struct Commitments: Sendable {
             if old?.pool == newValue { return }
             let new = newValue.map { appraise($0) }
             entries[key] = new
-            if newValue?.specs.contains(where: \.isReference) == true {
-                references.insert(key)
-            } else {
-                references.remove(key)
-            }
+            index.replace(old?.pool, by: newValue, at: key)
             noteMissingPrices(of: key, new)
             ledgers = ledgers.mapValues { ledger in
                 var ledger = ledger

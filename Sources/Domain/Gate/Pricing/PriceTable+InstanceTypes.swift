@@ -41,6 +41,11 @@ extension PriceTable {
         return all
     }
 
+    /// The GPU classes that the PriceBooks name.
+    var gpuClasses: Set<String> {
+        Set(prices.values.joined().compactMap(\.gpuClass) + facts.values.joined().map(\.gpuClass))
+    }
+
     /// Why the spec does not match its instance type; nil if it does, or where the pool has no provider.
     ///
     /// A wrong GPU class would pass every bound and have a wrong price.

@@ -57,7 +57,7 @@ extension PriceTable {
     private var usablePrices: [Subject: [Price]] { problem == nil ? prices : [:] }
 
     /// The highest price of the node's instance type, or else of its GPU class, in any region and at any date.
-    private func highestPrice(ofNodesLike spec: GPUNodePoolSpec) -> Money? {
+    func highestPrice(ofNodesLike spec: GPUNodePoolSpec) -> Money? {
         func highest(_ subject: Subject) -> Money? {
             // A spot price is no upper bound for an on-demand node.
             let bounds = (usablePrices[subject] ?? []).filter { price in

@@ -36,6 +36,7 @@ public struct PriceTable: Sendable {
     /// Gives a table an identity, and caches values that are derived from it.
     final class Identity: Sendable {
         let offers: Mutex<[Selection: Result<[Offer], PriceProblem>]> = Mutex([:])
+        let shares: Mutex<[PodOnNode: NodeShare?]> = Mutex([:])
     }
 
     /// Whether both are the same table. Another table of the same books is not.

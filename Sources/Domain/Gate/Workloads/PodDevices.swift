@@ -6,9 +6,17 @@ public struct PodDevices: Sendable, Hashable {
     /// What the scheduler reserves on a node.
     public private(set) var resources: [String: Int] = [:]
     public private(set) var claims: [DeviceClaim] = []
+    /// The part of a GPU that the pod's annotations request from the KAI Scheduler.
+    private(set) var fraction: GPUFraction?
 
     /// - Parameter pod: a PodSpec.
-    public init(pod: JSONValue) {
+    public init(pod: JSONValue) { self.init(pod: pod, annotations: nil) }
+
+    /// - Parameters:
+    ///   - pod: a PodSpec.
+    ///   - annotations: those of the pod.
+    package init(pod: JSONValue, annotations: JSONValue?) {
+        fraction = annotations.flatMap(GPUFraction.init(annotations:))
         resources = Self.total(of: pod, amounts: Self.amounts)
         claims = (pod["resourceClaims"]?.arrayValue ?? []).map(DeviceClaim.init(entry:))
     }
@@ -37,7 +45,14 @@ public struct PodDevices: Sendable, Hashable {
         self.resources = resources
     }
 
-    public var isEmpty: Bool { resources.isEmpty && claims.isEmpty }
+    public var isEmpty: Bool { resources.isEmpty && claims.isEmpty && fraction == nil }
+
+    /// Only the claims.
+    var claimed: PodDevices {
+        var devices = PodDevices(resources: [:])
+        devices.claims = claims
+        return devices
+    }
 
     /// The accelerators among them. Jobs, workloads and Kueue all count with this function.
     ///
@@ -48,7 +63,9 @@ public struct PodDevices: Sendable, Hashable {
         var count = DeviceCount(catalog: prices.devices, gpuClass: gpuClass)
         for (name, amount) in resources.sorted(by: { $0.key < $1.key }) { count.add(amount, of: name) }
         for claim in claims { count.add(claim, requests: requests[claim.title]?.arrayValue) }
-        return count.result
+        var result = count.result
+        result.add(fraction?.units(onGPUOf: nil) ?? 0, of: AcceleratorResources.nvidia)
+        return result
     }
 
     private static func amounts(in resources: JSONValue?) -> [String: Int] {

@@ -65,6 +65,15 @@ struct PodPlacement: Sendable, Hashable {
     /// Whether the pod selects the nodes of some NodePool or node group.
     var selectsExistingObject: Bool { ReferenceLabel.all.contains { allowed[$0] != nil } }
 
+    /// The NodePool and the node groups that it names as its only one.
+    var selectedSources: [NodeSource] {
+        func only(_ key: String) -> String? { allowed[key].flatMap { $0.count == 1 ? $0.first : nil } }
+        let groups: [NodeSource] = NodeGroupKind.allCases.compactMap { kind in
+            only(ReferenceLabel.of(kind)).map { NodeSource.nodeGroup(kind, $0) }
+        }
+        return (only(ReferenceLabel.nodePool).map { [NodeSource.nodePool($0)] } ?? []) + groups
+    }
+
     /// Whether it selects only the nodes of the existing object that a pool governs.
     func selectsObject(of spec: GPUNodePoolSpec) -> Bool {
         if let pool = spec.provider.nodePool { return values(ReferenceLabel.nodePool) == [pool.name] }

@@ -30,8 +30,7 @@ struct PoolRoom: Sendable {
     /// The pool whose nodes the pods select: by Interlock's labels, or by those of an existing object.
     func pool(selectedBy placement: PodPlacement, in namespace: String) -> ObjectKey? {
         if let key = placement.pool(forPodsIn: namespace) { return key }
-        guard placement.selectsExistingObject else { return nil }
-        return (Array(commitments.references) + changed.keys)
+        return (placement.selectedSources.flatMap { commitments.index.pools(of: $0) } + changed.keys)
             .filter { spec($0).map(placement.selectsObject) == true }.min()
     }
 

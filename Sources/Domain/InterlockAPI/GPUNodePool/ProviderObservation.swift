@@ -6,6 +6,7 @@ public struct ProviderObservation: SchemaObject {
     public var name = ""
     /// Nil until the provider has the object.
     public var uid: String?
+    package var nodeGroup: String?
     public var replicas: Int?
     public var waitingSince: Timestamp?
     public var joined: Int?
@@ -22,6 +23,10 @@ public struct ProviderObservation: SchemaObject {
         .optional(
             "uid", \.uid,
             "UID of the provider's object. The pool keeps this object, even if other users change its annotations."),
+        .optional(
+            "nodeGroup", \.nodeGroup,
+            "Name of a managed node group at its cloud and in the labels of its nodes, if it differs from the object's."
+        ),
         .optional("replicas", \.replicas, "Nodes that Interlock requested."),
         .optional("waitingSince", \.waitingSince, "Since when nodes have been missing. Empty if none is missing."),
         .optional("joined", \.joined, "Highest number of registered nodes since then."),

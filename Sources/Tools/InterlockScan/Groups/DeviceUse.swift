@@ -18,7 +18,7 @@ struct DeviceUse {
         for (request, count) in pods.counts {
             if let node = request.node {
                 requests[node, default: []].append((request, count))
-            } else if parts(of: request, on: nil) > 0 {
+            } else if self.names.parts(of: request.devices, on: nil) > 0 {
                 waiting[request.namespace, default: 0] += count
             }
         }
@@ -64,12 +64,12 @@ struct DeviceUse {
     private mutating func asked(on node: AcceleratorNodes.Node) -> [String: Taken] {
         var asked: [String: Taken] = [:]
         for (request, pods) in requests[node.record.name] ?? [] {
-            let parts = parts(of: request, on: node.hardware)
+            let parts = names.parts(of: request.devices, on: node.hardware)
             if parts > 0 { asked[request.namespace, default: Taken()].add(parts * Double(pods), pods: pods) }
         }
         var seen: Set<DynamicDevice> = []
         for claim in claims[node.record.name] ?? [] {
-            let devices = claim.devices.filter { parts(of: $0.driver, on: node.hardware) > 0 }
+            let devices = claim.devices.filter { names.parts(of: $0.driver, on: node.hardware) > 0 }
             guard !devices.isEmpty else { continue }
             var new: Double = 0
             for device in devices where seen.insert(device).inserted { new += parts(of: device, on: node) }
@@ -83,17 +83,8 @@ struct DeviceUse {
             return Double(Accelerators.unitsPerGPU)
         }
         // The resource of the profile `1g.10gb+me` ends with `1g.10gb.me`.
-        return parts(of: "nvidia.com/mig-" + profile.split(separator: "+").joined(separator: "."), on: node.hardware)
-    }
-
-    private mutating func parts(of request: PodRequests.Request, on hardware: NodeHardware?) -> Double {
-        request.amounts.reduce(0) { $0 + Double($1.value) * parts(of: $1.key, on: hardware) }
-    }
-
-    private mutating func parts(of name: String, on hardware: NodeHardware?) -> Double {
-        if let parts = hardware?.partsPerUnit[name] { return parts }
-        guard case .accelerator(let parts, _) = names.meaning(of: name, on: hardware?.gpuClass) else { return 0 }
-        return Double(parts)
+        return names.parts(
+            of: "nvidia.com/mig-" + profile.split(separator: "+").joined(separator: "."), on: node.hardware)
     }
 }
 

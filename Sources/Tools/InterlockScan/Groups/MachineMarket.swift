@@ -8,8 +8,6 @@ import Machines
 struct MachineMarket {
     let books: [PriceBook]
     let table: PriceTable
-    /// The classes that the books name.
-    let classes: Set<String>
     /// The instance types of the books, by their names in lower case.
     let described: [String: InstanceTypeFacts]
 
@@ -17,7 +15,6 @@ struct MachineMarket {
         self.books = books
         table = PriceTable(books: books, at: time)
         let facts = books.flatMap(\.spec.instanceTypes)
-        classes = Set(books.flatMap(\.spec.prices).compactMap(\.gpuClass) + facts.map(\.gpuClass))
         described = Dictionary(facts.map { ($0.name.lowercased(), $0) }) { first, _ in first }
     }
 
@@ -34,16 +31,10 @@ struct MachineMarket {
     }
 
     private func bookPrice(of machines: ScannedMachines) -> Money? {
-        // Without the number of GPUs, a price for each GPU says nothing.
-        let spec = { () -> GPUNodePoolSpec in
-            var spec = GPUNodePoolSpec()
-            spec.region = machines.region ?? ""
-            return spec.with(
-                nodes: 1, of: machines.instanceType,
-                gpuClass: machines.gpusPerNode == nil ? "" : machines.gpuClass ?? "",
-                gpusPerNode: machines.gpusPerNode ?? 1, capacityType: machines.capacityType)
-        }()
-        guard case .success(let price) = table.hourly(of: spec) else { return nil }
+        let type = NodeType(
+            instanceType: machines.instanceType, gpuClass: machines.gpuClass, gpus: machines.gpusPerNode,
+            capacityType: machines.capacityType, region: machines.region)
+        guard case .success(let price) = table.hourly(of: type.spec) else { return nil }
         return price
     }
 
@@ -84,9 +75,4 @@ struct MachineMarket {
         machine.gpusPerNode = kind.gpus.value
         return machine
     }
-}
-
-extension InstanceTypeFacts {
-    /// Whether it repeats a cloud's table, as an imported PriceBook does. It then says nothing about other platforms.
-    var isBuiltIn: Bool { MachineType(name).map { $0.gpuClass == gpuClass && $0.gpus == gpus } ?? false }
 }

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import Machines
 
@@ -22,7 +23,7 @@ struct AcceleratorNodes {
     init(_ records: [NodeRecord], region: String?, market: MachineMarket, names: inout DeviceNames) {
         var hardware: [NodeEvidence: NodeHardware] = [:]
         for evidence in Set(records.map(\.evidence)) {
-            hardware[evidence] = NodeHardware(evidence, names: &names, classes: market.classes)
+            hardware[evidence] = NodeHardware(evidence, names: &names)
             unknownResources.formUnion(evidence.capacity.keys.filter { names.meaning(of: $0, on: nil) == .unknown })
             guard hardware[evidence] == nil, let type = evidence.instanceType else { continue }
             if case .notKnown? = evidence.cloudOfType?.hardware(of: type) { doubtfulTypes.insert(type) }

@@ -1,3 +1,4 @@
+import Gate
 import JSON
 import KubeCore
 
@@ -5,15 +6,6 @@ import KubeCore
 struct DynamicDevice: Sendable, Hashable {
     var driver: String
     var name: String
-}
-
-/// What one driver offers on one node.
-struct DriverInventory: Sendable, Hashable {
-    var physicalDevices: Int
-    /// As in `NVIDIA H100 80GB HBM3`.
-    var products: Set<String>
-    /// The profiles of MIG devices, such as `1g.10gb`, by device name.
-    var profiles: [String: String]
 }
 
 /// The devices that ResourceSlices offer on each node.

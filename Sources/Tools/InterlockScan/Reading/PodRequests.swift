@@ -7,8 +7,8 @@ struct PodRequests: Sendable {
         /// Nil while the pod waits for one.
         var node: String?
         var namespace: String
-        /// By extended resource.
-        var amounts: [String: Int]
+        /// Without claims.
+        var devices: PodDevices
     }
 
     /// Pods that have ended hold no device.
@@ -28,10 +28,10 @@ struct PodRequests: Sendable {
         for field in ["initContainers", "containers"] {
             needed[field] = spec[field]?.elements.map { .array($0.map(Self.resources)) }
         }
-        let amounts = PodDevices(pod: .object(needed)).resources
-        guard !amounts.isEmpty else { return }
+        let devices = PodDevices(pod: .object(needed), annotations: PodDevices.annotations(of: pod))
         let namespace = pod.string(at: "metadata", "namespace") ?? ""
-        counts[Request(node: node, namespace: namespace, amounts: amounts), default: 0] += 1
+        guard !devices.isEmpty, !PodDevices.reservationNamespaces.contains(namespace) else { return }
+        counts[Request(node: node, namespace: namespace, devices: devices), default: 0] += 1
     }
 
     /// A container without its environment, volumes and probes, which are most of it.

@@ -21,6 +21,8 @@ extension PoolProvisioner {
         record.replicas = earlier?.replicas
         record.isAutoscaled = earlier?.isAutoscaled
         record.takeover = earlier?.takeover
+        let group: String? = object.flatMap { NodeGroupFacts($0) }?.name.name ?? earlier?.nodeGroup
+        record.nodeGroup = group == record.name ? nil : group
         record.message = state.providerMessage ?? state.message
         var awaitsNodes = true
         switch result {

@@ -1,10 +1,9 @@
-import InterlockPrices
 import JSON
 import Machines
 
 /// Where a node runs. It decides what the name of an instance type means: `g6-standard-4` has the form of a GPU type
 /// of Google Cloud, and is a CPU type of Linode.
-enum NodePlatform: Sendable, Hashable {
+package enum NodePlatform: Sendable, Hashable {
     /// A cloud with built-in tables of hardware and prices.
     case cloud(Cloud)
     /// Any other platform, to which those tables do not apply.
@@ -38,7 +37,7 @@ enum NodePlatform: Sendable, Hashable {
         } else if let label = Self.labels.first(where: { labels[$0.key] != nil }) {
             self = label.platform
         } else if let cloud = evidence.suggestedCloud,
-            scheme == nil || ListPrices.builtIn.regions(of: cloud).contains(region ?? "")
+            scheme == nil || cloud.regions.contains(region ?? "")
         {
             self = .cloud(cloud)
         } else if let scheme {
@@ -51,7 +50,7 @@ enum NodePlatform: Sendable, Hashable {
     }
 
     /// The foreign platform of a kind such as `OpenStackMachineTemplate` or `LinodeNodeClass`; nil for other kinds.
-    init?(templateKind: String) {
+    package init?(templateKind: String) {
         guard let name = Self.foreignSchemes.first(where: templateKind.lowercased().hasPrefix) else { return nil }
         self = .foreign(name)
     }
@@ -64,11 +63,11 @@ enum NodePlatform: Sendable, Hashable {
         return neutralSchemes.contains(scheme) ? nil : scheme
     }
 
-    var cloud: Cloud? { if case .cloud(let cloud) = self { cloud } else { nil } }
+    package var cloud: Cloud? { if case .cloud(let cloud) = self { cloud } else { nil } }
 
-    var isForeign: Bool { cloud == nil }
+    package var isForeign: Bool { cloud == nil }
 
-    var name: String {
+    package var name: String {
         switch self {
         case .cloud(let cloud): cloud.rawValue
         case .foreign(let name): name

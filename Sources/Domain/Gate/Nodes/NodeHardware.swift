@@ -1,22 +1,25 @@
-import Gate
 import InterlockAPI
 import Machines
 
 /// The physical accelerators of a node, and how its resources divide them.
-struct NodeHardware: Hashable {
-    private(set) var gpuClass: String?
+package struct NodeHardware: Sendable, Hashable {
+    package private(set) var gpuClass: String?
     /// Nil if it has some, and nothing tells how many.
-    private(set) var gpus: Int?
+    package private(set) var gpus: Int?
     /// For each resource of its capacity, how many parts of a GPU one unit is.
     private(set) var partsPerUnit: [String: Double] = [:]
+    /// The resources of the whole accelerators that its capacity divides.
+    private(set) var resources: Set<String> = []
+    /// The most pods that share what the gate counts as one device, by time-slicing, MPS or MIG.
+    private(set) var sharing: Int = 1
+    /// The memory of one GPU, if a label tells it.
+    private(set) var memoryMiB: Int?
 
     private static let nvidia: String = "nvidia.com/gpu"
 
     /// Nil without accelerators. The machine type counts first, then labels, then capacity: a device plugin offers
     /// nothing before it runs, and more than there is where pods share GPUs.
-    ///
-    /// - Parameter classes: those that the PriceBooks name.
-    init?(_ evidence: NodeEvidence, names: inout DeviceNames, classes: Set<String>) {
+    package init?(_ evidence: NodeEvidence, names: inout DeviceNames) {
         let facts: InstanceTypeFacts? = Self.facts(of: evidence, in: names.table)
         let shape: OracleShape? = evidence.platform == .oracle ? evidence.instanceType.flatMap(OracleShape.init) : nil
         var dynamic: Int = 0
@@ -28,6 +31,7 @@ struct NodeHardware: Hashable {
         }
         // No single class, and so no price per GPU, is right for a node with different models.
         let model: String? = products.count > 1 ? nil : products.first ?? evidence.model ?? shape?.model
+        let classes: Set<String> = facts == nil && model != nil ? names.table.gpuClasses : []
         gpuClass = facts?.gpuClass ?? model.map { Self.gpuClass(ofModel: $0, preferring: classes) }
         let offers = Self.offers(of: evidence, on: gpuClass, names: &names)
         let parts = Dictionary(grouping: offers, by: \.resource).mapValues(Self.parts).values.reduce(0, +)
@@ -36,9 +40,14 @@ struct NodeHardware: Hashable {
         gpus = facts?.gpus ?? shape?.gpus ?? evidence.labelledCount ?? counted
         for offer in offers {
             let together = offer.resource == Self.nvidia ? offers.filter { $0.resource == offer.resource } : [offer]
-            let share = Double((gpus ?? 1) * Accelerators.unitsPerGPU) / Double(max(1, Self.parts(together)))
+            let share =
+                Double(max(1, gpus ?? 1)) * Double(Accelerators.unitsPerGPU) / Double(max(1, Self.parts(together)))
             partsPerUnit[offer.name] = Double(offer.parts) * min(1, share)
+            resources.insert(offer.resource)
+            let clients: Double = Double(offer.namedParts) / (Double(offer.parts) * min(1, share))
+            if offer.parts > 0 { sharing = max(sharing, Int(min(clients, 1_024).rounded())) }
         }
+        memoryMiB = evidence.memoryMiB
     }
 
     private static func facts(of evidence: NodeEvidence, in table: PriceTable) -> InstanceTypeFacts? {
@@ -65,15 +74,17 @@ struct NodeHardware: Hashable {
         var amount: Int
         /// Of one unit, if pods did not share it.
         var parts: Int
+        /// What the name alone says. It is more if the name stands for a slice of MIG.
+        var namedParts: Int
     }
 
     private static func offers(of evidence: NodeEvidence, on gpuClass: String?, names: inout DeviceNames) -> [Offer] {
         evidence.capacity.compactMap { name, amount in
             let slice = name.hasPrefix(nvidia) ? evidence.profile.map { "nvidia.com/mig-\($0)" } : nil
-            guard case .accelerator = names.meaning(of: name, on: gpuClass),
+            guard case .accelerator(let named, _) = names.meaning(of: name, on: gpuClass),
                 case .accelerator(let parts, let resource) = names.meaning(of: slice ?? name, on: gpuClass)
             else { return nil }
-            return Offer(name: name, resource: resource, amount: amount, parts: parts)
+            return Offer(name: name, resource: resource, amount: amount, parts: parts, namedParts: named)
         }
     }
 
@@ -95,4 +106,9 @@ struct NodeHardware: Hashable {
         }
         return model.lowercased().split { !$0.isASCII || !$0.isLetter && !$0.isNumber }.joined(separator: "-")
     }
+}
+
+extension InstanceTypeFacts {
+    /// Whether it repeats a cloud's table, as an imported PriceBook does. It then says nothing about other platforms.
+    package var isBuiltIn: Bool { MachineType(name).map { $0.gpuClass == gpuClass && $0.gpus == gpus } ?? false }
 }

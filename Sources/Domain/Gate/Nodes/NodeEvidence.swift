@@ -1,15 +1,14 @@
-import Gate
 import JSON
 import Machines
 
 /// What a Node says about its accelerators. Most nodes of a group say the same.
-struct NodeEvidence: Sendable, Hashable {
-    var instanceType: String?
-    var platform: NodePlatform?
+package struct NodeEvidence: Sendable, Hashable {
+    package var instanceType: String?
+    package var platform: NodePlatform?
     /// The extended resources in its capacity.
-    var capacity: [String: Int] = [:]
+    package var capacity: [String: Int] = [:]
     /// What ResourceSlices offer, by driver.
-    var drivers: [String: DriverInventory] = [:]
+    package var drivers: [String: DriverInventory] = [:]
     /// The number of physical devices, by a label.
     private(set) var labelledCount: Int?
     /// As in `NVIDIA-A100-SXM4-40GB` or `nvidia-tesla-t4`.
@@ -20,6 +19,8 @@ struct NodeEvidence: Sendable, Hashable {
     private(set) var replicas: Int = 1
     /// The MIG profile that one `nvidia.com/gpu` stands for, as in `1g.5gb`.
     private(set) var profile: String?
+    /// The memory of one GPU.
+    private(set) var memoryMiB: Int?
 
     private static let countLabels: [String] = [
         "karpenter.k8s.aws/instance-gpu-count", "karpenter.k8s.aws/instance-accelerator-count",
@@ -58,6 +59,7 @@ struct NodeEvidence: Sendable, Hashable {
             Self.withoutSharing($0).split(separator: "-MIG-").first.map(String.init)
         }
         isLabelled = labelledCount != nil || model != nil || Self.presenceLabels.contains { text($0) != nil }
+        memoryMiB = text("nvidia.com/gpu.memory").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         replicas = number("nvidia.com/gpu.replicas") ?? number("cloud.google.com/gke-max-shared-clients-per-gpu") ?? 1
     }
 
@@ -73,7 +75,7 @@ struct NodeEvidence: Sendable, Hashable {
     }
 
     /// The cloud whose tables describe the instance type; nil if the type is not one of the node's own cloud.
-    var cloudOfType: Cloud? {
+    package var cloudOfType: Cloud? {
         guard let cloud = platform?.cloud, let instanceType else { return nil }
         let isCustom: Bool = cloud == .google && MachineType.acceptsAttachedGPUs(instanceType)
         return isCustom || Cloud(ofInstanceType: instanceType) == cloud ? cloud : nil
@@ -81,5 +83,20 @@ struct NodeEvidence: Sendable, Hashable {
 
     private static func withoutSharing(_ product: String) -> String {
         product.hasSuffix("-SHARED") ? String(product.dropLast("-SHARED".count)) : product
+    }
+}
+
+/// What one driver of Dynamic Resource Allocation offers on one node.
+package struct DriverInventory: Sendable, Hashable {
+    var physicalDevices: Int
+    /// As in `NVIDIA H100 80GB HBM3`.
+    var products: Set<String>
+    /// The profiles of MIG devices, such as `1g.10gb`, by device name.
+    package var profiles: [String: String]
+
+    package init(physicalDevices: Int, products: Set<String>, profiles: [String: String]) {
+        self.physicalDevices = physicalDevices
+        self.products = products
+        self.profiles = profiles
     }
 }

@@ -1,0 +1,94 @@
+import HashTreeCollections
+import InterlockAPI
+import KubeCore
+
+/// Finds pools by the objects that make their nodes. A lookup does not depend on the number of pools.
+struct PoolIndex: Sendable {
+    /// Stands for one state of the pools' specs and nodes.
+    final class Revision: Sendable {}
+
+    private var bySource: TreeDictionary<NodeSource, [ObjectKey]> = [:]
+    /// The pools whose nodes only their owner labels, by the pool's name.
+    private var byLabel: TreeDictionary<String, [ObjectKey]> = [:]
+    private(set) var revision: Revision = Revision()
+
+    /// The pools that name the object in their admitted or reserved spec, in order.
+    func pools(of source: NodeSource) -> [ObjectKey] { bySource[source] ?? [] }
+
+    func pools(labeled name: String) -> [ObjectKey] { byLabel[name] ?? [] }
+
+    mutating func replace(_ old: Commitments.Pool?, by new: Commitments.Pool?, at key: ObjectKey) {
+        let isSame: Bool =
+            old?.admitted == new?.admitted && old?.reserved == new?.reserved && old?.machines == new?.machines
+            && old?.nameOnNodes == new?.nameOnNodes
+        guard !isSame else { return }
+        revision = Revision()
+        Self.move(key, from: old?.source, to: new?.source, in: &bySource)
+        Self.move(key, from: old?.ownersLabel, to: new?.ownersLabel, in: &byLabel)
+    }
+
+    private static func move<Place: Hashable>(
+        _ key: ObjectKey, from old: Place?, to new: Place?, in table: inout TreeDictionary<Place, [ObjectKey]>
+    ) {
+        guard old != new else { return }
+        if let old {
+            let rest: [ObjectKey] = (table[old] ?? []).filter { $0 != key }
+            table[old] = rest.isEmpty ? nil : rest
+        }
+        if let new {
+            var keys: [ObjectKey] = table[new] ?? []
+            keys.insert(key, at: keys.firstIndex { key < $0 } ?? keys.count)
+            table[new] = keys
+        }
+    }
+}
+
+extension Commitments.Pool {
+    /// The existing object that the pool governs, or will.
+    var source: NodeSource? {
+        guard let provider = (admitted ?? reserved)?.provider else { return nil }
+        if let pool = provider.nodePool { return .nodePool(pool.name) }
+        if let group = provider.nodeGroup { return .nodeGroup(group.kind, nameOnNodes ?? group.name) }
+        return provider.clusterAPI.map { .clusterAPI($0.kind, ObjectKey(namespace: key.namespace, name: $0.name)) }
+    }
+
+    /// The value of `PoolKey.name`, if it is the owner of the nodes who sets that label.
+    fileprivate var ownersLabel: String? {
+        guard let admitted, admitted.provider.karpenter == nil, !admitted.isReference else { return nil }
+        return key.name
+    }
+}
+
+/// A workload with pods on the nodes of a pool.
+package struct PoolTenant: Sendable, Hashable {
+    package let pool: ObjectKey
+    package let kind: TargetKind
+    package let workload: ObjectKey
+
+    package init(pool: ObjectKey, kind: TargetKind, workload: ObjectKey) {
+        self.pool = pool
+        self.kind = kind
+        self.workload = workload
+    }
+}
+
+extension Commitments {
+    /// The pool whose account already pays for a node; nil if there is none.
+    package func pool(governing node: ClusterNode) -> ObjectKey? { pool(governing: node.origin) }
+
+    func pool(governing origin: NodeOrigin) -> ObjectKey? {
+        for key in origin.source.map(index.pools(of:)) ?? [] {
+            guard let spec = self[key]?.admitted else { continue }
+            // An operator can manage a group of the same name in another cluster.
+            if spec.provider.nodeGroup == nil || origin.region ?? spec.region == spec.region { return key }
+        }
+        guard let name = origin.poolName else { return nil }
+        guard let namespace = origin.poolNamespace else { return index.pools(labeled: name).first }
+        let key = ObjectKey(namespace: namespace, name: name)
+        guard let pool = self[key] else { return nil }
+        guard pool.admitted?.provider.karpenter != nil else { return pool.ownersLabel == nil ? nil : key }
+        // The pool counts the machines of its own NodePool, and not every node that has its labels.
+        guard case .nodePool(let nodePool)? = origin.source else { return nil }
+        return pool.nameOnNodes ?? nodePool == nodePool ? key : nil
+    }
+}
