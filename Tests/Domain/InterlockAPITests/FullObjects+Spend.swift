@@ -58,6 +58,8 @@ extension FullObjects {
             month: {amount: "12", remainder: 7, since: "2026-11-01T00:00:00Z"}
             day: {amount: "2", remainder: 8, since: "2026-11-21T00:00:00Z"}
             hour: {amount: "1", remainder: 9, since: "2026-11-21T10:00:00Z"}
+          running: [{namespace: ns, workload: Deployment.apps/w, agent: a, task: t, gpus: 8, hourly: "80"}]
+          podsSince: "2026-11-01T00:00:00Z"
           prices: [{instanceType: p5.48xlarge, gpuClass: nvidia-h100-80gb, gpusPerNode: 8, capacityType: Spot, region: eu-west-1, hourly: "80"}]
           closings:
           - {window: Month, of: ns, closed: true, at: "2026-11-21T10:08:59Z", until: "2026-12-01T00:00:00Z", amount: "1000",
@@ -66,6 +68,7 @@ extension FullObjects {
           workloads:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
+             observed: true, created: true, waiting: true,
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
              endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",
              minimum: true}], reservedUntil: "2026-11-21T10:09:44Z", minHourly: "20"}

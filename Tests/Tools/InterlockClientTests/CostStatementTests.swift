@@ -251,7 +251,7 @@ struct CostStatementTests {
             CostDocument.lines(priced, terminal).suffix(4) == [
                 "all            1.00       0.00      1.00       -     -  USD",
                 "(ungoverned)      -     960.00         -       -     -  USD", "",
-                "3 GPU nodes at 2.00 USD per hour are not governed by any pool, and not included in any total or budget",
+                "3 GPU nodes at 2.00 USD per hour are not governed by any pool; totals and budgets include only the shares that pods hold",
             ])
         #expect(CostDocument.json(priced)["ungoverned"]?[0]?["committed"] == "960")
         #expect(whole.only(in: ["shop"]).status.ungoverned == nil)

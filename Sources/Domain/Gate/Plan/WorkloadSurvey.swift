@@ -140,8 +140,8 @@ extension GateContext {
         let raised = sections.isEmpty ? [:] : commitments.raised
         return sections.map { section in
             let basis = WorkloadInventory.Basis(
-                prices: prices, machines: commitments.machines, raised: raised[section.namespace] ?? [])
-            return section.tree(basis, pricing: PodPricing(commitments, prices: prices))
+                prices: prices, pools: PoolRoom(commitments).basis, raised: raised[section.namespace] ?? [])
+            return section.tree(basis, pricing: PodPricing(section.workloads, commitments, prices: prices))
         }
     }
 

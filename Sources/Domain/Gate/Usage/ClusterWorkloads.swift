@@ -85,7 +85,7 @@ package struct ClusterWorkloads: Sendable {
         let new = node.map { KnownNode(node: $0) } ?? nodes[name].map { $0.deleted(at: now) }
         guard new != nodes[name] else { return false }
         nodes[name] = new
-        forgetSums()
+        forgetMachines()
         return true
     }
 
@@ -94,7 +94,7 @@ package struct ClusterWorkloads: Sendable {
     package mutating func set(nodePool object: JSONValue?, named name: String) -> Bool {
         guard nodePools[name] != object else { return false }
         nodePools[name] = object
-        forgetSums()
+        forgetMachines()
         return true
     }
 
@@ -114,9 +114,7 @@ package struct ClusterWorkloads: Sendable {
         return true
     }
 
-    /// Call this when the set of nodes that pools pay for may have changed.
-    package mutating func forgetSums() {
-        // Every remembered sum is valid for one instance of the machines only.
+    private mutating func forgetMachines() {
         machines = nil
         current = nil
     }
@@ -148,7 +146,8 @@ package struct ClusterWorkloads: Sendable {
     private mutating func noteKinds(from owner: WorkloadID?, in namespace: String) {
         guard let owner, let workloads = namespaces[namespace] else { return }
         for id in workloads.chain(from: owner, ownedBy: workloads.owner(of: owner), isTop: { _ in false }) {
-            ownerKinds.insert(id.kind)
+            // Users write owner references, and can invent any number of kinds.
+            if ownerKinds.count < 256 || WorkloadKinds.definitions[id.kind] != nil { ownerKinds.insert(id.kind) }
         }
     }
 }

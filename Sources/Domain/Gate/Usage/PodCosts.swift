@@ -64,8 +64,8 @@ private struct Meter {
         // Forecasts need the prices that are announced for later dates, too.
         let later = prices.timeline.dropFirst().filter { $0.instant > start }
         periods =
-            past.map { ($0, PodPricing(commitments, prices: prices.moved(to: $0))) }
-            + later.map { ($0.instant, PodPricing(commitments, prices: $0)) }
+            past.map { ($0, PodPricing(section.workloads, commitments, prices: prices.moved(to: $0))) }
+            + later.map { ($0.instant, PodPricing(section.workloads, commitments, prices: $0)) }
     }
 
     mutating func add(_ pod: PodRecord, named name: String, to runs: inout [PodCosts.Run: WorkloadAmount]) {

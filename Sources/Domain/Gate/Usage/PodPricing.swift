@@ -20,7 +20,13 @@ struct PodPricing {
     let prices: PriceTable
     private var known: [Key: Holding?] = [:]
 
-    init(_ commitments: Commitments, prices: PriceTable) {
+    /// The number of running pods that use the same claims.
+    private var sharers: [[DeviceClaim]: Int] = [:]
+
+    init(_ workloads: NamespaceWorkloads, _ commitments: Commitments, prices: PriceTable) {
+        for pod in workloads.pods.values where pod.node != nil && pod.until == nil {
+            if let claims = pod.template.sharedClaims { sharers[claims, default: 0] += 1 }
+        }
         self.commitments = commitments
         self.prices = prices
     }
@@ -33,8 +39,12 @@ struct PodPricing {
         if let found = known[key] { return found }
         var holding: Holding?
         if let node = commitments.existing.nodes[name],
-            let share = prices.share(of: template.set.devices, claims: template.set.claims, on: node.node)
+            var share = prices.share(of: template.set.devices, claims: template.set.claims, on: node.node)
         {
+            if let pods = template.sharedClaims.flatMap({ sharers[$0] }) {
+                share.gpuUnits /= pods
+                share.hourly = share.hourly.scaled(by: 1, over: Int64(pods))
+            }
             holding = Holding(share: share, pool: commitments.pool(governing: node.node), nodeDeletedAt: node.deletedAt)
         }
         known[key] = .some(holding)

@@ -27,7 +27,7 @@ package struct PodUsage: Sendable {
             guard policy?.countsPods(in: section.namespace, labels: labels, context.policies.workloadKinds) ?? true
             else { continue }
             let basis = WorkloadInventory.Basis(
-                prices: context.prices, machines: commitments.machines, raised: raised[section.namespace] ?? [])
+                prices: context.prices, pools: PoolRoom(commitments).basis, raised: raised[section.namespace] ?? [])
             // Ledgers are counted at different seconds, and share the result from a common earlier start.
             let common = Timestamp(seconds: (start.second / 300 - 1) * 300)
             let costs = section.costs(basis, since: start) {

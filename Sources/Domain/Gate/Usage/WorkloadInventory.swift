@@ -38,11 +38,11 @@ package final class WorkloadInventory: Sendable {
     /// What the sums of a section depend on, besides its objects.
     struct Basis: Sendable {
         let prices: PriceTable
-        let machines: ClusterMachines
+        let pools: PoolRoom.Basis
         let raised: [RaisedWorkload]
 
         func isSame(as other: Basis) -> Bool {
-            machines === other.machines && prices.isSame(as: other.prices) && raised == other.raised
+            pools.isSame(as: other.pools) && prices.isSame(as: other.prices) && raised == other.raised
         }
     }
 

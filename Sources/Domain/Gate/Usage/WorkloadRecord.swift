@@ -56,8 +56,17 @@ package final class PodTemplate: Sendable {
     let set: PodSet
 
     /// - Parameter pod: a PodSpec.
-    package init(pod: JSONValue, annotations: [String: String] = [:], claims: ClaimRequests = [:]) {
-        set = PodSet(count: 1, pod: pod).with(claims: claims)
+    package init(pod: JSONValue, annotations: JSONValue? = nil, claims: ClaimRequests = [:]) {
+        var set = PodSet(count: 1, pod: pod)
+        set.devices = PodDevices(pod: pod, annotations: annotations)
+        self.set = set.with(claims: claims)
+    }
+
+    /// The claims that other pods can use, too; nil unless it has no other devices.
+    var sharedClaims: [DeviceClaim]? {
+        let devices = self.set.devices
+        return devices.resources.isEmpty && !devices.claims.isEmpty && !devices.claims.contains(where: \.isTemplate)
+            ? devices.claims : nil
     }
 
     /// Whether a claim of the pod could not be read.

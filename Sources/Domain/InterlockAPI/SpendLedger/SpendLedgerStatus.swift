@@ -78,7 +78,9 @@ public struct SpendLedgerStatus: SchemaObject {
             "operations", \.operations,
             "Only in the ledger interlock-workloads: routine operations of the last hour that nobody approved.",
             .maximumItems(RecentOperation.maximumKept), .atomicItems),
-        .collection("teams", \.teams, "For a budget per team: the team of each namespace that has an account."),
+        .collection(
+            "teams", \.teams,
+            "For a budget per team, and in the cluster-wide ledger: the team of each namespace that has an account."),
         .collection("alerts", \.alerts, "Alerts that Interlock sent.", .atomicItems),
         .collection(
             "closings", \.closings,

@@ -1,10 +1,10 @@
 import InterlockAPI
 import KubeCore
 
-/// The costs of a month by namespace, agent, pool or policy.
+/// The costs of a month by namespace, team, agent, pool or policy.
 package struct CostStatement: Hashable {
     package enum Grouping: String, CaseIterable {
-        case namespace, agent, pool, policy
+        case namespace, team, agent, pool, policy
     }
 
     package struct Row: Hashable {
@@ -31,7 +31,7 @@ package struct CostStatement: Hashable {
     package private(set) var rows: [Row] = []
     /// One for each currency. Policies have no total, because they overlap.
     package private(set) var totals: [Row] = []
-    /// Not part of the rows or totals. Only for the whole cluster.
+    /// The rows and totals include only the shares of these nodes that pods hold. Only for the whole cluster.
     package private(set) var ungoverned: [UngovernedCost] = []
     /// The time until which all rows are counted.
     package private(set) var through: Timestamp?
@@ -61,7 +61,9 @@ package struct CostStatement: Hashable {
                 ledger.spec.policy.map { Self.row(of: ledger, named: $0, budget: budgets[$0] ?? nil) }
             }.sorted { $0.name < $1.name }
         } else {
-            for ledger in whole {
+            for var ledger in whole {
+                // A cluster-wide ledger of version 0.3.0 has no teams, but those of its budgets have.
+                for other in ledgers where ledger.status.teams.isEmpty { ledger.status.teams = other.status.teams }
                 add(
                     ledger, Self.limits(grouping, in: ledger.spec.currency, ledgers, budgets), total: namespace ?? "all"
                 )
@@ -82,8 +84,12 @@ package struct CostStatement: Hashable {
     /// Adds the rows and the total of a ledger that counts the whole cluster.
     private mutating func add(_ ledger: SpendLedger, _ limits: [String: Limit], total name: String) {
         let unpriced: [String] = ledger.status.breakdown?.unpricedPools ?? []
-        let places: Set<String> =
-            grouping == .pool ? Set(unpriced) : Set(unpriced.map { String($0.prefix(while: { $0 != "/" })) })
+        let places: Set<String> = Set(
+            unpriced.map { pool in
+                let namespace = String(pool.prefix { $0 != "/" })
+                if grouping == .team { return grouping.name(namespace: namespace, pool: "", agent: nil, in: ledger) }
+                return grouping == .pool ? pool : namespace
+            })
         rows += CostSums(grouping, of: ledger).rows(in: ledger.spec.currency).map { row in
             var row = row
             (row.budget, row.left) = (limits[row.name]?.budget, limits[row.name]?.left)
@@ -107,6 +113,8 @@ package struct CostStatement: Hashable {
 
     private mutating func warnAboutPrices(_ ledgers: [SpendLedger]) {
         let unpriced: [String] = Set(ledgers.flatMap { $0.status.breakdown?.unpricedPools ?? [] }).sorted()
+        let conditions = ledgers.compactMap { $0.status.conditions[ConditionType.priceMissing] }
+        if unpriced.isEmpty, let missing = conditions.first { warnings.append(missing.message) }
         guard let first = unpriced.first else { return }
         let others = unpriced.count > 1 ? " and \(unpriced.count - 1) more" : ""
         warnings.append("the forecast does not include GPUNodePool \(first)\(others), because no price is known")
@@ -154,13 +162,14 @@ package struct CostStatement: Hashable {
         var left: Money?
     }
 
-    /// The budget of each namespace or agent; of several, the one with the least money left.
+    /// The budget of each namespace, team or agent; of several, the one with the least money left.
     private static func limits(
         _ grouping: Grouping, in currency: String, _ ledgers: [SpendLedger], _ budgets: [String: Budget?]
     ) -> [String: Limit] {
         let scope: BudgetDivision
         switch grouping {
         case .namespace: scope = .namespace
+        case .team: scope = .team
         case .agent: scope = .agent
         case .pool, .policy: return [:]
         }

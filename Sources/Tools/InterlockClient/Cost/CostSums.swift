@@ -2,7 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// The spent and committed money of each namespace, agent or pool.
+/// The spent and committed money of each namespace, team, agent or pool.
 struct CostSums {
     private var spent: [String: ExactAmount] = [:]
     /// Nil without a forecast.
@@ -14,19 +14,19 @@ struct CostSums {
 
     init(_ grouping: CostStatement.Grouping, of ledger: SpendLedger) {
         for account in ledger.status.accounts {
-            let name = grouping.name(namespace: account.namespace, pool: account.pool, agent: account.agent)
+            let name = grouping.name(namespace: account.namespace, pool: account.pool, agent: account.agent, in: ledger)
             spent[name, default: .zero] += ExactAmount(account.month)
             if account.agent == nil || account.agent == SpendScope.several { shared.insert(name) }
         }
         if let parts = ledger.forecastParts {
             var sums: [String: Money] = [:]
             for part in parts {
-                let name = grouping.name(namespace: part.namespace, pool: part.pool, agent: part.agent)
+                let name = grouping.name(namespace: part.namespace, pool: part.pool, agent: part.agent, in: ledger)
                 sums[name] = sums[name, default: .zero] + part.amount
                 if part.agent == nil || part.agent == SpendScope.several { shared.insert(name) }
             }
             committed = sums
-            isMerged = parts.contains { grouping == .namespace ? $0.namespace.isEmpty : $0.pool.isEmpty }
+            isMerged = parts.contains { [.namespace, .team].contains(grouping) ? $0.namespace.isEmpty : $0.pool.isEmpty }
         }
         if grouping != .agent { shared = [] }
     }
@@ -50,10 +50,11 @@ extension CostStatement.Grouping {
     static let others: String = "(others)"
 
     /// The row that these costs belong to.
-    package func name(namespace: String, pool: String, agent: String?) -> String {
+    package func name(namespace: String, pool: String, agent: String?, in ledger: SpendLedger) -> String {
         if namespace.isEmpty, self != .agent || agent != nil { return Self.others }
         return switch self {
         case .namespace, .policy: namespace
+        case .team: ledger.status.teams[namespace].flatMap { $0.isEmpty ? nil : $0 } ?? "(no team)"
         // A ledger merges old accounts, which then name no pool.
         case .pool: "\(namespace)/\(pool.isEmpty ? "(others)" : pool)"
         // Two namespaces can have agents with the same name.

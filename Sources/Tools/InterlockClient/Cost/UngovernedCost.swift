@@ -3,7 +3,8 @@ import InterlockAPI
 import KubeCore
 import Text
 
-/// The GPU nodes that no pool governs. No ledger counts their spend, so only their future cost is known.
+/// The GPU nodes that no pool governs. Ledgers count only the shares that pods hold, so for the whole nodes only the
+/// future cost is known.
 package struct UngovernedCost: Hashable {
     package let nodes: UngovernedNodes
     package let row: CostStatement.Row
@@ -30,6 +31,6 @@ package struct UngovernedCost: Hashable {
         let rate = (nodes.isComplete ? "" : "at least ") + "\(nodes.hourly.text) \(row.currency) per hour"
         let cost = row.committed == nil ? "an unknown cost" : rate
         return
-            "\(count) at \(cost) \(nodes.nodes > 1 ? "are" : "is") not governed by any pool, and not included in any total or budget"
+            "\(count) at \(cost) \(nodes.nodes > 1 ? "are" : "is") not governed by any pool; totals and budgets include only the shares that pods hold"
     }
 }

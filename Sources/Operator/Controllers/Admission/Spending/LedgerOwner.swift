@@ -26,13 +26,15 @@ struct LedgerOwner: Sendable, Hashable {
         timeZone = budget.timeZone == "UTC" ? nil : budget.timeZone
     }
 
-    init(clusterIn currency: String) {
+    /// - Parameter teams: for reports only.
+    init(clusterIn currency: String, teams: Teams = Teams()) {
+        self.teams = teams
         self.currency = currency
     }
 
     /// Notes the team of each namespace with an account. A namespace that is deleted or loses its label keeps its team for the month.
     func recordTeams(in status: inout SpendLedgerStatus) {
-        guard budget?.division == .team else { return status.teams = [:] }
+        guard budget == nil || budget?.division == .team else { return status.teams = [:] }
         for account in status.accounts {
             status.teams[account.namespace] = teams.names[account.namespace] ?? status.teams[account.namespace]
         }

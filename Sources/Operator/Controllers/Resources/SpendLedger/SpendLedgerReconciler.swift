@@ -82,7 +82,9 @@ struct SpendLedgerReconciler: Reconciler {
     private func owner(_ key: ObjectKey) -> LedgerOwner? {
         if key == LedgerOwner.clusterKey {
             let currency = context.cluster.prices(at: context.now()).currency ?? ledgers.lastKnownCurrency
-            return currency.map { LedgerOwner(clusterIn: $0) }
+            let label = context.cluster.policySetNow.policies.lazy.compactMap(\.teamLabel).first
+            let teams = context.cluster.namespaceLabels.compactMapValues { $0[label ?? Budget.defaultTeamLabel] }
+            return currency.map { LedgerOwner(clusterIn: $0, teams: Teams(teams)) }
         }
         return context.cluster.compiledPolicy(key.name).flatMap { LedgerOwner($0) }
     }

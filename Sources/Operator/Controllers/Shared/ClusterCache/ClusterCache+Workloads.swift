@@ -14,11 +14,10 @@ extension ClusterCache {
     ///
     /// - Parameter uid: of a task whose own reservations are left out.
     func commitments(without uid: String? = nil) -> Commitments {
-        // The order matters. A reservation ends only after the inventory shows its workload, and an inventory remembers
-        // sums that are valid only for the pools as they are when it is taken, or later.
+        var commitments = committed.commitments(without: uid)
+        // A reservation ends only after the inventory shows its workload, so the ledger is read first.
         let ledger = ledgerCache[SpendLedger.workloadsName]
         let existing = workloads.existing
-        var commitments = committed.commitments(without: uid)
         if case .ledger(let ledger) = ledger {
             (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
             commitments.operations = ledger.status.operations

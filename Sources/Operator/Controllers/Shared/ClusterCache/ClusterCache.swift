@@ -184,7 +184,6 @@ final class ClusterCache: Sendable {
         pools.onChange { [self] change in
             recordUnreadable(change, of: GPUNodePool.kind)
             committed.recount(pool: change.key)
-            workloads.note(pool: change.key, admitted: pools.store[change.key]?.value?.status.admitted)
         }
         tasks.onChange { [self] change in committed.recount(task: change.key) }
         tasks.onChange { [self] change in taskVersion.withLock { $0 = UInt64(change.object.resourceVersion) ?? 0 } }

@@ -50,7 +50,7 @@ struct WatchedKind: Sendable, Hashable {
             all[kind] = WatchedKind(kind: kind, role: .queues, apiVersions: versions(of: kind, first: "v1beta2"))
         }
         // Well-known kinds come first, so that invented ones cannot displace them.
-        let owners = workloads.ownerKinds.filter { all[$0] == nil }.sorted {
+        let owners = workloads.ownerKinds.filter { all[$0] == nil && $0.hasPossibleGroup }.sorted {
             (policies.workloadKinds[$0] == nil ? 1 : 0, $0.rawValue) < (policies.workloadKinds[$1] == nil ? 1 : 0, $1.rawValue)
         }
         for kind in owners.prefix(mostOwnerKinds) {
@@ -77,5 +77,12 @@ extension WatchedKind {
             kind: kind, role: isAutoscaler ? .autoscalers : .workloads,
             apiVersions: isAutoscaler ? [listed] : Self.versions(of: kind, first: version),
             definition: definition.definition, problem: kinds.problem(with: kind), labels: policies.selectedLabels)
+    }
+}
+
+extension TargetKind {
+    /// The API server does not validate the group in an owner reference, and it becomes a part of a request path.
+    fileprivate var hasPossibleGroup: Bool {
+        !group.hasPrefix(".") && group.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-.".contains($0)) }
     }
 }

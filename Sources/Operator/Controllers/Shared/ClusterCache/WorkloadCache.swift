@@ -15,8 +15,6 @@ final class WorkloadCache: Sendable {
         /// For each kind whose first listing has finished or failed: why its objects cannot be read, by namespace.
         var problems: [WatchedKind: [String: String]] = [:]
         var podsWatchedSince: Timestamp?
-        /// The admitted spec of each pool, without its size.
-        var pools: [ObjectKey: GPUNodePoolSpec] = [:]
         /// The number of reasons for watching further kinds when `wanted` was computed.
         var demands: Int = 0
 
@@ -132,17 +130,6 @@ final class WorkloadCache: Sendable {
         let all = listeners.withLock { $0 }
         for listener in all.change { listener() }
         if let object { for listener in all.object { listener(object.kind, object.key) } }
-    }
-
-    /// Whether a pool pays for a node, and can run a pod, depends on everything in its spec but the size.
-    func note(pool key: ObjectKey, admitted: GPUNodePoolSpec?) {
-        var spec = admitted
-        spec?.replicas = 0
-        state.withLock { state in
-            guard state.pools[key] != spec else { return }
-            state.pools[key] = spec
-            state.workloads.forgetSums()
-        }
     }
 
     private func reconfigure(_ change: (inout State) -> Void) {

@@ -38,7 +38,7 @@ struct DailyChart {
         func sum(_ left: [Money], _ right: [Money]) -> [Money] { zip(left, right + zero).map(+) }
         var named: [String: [Money]] = [:]
         for spend in ledger.status.daily {
-            let name = grouping.name(namespace: spend.namespace, pool: spend.pool, agent: spend.agent)
+            let name = grouping.name(namespace: spend.namespace, pool: spend.pool, agent: spend.agent, in: ledger)
             named[name] = sum(named[name] ?? zero, spend.amounts)
         }
         let all = named.map { Series(name: $0, amounts: $1) }.sorted { ($1.sum, $0.name) < ($0.sum, $1.name) }

@@ -18,7 +18,7 @@ struct MoneyPage {
     let now: Timestamp
 
     private static let groupings: [(CostStatement.Grouping, title: String)] = [
-        (.namespace, "Namespace"), (.agent, "Agent"), (.pool, "Pool"),
+        (.namespace, "Namespace"), (.team, "Team"), (.agent, "Agent"), (.pool, "Pool or workload"),
     ]
 
     var grouping: CostStatement.Grouping {
@@ -104,8 +104,9 @@ struct MoneyPage {
         // A forecast for only some currencies would look like the whole.
         if statement.totals.contains(where: { $0.forecast == nil }) { forecast = CurrencySums() }
         guard isPresent else { return [spent.tile("Spent", note: "for the full month"), tile(of: budgets)] }
+        let current = shown.filter { $0.spec.policy == nil && CostMonth(of: $0.spec) == month }
         let rate =
-            pools.map { PoolFigures.costTile("Current rate", of: $0) }
+            pools.map { PoolFigures.costTile("Current rate", of: $0, andPodsIn: current) }
             ?? Tile(label: "Current rate", value: "unknown", note: "no permission to read pools")
         return [
             rate, spent.tile("Month to date", note: "spent"),

@@ -86,7 +86,8 @@ struct PoolFigures {
     }
 
     /// What the existing nodes cost. It names the pools that it leaves out.
-    static func costTile(_ label: String, of pools: [GPUNodePool]) -> Tile {
+    /// - Parameter ledgers: cluster-wide ones, which have the cost of the pods outside of pools.
+    static func costTile(_ label: String, of pools: [GPUNodePool], andPodsIn ledgers: [SpendLedger] = []) -> Tile {
         let admitted = pools.filter { $0.status.admitted != nil }
         var (hourly, monthly, unpriced) = (CurrencySums(), CurrencySums(), 0)
         for pool in admitted {
@@ -96,6 +97,12 @@ struct PoolFigures {
             }
             hourly.add(cost, in: currency)
             monthly.add(cost * Money.hoursPerMonth, in: currency)
+        }
+        for ledger in ledgers {
+            for pods in ledger.status.running {
+                hourly.add(pods.hourly, in: ledger.spec.currency)
+                monthly.add(pods.hourly * Money.hoursPerMonth, in: ledger.spec.currency)
+            }
         }
         let note =
             unpriced > 0

@@ -10,22 +10,25 @@ struct CostCommand: AsyncParsableCommand {
         commandName: "cost",
         abstract: "Show month-to-date spend and forecast.",
         discussion: """
-            Reads the SpendLedgers, in which the controller records the cost of the nodes that ran.
+            Reads the SpendLedgers, in which the controller records the cost of the pools' nodes, and of the pods with \
+            accelerators on all other nodes.
 
               interlock cost                                # this month by namespace
+              interlock cost --by team                      # by the label team of the namespaces
               interlock cost --by agent --month 2026-11     # an earlier month by agent
               interlock cost --by policy -o json            # budgets and remaining amounts
-              interlock cost --by pool -n shop              # one namespace
+              interlock cost --by pool -n shop              # pools and workloads of one namespace
               interlock cost --by pool -o csv > costs.csv
 
-            COMMITTED is the future cost of the current nodes until the month ends, their lease ends, or a budget \
-            closes their pool. FORECAST is SPENT plus COMMITTED. The (ungoverned) row covers the GPU nodes that no \
-            pool governs. BUDGET is a policy's budget.maxMonthly; if several budgets apply to a namespace or agent, \
-            the one with the smallest remaining amount is shown. The table rounds to two decimal places and shows - \
+            COMMITTED is the future cost of the current nodes and pods until the month ends, their lease or deadline \
+            ends, or a budget closes their pool. FORECAST is SPENT plus COMMITTED. The (ungoverned) row has the whole \
+            cost of the GPU nodes that no pool governs; the other rows include the shares that pods hold. BUDGET is a \
+            policy's budget.maxMonthly; if several budgets apply to a namespace, team or agent, the one with the \
+            smallest remaining amount is shown. The table rounds to two decimal places and shows - \
             for unknown values. JSON and CSV output contain the exact amounts.
             """)
 
-    @Option(help: "Group by namespace, agent, pool or policy.")
+    @Option(help: "Group by namespace, team, agent, pool (with workloads) or policy.")
     var by = CostStatement.Grouping.namespace
 
     @Option(help: ArgumentHelp("The month, such as 2026-11. Default: the current month in UTC.", valueName: "month"))
@@ -45,7 +48,7 @@ struct CostCommand: AsyncParsableCommand {
 
     func validate() throws {
         if by == .policy, namespace != nil {
-            throw ValidationError("policies have no namespace; remove -n, or use --by namespace, agent or pool")
+            throw ValidationError("policies have no namespace; remove -n, or use --by namespace, team, agent or pool")
         }
     }
 

@@ -13,7 +13,7 @@ struct WorkloadProjection: Sendable {
     func reduced(_ object: PackedJSON, of resource: ResourceKind) -> PackedJSON? {
         var kept: JSONValue = ["metadata": .object(metadata(of: object))]
         switch watched.role {
-        case .nodes: return ClusterNode.reduced(object)
+        case .nodes: return Self.node(object, metadata: kept)
         case .nodePools, .queues: kept["spec"] = object["spec"]?.value
         case .autoscalers: kept = whole(object, of: resource)
         case .pods: addDevices(of: object, to: &kept)
@@ -59,6 +59,21 @@ struct WorkloadProjection: Sendable {
         return !kinds.references(of: change).isEmpty || kinds.shapes(of: change).after?.mayCost == true
     }
 
+    /// Without its images, addresses and conditions.
+    private static func node(_ node: PackedJSON, metadata: JSONValue) -> PackedJSON {
+        var kept = metadata
+        var annotations = JSONObject()
+        for (key, value) in node["metadata"]?["annotations"]?.value.objectValue ?? [:]
+        where key.hasPrefix("cluster.x-k8s.io/") {
+            annotations[key] = value
+        }
+        kept["metadata"]?["annotations"] = .object(annotations)
+        kept["metadata"]?["labels"] = node["metadata"]?["labels"]?.value
+        kept["spec"] = node["spec"]?.value
+        kept["status"] = ["capacity": node["status"]?["capacity"]?.value ?? [:]]
+        return PackedJSON(kept)
+    }
+
     // MARK: Pods
 
     /// Adds nothing for a pod without devices.
@@ -69,7 +84,11 @@ struct WorkloadProjection: Sendable {
             needed[field] = spec[field]?.elements.map { .array($0.map(Self.resources)) }
         }
         for field in ["overhead", "resourceClaims"] { needed[field] = spec[field]?.value }
-        guard !PodDevices(pod: .object(needed)).isEmpty else { return }
+        let annotations = PodDevices.annotations(of: pod)
+        guard !PodDevices(pod: .object(needed), annotations: annotations).isEmpty,
+            !PodDevices.reservationNamespaces.contains(pod.string(at: "metadata", "namespace") ?? "")
+        else { return }
+        kept["metadata"]?["annotations"] = annotations
         for field in ["nodeSelector", "resources"] { needed[field] = spec[field]?.value }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
         var status = JSONObject()

@@ -85,7 +85,7 @@ struct WorkloadRecorder {
         }
         var pod = PodRecord(
             uid: object.string(at: "metadata", "uid") ?? "", owner: Self.owner(of: object),
-            template: await template(of: object["spec"]?.value ?? [:], key))
+            template: await template(of: object, key))
         pod.labels = Self.labels(of: object)
         pod.queue = object.string(at: "status", "queue")
         pod.node = object.string(at: "status", "node")
@@ -95,14 +95,17 @@ struct WorkloadRecorder {
         return pod
     }
 
-    private mutating func template(of spec: JSONValue, _ key: ObjectKey) async -> PodTemplate {
+    private mutating func template(of object: PackedJSON, _ key: ObjectKey) async -> PodTemplate {
+        let spec: JSONValue = object["spec"]?.value ?? [:]
+        let annotations = PodDevices.annotations(of: object)
         let hasClaims = spec["resourceClaims"] != nil
         let pod: JSONValue = [
-            "apiVersion": "v1", "kind": "Pod", "metadata": ["namespace": .string(hasClaims ? key.namespace : "")],
-            "spec": spec,
+            "apiVersion": "v1", "kind": "Pod", "spec": spec,
+            "metadata": ["namespace": .string(hasClaims ? key.namespace : ""), "annotations": annotations ?? [:]],
         ]
         if let known = templates[pod] { return known }
-        let template = PodTemplate(pod: spec, claims: hasClaims ? await withDependencies(pod, key).claims : [:])
+        let template = PodTemplate(
+            pod: spec, annotations: annotations, claims: hasClaims ? await withDependencies(pod, key).claims : [:])
         if templates.count >= 4_096 { templates.removeAll() }
         templates[pod] = template
         return template
