@@ -6,17 +6,18 @@ import KubeCore
 
 /// The workloads of a large cluster: for each node, a Deployment with eight pods, and two pods that have no owner.
 ///
-/// Every pod has a GPU outside of pools, and a policy names both kinds, so that the limits have to count all of them.
+/// Every pod has a GPU, and a policy names both kinds, so that the limits have to count all of them.
 extension SampleFleet {
     static let podsPerNode: Int = 10
 
     private static let deployment: ResourceKind = ResourceKind(
         group: "apps", version: "v1", kind: "Deployment", plural: "deployments")
+    private static let replicaSet: ResourceKind = ResourceKind(
+        group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
     private static let account: ResourceKind = ResourceKind(
         group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts")
 
     func createWorkloads(in cluster: RealCluster) async throws {
-        try await Self.allowWatchingPods(in: cluster)
         var policy = RealCluster.policy("workloads")
         policy.spec.match.kinds = [TargetKind(group: "apps", name: "Deployment"), TargetKind(group: "", name: "Pod")]
         _ = try await cluster.admin.create(GuardPolicy.kind, object: policy.json)
@@ -27,30 +28,19 @@ extension SampleFleet {
         }
         try await Load.run("nodes with their workloads", 0..<nodes) { node in
             _ = try await cluster.admin.create(Self.deployment, object: deployment(node))
+            _ = try await cluster.admin.create(Self.replicaSet, object: replicaSet(node))
             for number in 0..<Self.podsPerNode {
                 _ = try await cluster.admin.create(.pod, object: pod(number, onNode: node))
             }
         }
     }
 
-    private static func allowWatchingPods(in cluster: RealCluster) async throws {
-        let group = "rbac.authorization.k8s.io"
-        func create(_ kind: String, _ content: JSONValue) async throws {
-            let resource = ResourceKind(
-                group: group, version: "v1", kind: kind, plural: kind.lowercased() + "s", isNamespaced: false)
-            let head: JSONValue = [
-                "apiVersion": .string(resource.apiVersion), "kind": .string(kind), "metadata": ["name": "watch-pods"],
-            ]
-            _ = try await cluster.admin.create(resource, object: head.merging(patch: content))
-        }
-        try await create(
-            "ClusterRole", ["rules": [["apiGroups": [""], "resources": ["pods"], "verbs": ["list", "watch"]]]])
-        try await create(
-            "ClusterRoleBinding",
-            [
-                "roleRef": ["apiGroup": .string(group), "kind": "ClusterRole", "name": "watch-pods"],
-                "subjects": [["kind": "ServiceAccount", "name": "interlock", "namespace": "interlock-system"]],
-            ])
+    private func replicaSet(_ node: Int) -> JSONValue {
+        let owner: JSONValue = [
+            "apiVersion": "apps/v1", "kind": "Deployment", "name": .string("model-\(node)"),
+            "uid": .string("deployment-\(node)"), "controller": true,
+        ]
+        return deployment(node).merging(patch: ["kind": "ReplicaSet", "metadata": ["ownerReferences": [owner]]])
     }
 
     /// Seven sizes, so that the workloads of a team are not all alike.
@@ -85,7 +75,7 @@ extension SampleFleet {
         ]
         if number < 8 {
             metadata["labels"]?["pod-template-hash"] = .string("hash-\(node)")
-            // No garbage collector runs, so the owner need not exist.
+            // No garbage collector runs, so the UID need not be that of the owner.
             metadata["ownerReferences"] = [
                 [
                     "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": .string("model-\(node)"),

@@ -220,7 +220,8 @@ extension CountedWorkload {
     }
 
     fileprivate func isShown(by seen: NamespaceSums.Workload?) -> Bool {
-        shown(by: seen).map { amount.beyond($0) == .zero } ?? false
+        // A pod that exists has its final size, and can be cheaper than its estimate.
+        shown(by: seen).map { kind == .pod || amount.beyond($0) == .zero } ?? false
     }
 
     /// The same entry without its reservation.

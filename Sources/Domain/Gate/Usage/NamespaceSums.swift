@@ -87,6 +87,7 @@ struct NamespaceSums: Sendable {
         }
         for child in branch.children.sorted() { Self.add(sum(child, in: tree, &pools, prices), to: &own) }
         if let shape = branch.shape { estimate(shape, of: id, branch, in: tree, &own, &pools, prices) }
+        if id.kind == .pod, !branch.pods.isEmpty { own.workload.estimate = own.workload.pods }
         own.workload.hasPods = !own.pods.isEmpty
         own.workload.isWaiting = own.queue != nil && !own.isActive
         own.workload.time = own.time ?? .lasting

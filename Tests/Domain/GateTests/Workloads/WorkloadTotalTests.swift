@@ -21,7 +21,7 @@ struct WorkloadTotalTests {
             Gate.assess(request, in: world.context).messages(of: "guard/maxGPUs") == [
                 "32 GPUs in all matching pools and workloads exceed the limit of 30 set by maxGPUs of policy guard; before the change, the total is 28"
             ])
-        world.existing = []
+        world.existing = ClusterWorkloads()
         // The other way round: the workload leaves no room for a fourth node.
         #expect(world.assess(Fixture.change(to: Fixture.pool(replicas: 3))).verdict.decision == .allow)
         world.admit(World.scale(from: 0, to: 1))
@@ -42,23 +42,6 @@ struct WorkloadTotalTests {
         #expect(world.assess(World.scale(from: 9, to: 8)).verdict.decision == .allow)
         world.follow(nil)
         #expect(world.assess(more).verdict.decision == .allow)
-    }
-
-    @Test("what a workload has cost stays after it shrinks and goes")
-    func spending() {
-        var world = World()
-        world.admit(World.scale(from: 1, to: 4))
-        for live in [World.scale(from: 4, to: 4), World.scale(from: 1, to: 1), nil] {
-            world.follow(live)
-            world.now = world.now + .seconds(3_600)
-        }
-        let spent = world.list.entries.flatMap(\.usage.nodes).reduce(ExactAmount.zero) {
-            $0 + $1.amount(from: Fixture.now, until: world.now)
-        }
-        #expect(spent.money == Money(10))
-        let now = world.now
-        world.list.forget(endedBefore: now)
-        #expect(world.list.entries.isEmpty)
     }
 
     @Test("small steps add up for approval rules, until one is approved or the window has passed")
@@ -162,24 +145,8 @@ struct WorkloadTotalTests {
     @Test("objects that cannot be listed are not taken for none", arguments: [World.deployment, World.autoscaler])
     func unread(kind: TargetKind) {
         var world = World(maxGPUs: 100)
-        world.existing = [ExistingWorkloads(unread: kind, in: "", because: "forbidden")]
+        world.existing.set([UnreadWorkloads(kind, in: "", because: "forbidden")])
         #expect(world.assess(World.scale(from: 1, to: 2)).verdict.rules.map(\.kind) == [.unknownWorkload])
-    }
-
-    @Test("what a counted owner has made counts once, and what another owner has made counts, too")
-    func owned() {
-        func decision(owner: TargetKind, labels: [String: String] = [:]) -> Decision {
-            var world = World(maxGPUs: 10)
-            var made = World.scale("made", from: 4, to: 4)
-            (made.state.owner, made.labels) = (owner, labels)
-            world.add(existing: made)
-            return world.assess(World.scale(from: 1, to: 2)).verdict.decision
-        }
-        #expect(decision(owner: World.cluster) == .allow)
-        let replicaSet = TargetKind(group: "apps", name: "ReplicaSet")
-        #expect(decision(owner: replicaSet, labels: ["pod-template-hash": "a"]) == .allow)
-        #expect(decision(owner: replicaSet) == .deny)
-        #expect(decision(owner: TargetKind(group: "example.com", name: "Model")) == .deny)
     }
 
     @Test("a budget per team adds up its namespaces, and those without a team share one amount")

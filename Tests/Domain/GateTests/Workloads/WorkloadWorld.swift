@@ -12,7 +12,7 @@ struct WorkloadWorld {
     var books: [PriceBook]
     var pools: [Commitments.Pool] = []
     var list = WorkloadList([])
-    var existing: [ExistingWorkloads] = []
+    var existing = ClusterWorkloads()
     var now = Fixture.now
     private let policy: CompiledPolicy
 
@@ -69,7 +69,8 @@ struct WorkloadWorld {
     var context: GateContext {
         var commitments = Commitments(pools: pools)
         (commitments.workloads, commitments.increases) = (list.entries, list.increases)
-        commitments.existing = WorkloadInventory(existing)
+        var existing = existing
+        commitments.existing = existing.inventory()
         return GateContext(
             policies: PolicySet([policy]), prices: PriceTable(books: books, at: now), commitments: commitments, now: now
         )
@@ -124,8 +125,10 @@ struct WorkloadWorld {
     /// Adds workloads that no task has raised.
     mutating func add(existing workloads: TargetChange..., in namespace: String = "shop") {
         let policies = context.policies
-        existing += workloads.compactMap {
-            ExistingWorkloads($0, in: namespace, selectedBy: policies.selectedLabels, policies.workloadKinds)
+        for workload in workloads {
+            existing.set(
+                WorkloadRecord(workload, selectedBy: policies.selectedLabels, policies.workloadKinds),
+                for: WorkloadID(workload.kind, workload.target), in: namespace)
         }
     }
 

@@ -160,23 +160,91 @@ struct WorkloadScenarioTests {
         }
     }
 
-    @Test("the ledgers count what a workload costs, for the agent that raised it")
+    private static let replicaSet = ResourceKind(group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
+
+    /// Creates a node with 8 GPUs, and on it a pod of the Deployment `chat` with 2 of them.
+    private static func runPod(_ objects: ObjectScenario) async throws {
+        func create(_ kind: ResourceKind, _ name: String, owner: JSONValue? = nil, _ content: JSONValue) async throws -> JSONValue {
+            let key = kind.isNamespaced ? objects.scenario.key(name) : ObjectKey(name: name)
+            var object = content.merging(patch: [
+                "apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind), "metadata": ["name": .string(name)],
+            ])
+            object["metadata"]?["ownerReferences"] = owner.map { owner in
+                [
+                    [
+                        "apiVersion": "apps/v1", "kind": owner["kind"] ?? "", "controller": true,
+                        "name": owner[path: "metadata", "name"] ?? "", "uid": owner[path: "metadata", "uid"] ?? "",
+                    ]
+                ]
+            }
+            return try await objects.cluster.access.apply(
+                ResourceReference(kind: kind, key: key), object, as: "kubernetes", mode: ApplyMode())
+        }
+        let labels: JSONValue = [
+            "nvidia.com/gpu.product": "NVIDIA-H100-80GB-HBM3", "nvidia.com/gpu.count": "8",
+            "topology.kubernetes.io/region": "eu-west-1",
+        ]
+        _ = try await create(.node, "gpu-1", ["metadata": ["labels": labels]])
+        let chat = try #require(try await objects.read(ObjectScenario.deployment, "chat"))
+        let set = try await create(replicaSet, "chat-1", owner: chat, ["spec": chat["spec"] ?? [:]])
+        let spec = (chat[path: "spec", "template", "spec"] ?? [:]).merging(patch: ["nodeName": "gpu-1"])
+        _ = try await create(.pod, "chat-1-a", owner: set, ["spec": spec])
+    }
+
+    private static func clusterLedger(_ objects: ObjectScenario) throws -> ObjectKey {
+        ObjectKey(name: try #require(LedgerOwner(clusterIn: "USD").identity(at: objects.clock.time)?.names.first))
+    }
+
+    @Test("the ledgers count the pods of a workload, for the agent that raised it")
     func spending() async throws {
         try await ObjectScenario.run { objects in
             try await objects.open(Self.deployments)
             try await Self.add("chat", replicas: 1, to: objects)
             try await Self.expectWritten(try await Self.scale("chat", to: 2, as: "more", objects), objects)
-            let listed = try await objects.cluster.expect(SpendLedger.self, Self.ledger, to: "have the new size") {
-                $0.status.workloads.contains { $0.running == Money(40) }
+            let listed = try await objects.cluster.expect(SpendLedger.self, Self.ledger, to: "end the reservation") {
+                $0.status.workloads.contains { $0.isObserved == true }
             }
             #expect(listed.status.workloads.first?.gpus == 4)
-            let now = objects.clock.time
-            let name = try #require(LedgerOwner(clusterIn: "USD").identity(at: now)?.names.first)
-            _ = try await objects.cluster.expect(SpendLedger.self, ObjectKey(name: name), to: "have its account") {
-                ledger in
+            try await Self.runPod(objects)
+            let ledger = try await objects.cluster.expect(
+                SpendLedger.self, try Self.clusterLedger(objects), to: "have its account"
+            ) { ledger in
                 ledger.status.accounts.contains { $0.pool == "Deployment.apps/chat" && $0.agent == "devops-assistant" }
             }
+            #expect(ledger.status.running.map(\.hourly) == [Money(20)])
         }
+    }
+
+    @Test("the pods of people exhaust a budget, and are counted once in the policy's status")
+    func people() async throws {
+        try await ObjectScenario.run { objects in
+            try await objects.open(Self.deployments) { spec in
+                spec.match.kinds = [Self.deployments]
+                spec.budget = Budget()
+                (spec.budget!.currency, spec.budget!.maxMonthly) = ("USD", Money(millionths: 10_000))
+            }
+            try await Self.add("chat", replicas: 1, to: objects)
+            try await Self.runPod(objects)
+            _ = try await objects.cluster.expectAny(SpendLedger.kind, "an exhausted budget") { ledger in
+                ledger[path: "status", "conditions"]?.arrayValue?.contains { $0["type"] == "Exhausted" } == true
+            }
+            _ = try await objects.cluster.expect(GuardPolicy.self, ObjectKey(name: "guard"), to: "count the pod") {
+                $0.status.gpusCommitted == 2 && $0.status.hourlyCommitted == Money(20)
+            }
+        }
+    }
+
+    @Test("in the month of an upgrade, the pods of people close no pool")
+    func upgrade() {
+        var (status, people) = (SpendLedgerStatus(), SpendAccount())
+        let start = Timestamp(seconds: 1_800_000_000)
+        (people.pool, people.month) = ("Deployment.apps/chat", ExactAmount(hourly: Money(1), seconds: 60).spent(since: start))
+        var (agents, nodes) = (people, people)
+        (agents.agent, nodes.pool) = ("bot", "h100")
+        (status.accounts, status.podsSince) = ([people, agents, nodes], start + .seconds(60))
+        #expect(status.ofNodes.accounts == [agents, nodes])
+        status.podsSince = start
+        #expect(status.ofNodes.accounts == [people, agents, nodes])
     }
 
     @Test("a Job outside of pools holds its GPUs until it has ended")
