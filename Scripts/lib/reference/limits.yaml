@@ -130,7 +130,7 @@ Objects:
 - what: devices in a PriceBook
   source: [PriceBook.swift, '"devices"', '.maximumItems(']
   past: refused
-- what: GPU workloads that tasks have scaled up, at any one time
+- what: GPU workloads that agents and tasks have scaled up, at any one time
   source: [CountedWorkload.swift, 'maximumKept = ']
   past: a task that adds one is denied
 - what: annotations of an object
