@@ -15,7 +15,7 @@ extension PlanSummary.Cost {
             text += total.map { ", at most \($0.text) in total" } ?? ", with no limit on the total"
         } else if !hasJobs || explanation.worstCasePeriod != nil {
             // A plan of an earlier release does not say which part ends with its Jobs.
-            let monthly = (hourlyDelta - (explanation.hourlyOfJobs ?? .zero)) * Money.hoursPerMonth
+            let monthly = cost.monthly.delta - (explanation.hourlyOfJobs ?? .zero) * Money.hoursPerMonth
             monthlyDelta = monthly
             text += ", \(monthly.signedText) per month"
         }

@@ -48,10 +48,12 @@ package struct CheckInput: Sendable {
         var report = CheckReport()
         report.comparison = base != nil ? .base : live != nil ? .cluster : .nothing
         report.changes = judge.judgeAll()
+        let uncounted = judge.judgeUncounted()
+        report.changes += uncounted.changes
         for plan in plans { report.changes.append(judge.judge(plan, from: source)) }
         report.remarks =
             set.findings + set.skippedNotes(besides: judge.checkedWorkloads) + InputFiles.SkippedFile.notes(skipped)
-            + (base?.remarks(on: set) ?? []) + judge.remarks
+            + (base?.remarks(on: set) ?? []) + uncounted.remarks + judge.remarks
         if !policies.isEmpty, judge.policyCount == 0, !set.findings.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(

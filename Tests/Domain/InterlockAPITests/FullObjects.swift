@@ -31,7 +31,7 @@ enum FullObjects {
             impact: Destructive
             unknownCost: why
             cost: {currency: USD, hourlyBefore: "196.64", hourlyAfter: "589.92", hourlyDelta: "393.28", hourlyOverlap: "196.64",
-              worstCase: "1573.12", peakHourlyDelta: "400", note: why}
+              worstCase: "1573.12", peakHourlyDelta: "400", monthlyBefore: "100", monthlyAfter: "300", note: why}
             changes:
             - name: more-h100
               kind: AgentConfig
@@ -335,6 +335,8 @@ enum FullObjects {
             suspended: "false"
             finished: "false"
             deadline: "0"
+            schedule: {cron: object.spec.schedule, overlaps: "false"}
+            autoscaler: {target: object.spec.target, minReplicas: "1", maxReplicas: "2"}
             notReady: [{when: "false", message: m, messageExpression: "'m'"}]
             scaleFields: [/spec/size]
           idleness: {retireAfter: 2h, query: avg(up), below: "0.10"}

@@ -6,26 +6,36 @@ import KubeCore
 /// change to this target.
 public struct ActedTarget: Sendable, Hashable {
     public let target: ChangeTarget
-    /// The replicas that the actor may give it, before and after the change; nil if it does not scale it.
+    /// The replicas that the actor may give it, before and after the change; nil if it does not scale it, or no
+    /// definition describes them.
     private var limitBefore: ClosedRange<Int>?
     private var limitAfter: ClosedRange<Int>?
+    /// Whether the actor scales it, and the change may raise its replicas by an amount that no definition describes.
+    package let mayGrowWithoutLimit: Bool
 
-    /// All that the object of a change acts on, before or after it.
-    public static func all(of change: TargetChange) -> [ActedTarget] {
-        guard !change.kind.isOwn, change.kind != .configMap, change.operation != .run else { return [] }
-        let before = references(in: change.before ?? .null)
-        let after = change.operation == .delete ? [] : references(in: change.after ?? .null)
-        return (before + after).map(\.target).withoutRepetition.map { target in
-            ActedTarget(
-                target: target, limitBefore: before.first { $0.target == target }?.limit,
-                limitAfter: after.first { $0.target == target }?.limit)
-        }
+    private struct Reference {
+        let target: ChangeTarget
+        let isScaled: Bool
+        var limit: ClosedRange<Int>?
     }
 
-    /// The workload that an autoscaler scales, and the replicas that it may give it; nil for other objects.
-    package static func scaling(by scaler: JSONValue) -> (target: ChangeTarget, replicas: ClosedRange<Int>)? {
-        guard let spec = scaler["spec"], let reference = spec["scaleTargetRef"] else { return nil }
-        return target(of: reference, orKind: "Deployment").map { ($0, replicas(in: spec)) }
+    /// All that the object of a change acts on, before or after it.
+    package static func all(of change: TargetChange, _ kinds: WorkloadKinds) -> [ActedTarget] {
+        guard !change.kind.isOwn, change.kind != .configMap, change.operation != .run else { return [] }
+        let old = change.withEarlierMetadata
+        let before = references(of: old, spec: change.before, kinds)
+        let after = references(of: change, spec: change.operation == .delete ? nil : change.after, kinds)
+        // Annotations count, because they can set the replicas of any autoscaler, as they do for KEDA.
+        var mayRaise: Bool {
+            change.before == nil || old.state.annotations != change.state.annotations
+                || !JSONDifference.between(before: change.before, after: change.after).allSatisfy(\.stopsOrShrinks)
+        }
+        return (before + after).map(\.target).withoutRepetition.map { target in
+            let scaling = after.first { $0.target == target && $0.isScaled }
+            return ActedTarget(
+                target: target, limitBefore: before.first { $0.target == target }?.limit, limitAfter: scaling?.limit,
+                mayGrowWithoutLimit: scaling != nil && scaling?.limit == nil && mayRaise)
+        }
     }
 
     /// The change that the gate judges.
@@ -38,6 +48,7 @@ public struct ActedTarget: Sendable, Hashable {
         if let limit = limitBefore { before["replicas"] = limit.upperBound.json }
         var after = before
         if let limit = limitAfter { after["replicas"] = limit.upperBound.json }
+        if mayGrowWithoutLimit { after["replicas"] = WorkloadKinds.anyReplicas.json }
         var labels: [String: String] = [:]
         for (key, value) in live?[path: "metadata", "labels"]?.objectValue ?? [:] { labels[key] = value.stringValue }
         var change = TargetChange(
@@ -46,45 +57,39 @@ public struct ActedTarget: Sendable, Hashable {
         change.apiVersion = target.apiVersion
         change.state = live.map(WorkloadState.init(of:)) ?? WorkloadState()
         let present = live?[path: "spec", "replicas"]?.integerValue.map { Int(clamping: $0) }
-        change.state.minReplicasBefore = limitBefore?.lowerBound ?? (limitAfter == nil ? nil : present ?? 1)
-        change.state.minReplicasAfter = limitAfter?.lowerBound ?? limitBefore?.lowerBound
+        let isScaled = limitAfter != nil || mayGrowWithoutLimit
+        change.state.minReplicasBefore = limitBefore?.lowerBound ?? (isScaled ? present ?? 1 : nil)
+        change.state.minReplicasAfter = limitAfter?.lowerBound ?? change.state.minReplicasBefore
         change.through = "\(actor.kind.name) \(actor.target)"
         return change
     }
 
+    /// What the definition of its kind names comes first.
+    private static func references(of change: TargetChange, spec: JSONValue?, _ kinds: WorkloadKinds) -> [Reference] {
+        guard let spec else { return [] }
+        let defined = kinds.definedScaling(by: change.object(with: spec), change.kind).map {
+            Reference(target: $0.target, isScaled: true, limit: $0.replicas)
+        }
+        return [defined].compactMap(\.self) + references(in: spec)
+    }
+
     /// Operators have no common type for such references, only a naming convention: `scaleTargetRef`, `targetRefs`,
     /// `workloadRef`.
-    private static func references(in value: JSONValue) -> [(target: ChangeTarget, limit: ClosedRange<Int>?)] {
-        var found = (value.arrayValue ?? []).flatMap(references)
+    private static func references(in value: JSONValue) -> [Reference] {
+        var found = (value.arrayValue ?? []).flatMap { references(in: $0) }
         for (key, member) in value.objectValue ?? [:] {
             let name = key.lowercased()
             let isScaled = name == "scaletargetref"
             let isActedOn = ["targetref", "targetrefs", "workloadref"].contains(where: name.hasSuffix)
             for reference in member.arrayValue ?? [member] {
-                // KEDA scales a Deployment unless it is told otherwise.
-                guard let target = target(of: reference, orKind: isScaled ? "Deployment" : nil),
+                guard let target = ChangeTarget(reference: reference, isScaled: isScaled),
                     isActedOn || ProtectedKinds.providesNodes(target.kind)
                 else { continue }
-                found.append((target, isScaled ? replicas(in: value) : nil))
+                found.append(Reference(target: target, isScaled: isScaled))
             }
             found += references(in: member)
         }
         return found
-    }
-
-    /// With the defaults of a HorizontalPodAutoscaler and of KEDA.
-    private static func replicas(in spec: JSONValue) -> ClosedRange<Int> {
-        func count(_ field: String) -> Int? { spec[field]?.integerValue.map { max(0, Int(clamping: $0)) } }
-        let least = count("minReplicas") ?? count("minReplicaCount") ?? (spec["maxReplicas"] == nil ? 0 : 1)
-        let kedaDefaultMaximum: Int = 100
-        return least...max(least, count("maxReplicas") ?? count("maxReplicaCount") ?? kedaDefaultMaximum)
-    }
-
-    private static func target(of reference: JSONValue, orKind usual: String?) -> ChangeTarget? {
-        func text(_ key: String) -> String? { reference[key]?.stringValue.flatMap { $0.isEmpty ? nil : $0 } }
-        guard let name = text("name"), let kind = text("kind") ?? usual else { return nil }
-        let group = text("group") ?? text("apiGroup") ?? (usual == nil ? nil : "apps")
-        return ChangeTarget(apiVersion: text("apiVersion") ?? group.map { "\($0)/v1" } ?? "v1", kind: kind, name: name)
     }
 }
 

@@ -14,6 +14,7 @@ struct CostEstimate: Sendable {
     private(set) var uncountable: [String] = []
     /// What Jobs cost per hour, and until their deadlines.
     private var jobs: (hourly: Int128, total: ExactAmount) = (0, .zero)
+    private var scheduled: ScheduledCost = ScheduledCost()
     private var assumption: String?
     /// One phrase for each assumption behind a pool's cost.
     private var remarks: [String] = []
@@ -80,6 +81,8 @@ struct CostEstimate: Sendable {
         if let duration = workload.duration, workload.raises {
             jobs.hourly += after - before
             jobs.total += ExactAmount(rate: after, seconds: duration.milliseconds / 1_000)
+        } else if workload.duty != nil || workload.dutyBefore != nil {
+            scheduled.add(workload, before: before, after: after)
         } else {
             for index in deltas.indices { deltas[index].delta += after - before }
         }
@@ -141,7 +144,7 @@ struct CostEstimate: Sendable {
     /// The cost of the increase over `window`, including nodes that are removed late; nil if it is unlimited.
     func worstCase(over window: DurationString) -> Money? {
         guard unlimited == nil else { return nil }
-        return increase(over: window) + (removal.afterLease + jobs.total).money
+        return increase(over: window) + (removal.afterLease + jobs.total + scheduled.increase(over: window)).money
     }
 
     /// The cost of the increase over `window`. A decrease counts as zero, and old nodes are assumed to run alongside
@@ -149,7 +152,8 @@ struct CostEstimate: Sendable {
     private func increase(over window: DurationString) -> Money {
         let end = now + window.duration
         guard deltas.dropFirst().contains(where: { now < $0.from && $0.from < end }) else {
-            let rate = Money(clamping: Int128(hourlyDelta.millionths) - jobs.hourly + removal.overlap)
+            let constant = Int128(hourlyDelta.millionths) - jobs.hourly - scheduled.hourlyDelta
+            let rate = Money(clamping: constant + removal.overlap)
             return max(.zero, rate).scaled(by: window.milliseconds, over: 3_600_000)
         }
         let sum = deltas.indices.reduce(ExactAmount.zero) { sum, index in
@@ -165,7 +169,7 @@ struct CostEstimate: Sendable {
     private func peak(within window: DurationString) -> (from: Timestamp, delta: Money)? {
         let later = deltas.dropFirst().filter { now < $0.from && $0.from < now + window.duration }
         guard let highest = later.max(by: { $0.delta < $1.delta }) else { return nil }
-        let delta = Money(clamping: highest.delta + jobs.hourly)
+        let delta = Money(clamping: highest.delta + jobs.hourly + scheduled.hourlyDelta)
         return delta > max(.zero, hourlyDelta) ? (highest.from, delta) : nil
     }
 
@@ -179,7 +183,8 @@ struct CostEstimate: Sendable {
         cost.hourlyDelta = hourlyDelta
         cost.hourlyOverlap = removal.overlap > 0 ? Money(clamping: removal.overlap) : nil
         cost.worstCase = worstCase(over: window)
-        var notes = [removal.note ?? assumption].compactMap(\.self) + remarks.prefix(3)
+        scheduled.setMonths(of: &cost)
+        var notes = [removal.note ?? assumption].compactMap(\.self) + (remarks + scheduled.remarks).prefix(3)
         if let peak = peak(within: window) {
             cost.peakHourlyDelta = peak.delta
             notes.append(

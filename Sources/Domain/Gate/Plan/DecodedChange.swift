@@ -121,7 +121,8 @@ final class DecodedChange: @unchecked Sendable {
                 limits.append("at least \(from) → \(to)")
             }
             if let new = change.after?["replicas"]?.integerValue, new != old {
-                limits.append("up to \(old.map { "\($0) → " } ?? "")\(new)")
+                let isOpen = new >= WorkloadKinds.anyReplicas
+                limits.append(isOpen ? "any number of" : "up to \(old.map { "\($0) → " } ?? "")\(new)")
             }
             return limits.isEmpty
                 ? "\(actor) acts on it" : "\(limits.joined(separator: " and ")) replicas, through \(actor)"

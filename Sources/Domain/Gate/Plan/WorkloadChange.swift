@@ -30,6 +30,9 @@ final class WorkloadChange: Sendable {
     /// How long it may run, before and after the change; nil for what lasts.
     let durationBefore: DurationString?
     let duration: DurationString?
+    /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
+    let dutyBefore: Duty?
+    let duty: Duty?
     /// The workload's current entry in the ledger.
     let counted: CountedWorkload?
     /// Its smallest size before the recent increases without approval; nil if the change counts alone.
@@ -67,6 +70,8 @@ final class WorkloadChange: Sendable {
         (self.change, self.counted, self.least, self.most) = (change, counted, least, most)
         (self.isAboutLeast, self.raises, self.window) = (isAboutLeast, raises, window)
         (durationBefore, duration) = (old?.deadline, new?.deadline)
+        dutyBefore = old?.duty
+        duty = new?.duty
         let steps = counted?.unapproved.filter { ($0.isMinimum == true) == isAboutLeast } ?? []
         start =
             raises ? steps.smallest(below: (isAboutLeast ? least : most).before, within: window, at: context.now) : nil
@@ -178,7 +183,7 @@ extension WorkloadKinds {
 
 extension FieldChange {
     /// For workloads whose pods are unknown: whether the field only lowers a number of replicas, or suspends the workload.
-    fileprivate var stopsOrShrinks: Bool {
+    var stopsOrShrinks: Bool {
         let name = path.split(separator: "/").last?.lowercased() ?? ""
         if name == "suspend" { return to == true }
         guard name.hasSuffix("replicas") || name == "replicacount", let from = from?.integerValue,

@@ -7,6 +7,8 @@ package struct WorkloadState: Sendable, Hashable {
     package var annotations: [String: String] = [:]
     /// Nil if the change leaves them as they are, as one that Interlock applies does.
     package var annotationsBefore: [String: String]?
+    /// Nil if the change leaves the labels as they are.
+    package var relabeling: Relabeling?
     package var status: JSONValue?
     /// The kind of the object that controls it, and so restores what a change takes away.
     package var owner: TargetKind?
@@ -20,6 +22,19 @@ package struct WorkloadState: Sendable, Hashable {
     package var isUndo: Bool = false
 
     package var managers: ObjectManagers = ObjectManagers()
+
+    /// The labels of an object before and after a change.
+    package struct Relabeling: Sendable, Hashable {
+        let before: [String: String]
+        let after: [String: String]
+
+        /// Nil if they are equal.
+        package init?(from before: [String: String], to after: [String: String]) {
+            guard before != after else { return nil }
+            self.before = before
+            self.after = after
+        }
+    }
 
     package init() {}
 

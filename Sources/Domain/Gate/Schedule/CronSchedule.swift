@@ -73,6 +73,11 @@ public struct CronSchedule: Sendable, Hashable {
         return needsBothDays ? isDay && isWeekday : isDay || isWeekday
     }
 
+    /// The days on which it can start, whatever the month.
+    var startDays: StartDays {
+        StartDays(perWeek: (weekdays & 0x7F).nonzeroBitCount, perMonth: days.nonzeroBitCount, needsBoth: needsBothDays)
+    }
+
     var hasEveryHour: Bool { hours == 1 << 24 - 1 }
 
     /// Whether any day matches. Each month has every day of the week.

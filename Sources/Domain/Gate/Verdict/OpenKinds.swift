@@ -56,8 +56,12 @@ enum OpenKinds {
             return operation == .cordon || operation == .uncordon
                 ? nil : .nodeChangeNotAllowed(target: change.title)
         }
-        if let reason = ActedTarget.all(of: target).lazy.compactMap({ $0.protection(from: target) }).first {
+        let kinds = input.context.policies.workloadKinds
+        if let reason = ActedTarget.all(of: target, kinds).lazy.compactMap({ $0.protection(from: target) }).first {
             return .targetProtected(cause: reason)
+        }
+        if let reason = kinds.whyTargetIsUnknown(after: target) {
+            return .notCheckable(target: change.title, cause: "the workload that it scales is unknown: \(reason)")
         }
         if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
             return .nameReserved(target: change.title)

@@ -146,6 +146,10 @@ package struct ObjectWrite: Sendable, Hashable {
         for key in Set(was.keys).union(new.keys) where verb == .update && was[key] != new[key] {
             change.unprovenLabels.keys[key] = "the write changes this label"
         }
+        if verb == .update {
+            let kept = change.labels.filter { was[$0.key] == nil || new[$0.key] != nil }
+            change.state.relabeling = WorkloadState.Relabeling(from: old, to: kept)
+        }
         change.state.annotationsBefore = Self.texts("annotations", of: before)
         change.state.annotations = Self.texts("annotations", of: after)
         return change

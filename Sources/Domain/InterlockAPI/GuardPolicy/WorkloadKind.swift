@@ -12,6 +12,8 @@ package struct WorkloadKind: SchemaObject {
     package var suspended: String?
     package var finished: String?
     package var deadline: String?
+    package var schedule: WorkloadSchedule?
+    package var autoscaler: WorkloadAutoscaler?
     package var notReady: [WorkloadCondition] = []
     package var scaleFields: [String] = []
 
@@ -21,18 +23,13 @@ package struct WorkloadKind: SchemaObject {
         .required("kind", \.kind, "Kind with its API group, such as RayCluster.ray.io."),
         .optional(
             "version", \.version,
-            "API version in which Interlock lists existing objects, such as v1. Required by podSets.",
+            "API version in which Interlock lists existing objects, such as v1. Required by podSets and autoscaler.",
             .maximumLength(63), .pattern("^[a-z][a-z0-9]*$")),
         .collection(
-            "creates", \.creates,
-            "Kinds that own its pods on its behalf, such as ReplicaSet.apps. What they own is not counted a second time.",
-            .maximumItems(16), .setItems),
+            "creates", \.creates, "Ignored, because pods are measured whatever owns them.", .maximumItems(16),
+            .setItems),
         .optional(
-            "createdLabel", \.createdLabel,
-            """
-            Label that identifies the objects that it creates through those kinds, such as pod-template-hash. \
-            Required by creates.
-            """,
+            "createdLabel", \.createdLabel, "Ignored, because pods are measured whatever owns them.",
             .minimumLength(1), .maximumLength(317)),
         .optional(
             "references", \.references,
@@ -58,8 +55,11 @@ package struct WorkloadKind: SchemaObject {
             "finished", \.finished, "CEL expression that is true if the object has ended.", .minimumLength(1),
             .maximumLength(8192)),
         .optional(
-            "deadline", \.deadline, "CEL expression for the seconds after which all pods are stopped, or 0.",
+            "deadline", \.deadline,
+            "CEL expression for the seconds after which all pods are stopped, or 0. With a schedule, it applies to each run.",
             .minimumLength(1), .maximumLength(8192)),
+        .optional("schedule", \.schedule, "When the pod sets run, for a kind that starts them repeatedly."),
+        .optional("autoscaler", \.autoscaler, "What an object scales, for a kind that sets the replicas of workloads."),
         .collection(
             "notReady", \.notReady,
             "Conditions under which a task still waits for the object. Default: the conditions Ready, Reconciling and Stalled decide.",
@@ -103,11 +103,51 @@ package struct WorkloadPodSet: SchemaObject {
             .maximumLength(8192)),
         .optional(
             "currentCount", \.currentCount,
-            "CEL expression for the number of pods that run now, which counts as spent. Default: maxCount.",
+            "Ignored, because spend is measured from pods.",
             .minimumLength(1), .maximumLength(8192)),
         .collection(
             "unlimited", \.unlimited, "Conditions under which the number of pods has no maximum.", .maximumItems(8),
             .atomicItems),
+    ]
+}
+
+/// The times at which a workload starts its pods.
+package struct WorkloadSchedule: SchemaObject {
+    package var cron: String = ""
+    package var overlaps: String?
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required(
+            "cron", \.cron, "CEL expression for a schedule with five fields, as in a CronJob.", .minimumLength(1),
+            .maximumLength(8192)),
+        .optional(
+            "overlaps", \.overlaps,
+            "CEL expression that is true if a run can start before the previous one has ended. Default: true.",
+            .minimumLength(1), .maximumLength(8192)),
+    ]
+}
+
+/// The workload that an autoscaler scales, and the replicas that it can set.
+package struct WorkloadAutoscaler: SchemaObject {
+    package var target: String = ""
+    package var minReplicas: String?
+    package var maxReplicas: String = ""
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required(
+            "target", \.target,
+            "CEL expression for a map with the apiVersion (default: apps/v1), kind (default: Deployment) and name of the workload. An empty map means none.",
+            .minimumLength(1), .maximumLength(8192)),
+        .optional(
+            "minReplicas", \.minReplicas, "CEL expression for the minimum number of replicas. Default: 0.",
+            .minimumLength(1), .maximumLength(8192)),
+        .required(
+            "maxReplicas", \.maxReplicas, "CEL expression for the maximum number of replicas.", .minimumLength(1),
+            .maximumLength(8192)),
     ]
 }
 

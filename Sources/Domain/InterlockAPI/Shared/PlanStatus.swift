@@ -9,10 +9,24 @@ public struct PlanCost: SchemaObject {
     public var hourlyDelta = Money.zero
     public var hourlyOverlap: Money?
     package var peakHourlyDelta: Money?
+    /// Nil unless a target runs on a schedule. `monthly` has the amounts of any plan.
+    package var monthlyBefore: Money?
+    package var monthlyAfter: Money?
     public var worstCase: Money?
     public var note: String?
 
     public init() {}
+
+    /// The amounts for `Money.hoursPerMonth`, without the hours in which scheduled workloads cannot run.
+    package var monthly: (before: Money, after: Money, delta: Money) {
+        let hours = Money.hoursPerMonth
+        guard let before = monthlyBefore, let after = monthlyAfter else {
+            return (hourlyBefore * hours, hourlyAfter * hours, hourlyDelta * hours)
+        }
+        // The delta can include the requester's recent increases of other targets.
+        let earlier = hourlyDelta - (hourlyAfter - hourlyBefore)
+        return (before, after, after - before + earlier * hours)
+    }
 
     public static let fields: [Field<Self>] = [
         .required("currency", \.currency, "Currency of all amounts."),
@@ -24,6 +38,12 @@ public struct PlanCost: SchemaObject {
             "Highest hourly cost that the change adds, if an announced price raises it soon."),
         .optional(
             "hourlyOverlap", \.hourlyOverlap, "Hourly cost of old nodes while they run beside their replacements."),
+        .optional(
+            "monthlyBefore", \.monthlyBefore,
+            "Monthly cost of the targets before the change. Set only if one of them runs on a schedule."),
+        .optional(
+            "monthlyAfter", \.monthlyAfter,
+            "Monthly cost of the targets after the change. Set only if one of them runs on a schedule."),
         .optional(
             "worstCase", \.worstCase,
             "Highest cost that the change can cause before a human can react. Empty if nothing limits it."),

@@ -54,7 +54,7 @@ struct ManifestFile: Sendable {
         case .other:
             let kind = NamespaceObjects.target(of: object.value).kind
             // Kinds that a policy defines are not built in, and so pass here.
-            if WorkloadKinds.builtIn.mayRunPods(kind) || ActedTarget.scaling(by: object.value) != nil {
+            if WorkloadKinds.builtIn.mayRunPods(kind) || WorkloadKinds.builtIn.scaling(by: object.value) != nil {
                 otherObjects.append(object)
             }
         case .namespace: break

@@ -7,13 +7,12 @@ import Previews
 /// The key `outlook` of `plan -o json`: monthly cost, lease and budgets.
 extension PlanDocument {
     static func outlook(of preview: PlanPreview) -> JSONValue? {
-        let month = Money.hoursPerMonth
         var document = JSONObject()
         if let cost = preview.plan?.cost {
-            document["monthlyHours"] = .integer(Int64(month))
-            document["monthlyBefore"] = (cost.hourlyBefore * month).json
-            document["monthlyAfter"] = (cost.hourlyAfter * month).json
-            document["monthlyDelta"] = (cost.hourlyDelta * month).json
+            document["monthlyHours"] = .integer(Int64(Money.hoursPerMonth))
+            document["monthlyBefore"] = cost.monthly.before.json
+            document["monthlyAfter"] = cost.monthly.after.json
+            document["monthlyDelta"] = cost.monthly.delta.json
         }
         if let lease = preview.lease {
             var object: JSONObject = ["length": lease.json]

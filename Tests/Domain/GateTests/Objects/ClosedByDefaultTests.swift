@@ -19,7 +19,9 @@ struct ClosedByDefaultTests {
             spec.bounds = PolicyBounds()
             edit(&spec)
         }
-        let all = changes + changes.flatMap { one in ActedTarget.all(of: one).map { $0.change(by: one, live: nil) } }
+        let all =
+            changes
+            + changes.flatMap { one in ActedTarget.all(of: one, .builtIn).map { $0.change(by: one, live: nil) } }
         return Gate.assess(Fixture.request(all) { $0.task = task }, in: Fixture.context([policy]))
     }
 

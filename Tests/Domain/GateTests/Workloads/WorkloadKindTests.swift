@@ -12,7 +12,8 @@ import YAML
 struct WorkloadKindTests {
     private static let names = [
         "raycluster", "rayjob", "rayservice", "inferenceservice", "llminferenceservice", "leaderworkerset", "jobset",
-        "trainjob", "pytorchjob", "notebook", "nimservice", "workflow", "volcano-job",
+        "trainjob", "pytorchjob", "notebook", "nimservice", "workflow", "volcano-job", "mpijob", "knative-service",
+        "sparkapplication",
     ]
 
     /// A manifest of one kind, with its sizes as calculated by hand.

@@ -87,7 +87,8 @@ struct WorkloadTotalTests {
             ]
         }
         let scaler = TargetChange(name: "s", kind: World.autoscaler, target: "s", before: spec(3), after: spec(5))
-        let scaled = try #require(ActedTarget.all(of: scaler).first).change(by: scaler, live: ["spec": World.spec(1)])
+        let scaled = try #require(ActedTarget.all(of: scaler, .builtIn).first).change(
+            by: scaler, live: ["spec": World.spec(1)])
         let world = World(maxGPUs: 16)
         let alone = world.assess(scaler, scaled)
         #expect(

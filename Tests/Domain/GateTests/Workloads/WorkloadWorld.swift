@@ -61,7 +61,7 @@ struct WorkloadWorld {
             ]
         }
         let change = TargetChange(name: name, kind: autoscaler, target: name, before: scaler(old), after: scaler(new))
-        return [change] + ActedTarget.all(of: change).map { $0.change(by: change, live: ["spec": spec]) }
+        return [change] + ActedTarget.all(of: change, .builtIn).map { $0.change(by: change, live: ["spec": spec]) }
     }
 
     static let cluster = TargetKind(group: "ray.io", name: "RayCluster")

@@ -2,8 +2,6 @@
 
 - kind: Deployment.apps
   version: v1
-  createdLabel: pod-template-hash
-  creates: [ReplicaSet.apps]
   replicas: object.spec.?replicas.orValue(1)
   podSets:
   - {name: main, pod: "object.spec.?template.?spec.orValue({})"}
@@ -99,31 +97,56 @@
 
 - kind: Job.batch
   version: v1
+  variables:
+  - name: ended
+    expression: object.status.?conditions.orValue([]).exists(c, c.type in ['Complete', 'Failed'] && c.status == 'True')
+  - {name: completions, expression: 'object.spec.?completions.orValue(2147483647)'}
+  # A changed spec is evaluated with the earlier status, in which indexes beyond the new completions may have succeeded.
+  - name: dropped
+    expression: >-
+      cel.bind(done, string(object.status.?completedIndexes.orValue('')), done == '' ? 0 : math.greatest(0,
+      int(done.substring(math.greatest(done.lastIndexOf(','), done.lastIndexOf('-')) + 1)) + 1 - variables.completions))
+  # A new spec for a Job that has ended can only be run by a new Job, which starts over.
+  - name: succeeded
+    expression: "variables.ended ? 0 : math.greatest(0, object.status.?succeeded.orValue(0) - variables.dropped)"
   podSets:
   - name: main
     pod: object.spec.?template.?spec.orValue({})
-    maxCount: math.least(object.spec.?parallelism.orValue(1), object.spec.?completions.orValue(2147483647))
+    maxCount: >-
+      math.least(object.spec.?parallelism.orValue(1), math.greatest(0, variables.completions - variables.succeeded))
   suspended: object.spec.?suspend.orValue(false)
-  finished: object.status.?conditions.orValue([]).exists(c, c.type in ['Complete', 'Failed'] && c.status == 'True')
+  finished: variables.ended
   deadline: object.spec.?activeDeadlineSeconds.orValue(0)
 
 - kind: CronJob.batch
   version: v1
   variables:
   - {name: job, expression: "object.spec.?jobTemplate.?spec.orValue({})"}
+  - {name: overlaps, expression: "!(object.spec.?concurrencyPolicy.orValue('Allow') in ['Forbid', 'Replace'])"}
+  # The deadline of a Job does not run while it is suspended, so such Jobs can pile up and then start together.
+  - name: pilesUp
+    expression: >-
+      variables.overlaps && (variables.job.?suspend.orValue(false)
+      || 'kueue.x-k8s.io/queue-name' in object.spec.?jobTemplate.?metadata.?labels.orValue({}))
   podSets:
   - name: main
     pod: variables.job.?template.?spec.orValue({})
     maxCount: math.least(variables.job.?parallelism.orValue(1), variables.job.?completions.orValue(2147483647))
     unlimited:
-    - when: "!(object.spec.?concurrencyPolicy.orValue('Allow') in ['Forbid', 'Replace'])"
-      message: any number of its Jobs may run at once; set concurrencyPolicy to Forbid or Replace
+    - when: variables.pilesUp
+      message: any number of its Jobs may wait and then run at once; set concurrencyPolicy to Forbid or Replace
+    - when: variables.overlaps && variables.job.?activeDeadlineSeconds.orValue(0) <= 0
+      message: >-
+        any number of its Jobs may run at once; set concurrencyPolicy to Forbid or Replace, or set
+        activeDeadlineSeconds in its jobTemplate
   suspended: object.spec.?suspend.orValue(false)
+  schedule:
+    cron: object.spec.?schedule.orValue('')
+    overlaps: variables.overlaps
+  deadline: variables.job.?activeDeadlineSeconds.orValue(0)
 
 - kind: Rollout.argoproj.io
   version: v1alpha1
-  createdLabel: rollouts-pod-template-hash
-  creates: [ReplicaSet.apps]
   references: "has(object.spec.workloadRef) ? [object.spec.workloadRef] : []"
   replicas: object.spec.?replicas.orValue(1)
   podSets:
@@ -147,13 +170,39 @@
   unknown:
   - {when: "true", message: it applies other objects that Interlock cannot see; change these objects instead}
 
-# Kinds that run no pods. A change of an autoscaler counts as a change of the workload that it scales.
+# A change of an autoscaler counts as a change of the workload that it scales. These expressions must not use variables,
+# because a policy that redefines the kind without `autoscaler` inherits them.
+- kind: HorizontalPodAutoscaler.autoscaling
+  version: v2
+  autoscaler:
+    target: object.spec.?scaleTargetRef.orValue({})
+    minReplicas: object.spec.?minReplicas.orValue(1)
+    maxReplicas: object.spec.maxReplicas
+
+# KEDA v2.20.2. With paused-replicas, it deletes its HorizontalPodAutoscaler and sets that count, whatever the range is.
+# With `paused`, or with a count that it cannot parse, the workload keeps its replicas, which an earlier count may have
+# set. Releases before 2.17 set the fallback replicas directly, also above the maximum.
+- kind: ScaledObject.keda.sh
+  version: v1alpha1
+  autoscaler:
+    target: object.spec.?scaleTargetRef.orValue({})
+    minReplicas: >-
+      cel.bind(count, string(object.metadata.annotations[?'autoscaling.keda.sh/paused-replicas'].orValue('')),
+      count.matches('^[+]?[0-9]+$') ? int(count.replace('+', ''))
+      : [object.spec.?minReplicaCount.orValue(0),
+      'autoscaling.keda.sh/force-activation' in object.metadata.annotations ? 1 : 0,
+      count != '' || 'autoscaling.keda.sh/paused' in object.metadata.annotations
+      ? object.status.?pausedReplicaCount.orValue(0) : 0].max())
+    maxReplicas: >-
+      cel.bind(count, string(object.metadata.annotations[?'autoscaling.keda.sh/paused-replicas'].orValue('')),
+      count.matches('^[+]?[0-9]+$') ? int(count.replace('+', ''))
+      : [object.spec.?maxReplicaCount.orValue(100), object.spec.?fallback.?replicas.orValue(0)].max())
+
+# Kinds that run no pods.
 - kind: Service
 - kind: Endpoints
 - kind: PersistentVolumeClaim
 - kind: PodTemplate
-- kind: HorizontalPodAutoscaler.autoscaling
-- kind: ScaledObject.keda.sh
 - kind: PodDisruptionBudget.policy
 - kind: Ingress.networking.k8s.io
 - kind: NetworkPolicy.networking.k8s.io

@@ -24,7 +24,6 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
-      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -39,7 +38,6 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
-    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   unknown:
@@ -58,8 +56,6 @@
 
 - kind: RayJob.ray.io
   version: v1
-  createdLabel: ray.io/cluster
-  creates: [RayCluster.ray.io, Job.batch]
   variables:
   # A cluster that clusterSelector names is a workload of its own, and is counted there.
   - {name: cluster, expression: 'object.spec.?rayClusterSpec.orValue({})'}
@@ -77,7 +73,6 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
-      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -99,7 +94,6 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
-    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   # The default submitter has no GPUs and no selector.
@@ -132,8 +126,6 @@
 
 - kind: RayService.ray.io
   version: v1
-  createdLabel: ray.io/cluster
-  creates: [RayCluster.ray.io]
   variables:
   - {name: cluster, expression: object.spec.rayClusterConfig}
   - {name: autoscales, expression: 'variables.cluster.?enableInTreeAutoscaling.orValue(false)'}
@@ -150,7 +142,6 @@
       cel.bind(now, math.greatest(least, math.least(g.?replicas.orValue(0), most)), {
       'pod': g.template.spec,
       'hosts': math.greatest(g.?numOfHosts.orValue(1), 1),
-      'now': now,
       'least': variables.autoscales ? least : now,
       'most': variables.autoscales && most < 2147483647 ? math.greatest(most, now) : now,
       'open': variables.autoscales && most >= 2147483647}))))
@@ -167,7 +158,6 @@
     pod: "[item.pod, {'containers': [variables.collector]}]"
     minCount: item.least * item.hosts
     maxCount: item.most * item.hosts
-    currentCount: item.now * item.hosts
     unlimited:
     - {when: item.open, message: a worker group autoscales without a limit; set its maxReplicas}
   unknown:
@@ -187,13 +177,6 @@
 # KServe v0.20.0.
 - kind: InferenceService.serving.kserve.io
   version: v1beta1
-  createdLabel: serving.kserve.io/inferenceservice
-  creates:
-  - Deployment.apps
-  - ReplicaSet.apps
-  - Service.serving.knative.dev
-  - Configuration.serving.knative.dev
-  - Revision.serving.knative.dev
   # The status names a runtime that KServe has selected itself.
   references: >-
     [object.spec.predictor.?model.?runtime.orValue(''), object.status.?servingRuntimeName.orValue(''),
@@ -351,8 +334,6 @@
 # KServe v0.20.0. The presets that it installs ask for no GPUs and select no nodes.
 - kind: LLMInferenceService.serving.kserve.io
   version: v1alpha2
-  createdLabel: app.kubernetes.io/part-of
-  creates: [Deployment.apps, ReplicaSet.apps, LeaderWorkerSet.leaderworkerset.x-k8s.io, StatefulSet.apps, Pod]
   # A config of the namespace that has the name of a preset replaces the preset.
   references: >-
     (object.spec.?baseRefs.orValue([]).map(ref, ref.name)
@@ -430,11 +411,9 @@
   - /spec/prefill/scaling/minReplicas
   - /spec/prefill/scaling/maxReplicas
 
-# LeaderWorkerSet v0.10.0. A leader pod owns the StatefulSet of its workers.
+# LeaderWorkerSet v0.10.0.
 - kind: LeaderWorkerSet.leaderworkerset.x-k8s.io
   version: v1
-  createdLabel: leaderworkerset.sigs.k8s.io/name
-  creates: [StatefulSet.apps, Pod]
   variables:
   - {name: group, expression: object.spec.leaderWorkerTemplate}
   - {name: replicas, expression: 'object.spec.?replicas.orValue(1)'}
@@ -459,8 +438,6 @@
 # JobSet v0.12.0. Jobs that wait for each other are counted as if they ran together.
 - kind: JobSet.jobset.x-k8s.io
   version: v1alpha2
-  createdLabel: jobset.sigs.k8s.io/jobset-name
-  creates: [Job.batch]
   variables:
   - name: holds
     expression: object.status.?conditions.orValue([]).filter(c, c.status == 'True').map(c, c.type)
@@ -484,8 +461,6 @@
 # Kubeflow Trainer v2.3.0, and the fields for overrides that v2.0 and v2.1 have instead of runtimePatches.
 - kind: TrainJob.trainer.kubeflow.org
   version: v1alpha1
-  createdLabel: jobset.sigs.k8s.io/jobset-name
-  creates: [JobSet.jobset.x-k8s.io, Job.batch]
   references: >-
     [object.spec.runtimeRef.?kind.orValue('ClusterTrainingRuntime')]
     .filter(kind, kind in ['ClusterTrainingRuntime', 'TrainingRuntime'])
@@ -586,8 +561,6 @@
 # Kubeflow v1.10.0.
 - kind: Notebook.kubeflow.org
   version: v1
-  createdLabel: notebook-name
-  creates: [StatefulSet.apps]
   podSets:
   - {name: notebook, pod: object.spec.template.spec}
   # Any value stops it, also "false".
@@ -598,17 +571,6 @@
 # NVIDIA NIM Operator v3.1.2.
 - kind: NIMService.apps.nvidia.com
   version: v1alpha1
-  createdLabel: app.kubernetes.io/part-of
-  creates:
-  - Deployment.apps
-  - ReplicaSet.apps
-  - LeaderWorkerSet.leaderworkerset.x-k8s.io
-  - StatefulSet.apps
-  - Pod
-  - InferenceService.serving.kserve.io
-  - Service.serving.knative.dev
-  - Configuration.serving.knative.dev
-  - Revision.serving.knative.dev
   references: >-
     [object.spec.?storage.?nimCache.orValue({})]
     .filter(cache, cache.?name.orValue('') != '' && cache.?profile.orValue('') != '')
@@ -841,3 +803,112 @@
   - {when: "variables.phase in ['Failed', 'Terminated', 'Aborted']", message: it has failed or was stopped}
   - {when: "!(variables.phase in ['Running', 'Completing', 'Completed'])", message: it is not running yet}
   scaleFields: [/spec/tasks/*/replicas]
+
+# Kubeflow MPI Operator v0.8.0.
+- kind: MPIJob.kubeflow.org
+  version: v2beta1
+  variables:
+  - name: roles
+    expression: >-
+      object.spec.mpiReplicaSpecs.transformList(name, role,
+      {'pod': role.template.spec, 'count': role.?replicas.orValue(name == 'Worker' ? 0 : 1)})
+  # The job ends with its launcher, and by default the operator leaves the workers running.
+  - {name: cleansUp, expression: "object.spec.?runPolicy.?cleanPodPolicy.orValue('None') in ['All', 'Running']"}
+  - name: holds
+    expression: object.status.?conditions.orValue([]).filter(c, c.status == 'True').map(c, c.type)
+  podSets:
+  - {name: replicas, forEach: variables.roles, pod: item.pod, maxCount: item.count}
+  suspended: object.spec.?runPolicy.?suspend.orValue(false)
+  finished: "variables.cleansUp && ('Succeeded' in variables.holds || 'Failed' in variables.holds)"
+  # The deadline is that of the launcher's Job, which may never be created if it waits for the workers.
+  deadline: >-
+    variables.cleansUp && object.spec.?launcherCreationPolicy.orValue('AtStartup') == 'AtStartup'
+    ? object.spec.?runPolicy.?activeDeadlineSeconds.orValue(0) : 0
+  notReady:
+  - {when: "'Failed' in variables.holds", message: it has failed}
+  - {when: "!('Running' in variables.holds || 'Succeeded' in variables.holds)", message: it is not running yet}
+  scaleFields: [/spec/mpiReplicaSpecs/Worker/replicas]
+
+# Knative Serving v1.23. Each annotation has two spellings. The defaults in the cluster's config-autoscaler are not read.
+- kind: Service.serving.knative.dev
+  version: v1
+  variables:
+  - {name: pod, expression: object.spec.template.spec}
+  - name: scale
+    expression: >-
+      ['min', 'max', 'initial', 'activation'].transformMapEntry(i, bound, {bound: [bound + '-scale', bound + 'Scale']
+      .map(key, 'autoscaling.knative.dev/' + key)
+      .filter(key, key in object.spec.template.?metadata.?annotations.orValue({}))
+      .map(key, int(object.spec.template.metadata.annotations[key]))[?0].orValue(0)})
+  - name: holds
+    expression: object.status.?conditions.orValue([]).filter(c, c.status == 'True').map(c, c.type)
+  podSets:
+  - name: revision
+    pod: variables.pod
+    minCount: variables.scale['min']
+    maxCount: ([1] + variables.scale.transformList(bound, count, count)).max()
+    unlimited:
+    - when: variables.scale['max'] <= 0
+      message: Knative scales it without a limit; set the annotation autoscaling.knative.dev/max-scale in its template
+  unknown:
+  - when: >-
+      object.spec.?traffic.orValue([]).exists(t, t.?revisionName.orValue('') != ''
+      && t.revisionName != object.spec.template.?metadata.?name.orValue(''))
+    message: earlier revisions keep running and are not in the spec; route all traffic to the latest revision
+  notReady:
+  - when: has(object.status.observedGeneration) && object.status.observedGeneration < object.metadata.generation
+    message: its controller has not seen the change yet
+  - {when: "!('Ready' in variables.holds)", message: it does not serve requests yet}
+
+# Kubeflow Spark Operator v2.5.0. Where a field and sparkConf both set a size, the larger one counts. The driver creates
+# the executors, so the application's own code can request more than the spec does.
+- kind: SparkApplication.sparkoperator.k8s.io
+  version: v1beta2
+  variables:
+  - {name: conf, expression: 'object.spec.?sparkConf.orValue({})'}
+  - {name: allocation, expression: 'object.spec.?dynamicAllocation.orValue({})'}
+  - name: isDynamic
+    expression: >-
+      variables.allocation.?enabled.orValue(false)
+      || variables.conf[?'spark.dynamicAllocation.enabled'].orValue('').trim().lowerAscii() == 'true'
+  - name: bounds
+    expression: >-
+      ['min', 'initial', 'max'].map(bound, [variables.allocation[?(bound + 'Executors')].orValue(0),
+      int(variables.conf[?('spark.dynamicAllocation.' + bound + 'Executors')].orValue('0'))].max())
+  - name: instances
+    expression: >-
+      [1, object.spec.?executor.?instances.orValue(0),
+      int(variables.conf[?'spark.executor.instances'].orValue('0'))].max()
+  - {name: state, expression: "object.status.?applicationState.?state.orValue('')"}
+  podSets:
+  - name: roles
+    forEach: "['driver', 'executor']"
+    pod: >-
+      cel.bind(role, object.spec[?item].orValue({}), cel.bind(main, 'spark-kubernetes-' + item,
+      cel.bind(setting, 'spark.' + item + '.resource.gpu.', [
+      role.?template.?spec.orValue({}),
+      {'nodeSelector': object.spec.?nodeSelector.orValue({})},
+      role.transformMap(key, value, key in ['nodeSelector', 'affinity', 'initContainers'], value),
+      {'containers': role.?sidecars.orValue([])},
+      {'containers': [{'name': main, 'resources': {'limits': {
+      variables.conf[?(setting + 'vendor')].orValue('nvidia.com') + '/gpu':
+      variables.conf[?(setting + 'amount')].orValue('0')}}}].filter(c, (setting + 'amount') in variables.conf)},
+      {'containers': [role.?gpu.orValue({})].filter(gpu, gpu.?quantity.orValue(0) > 0 && gpu.?name.orValue('') != '')
+      .map(gpu, {'name': main, 'resources': {'limits': {gpu.name: gpu.quantity}}})}])))
+    minCount: "item == 'driver' ? 1 : variables.isDynamic ? variables.bounds[0] : variables.instances"
+    maxCount: "item == 'driver' ? 1 : ([variables.instances] + (variables.isDynamic ? variables.bounds : [])).max()"
+    unlimited:
+    - when: item == 'executor' && variables.isDynamic && variables.bounds[2] <= 0
+      message: it allocates executors without a limit; set spec.dynamicAllocation.maxExecutors
+  unknown:
+  - when: has(object.spec.sparkConfigMap) || variables.conf.exists(key, key.endsWith('.podTemplateFile'))
+    message: a ConfigMap or a template file can change its pods; move those settings into the spec
+  suspended: object.spec.?suspend.orValue(false)
+  finished: variables.state in ['COMPLETED', 'FAILED']
+  notReady:
+  - {when: "variables.state in ['FAILED', 'SUBMISSION_FAILED']", message: it has failed}
+  - {when: "!(variables.state in ['RUNNING', 'SUCCEEDING', 'COMPLETED'])", message: it is not running yet}
+  scaleFields:
+  - /spec/executor/instances
+  - /spec/dynamicAllocation/minExecutors
+  - /spec/dynamicAllocation/maxExecutors

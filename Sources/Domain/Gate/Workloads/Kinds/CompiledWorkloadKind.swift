@@ -15,8 +15,13 @@ package final class CompiledWorkloadKind: Sendable {
         let pod: Program
         let minCount: Program?
         let maxCount: Program?
-        let currentCount: Program?
         let unlimited: [Condition]
+    }
+
+    struct AutoscalerPrograms: Sendable {
+        let target: Program?
+        let minReplicas: Program?
+        let maxReplicas: Program?
     }
 
     package let definition: WorkloadKind
@@ -31,6 +36,9 @@ package final class CompiledWorkloadKind: Sendable {
     let suspended: Program?
     let finished: Program?
     let deadline: Program?
+    let cron: Program?
+    let overlaps: Program?
+    let autoscaler: AutoscalerPrograms?
     let notReady: [Condition]
 
     /// Unlike in rules, literals may mix types, because definitions build PodSpecs.
@@ -39,6 +47,15 @@ package final class CompiledWorkloadKind: Sendable {
 
     /// - Parameter field: the path of the definition, for its problems.
     init(_ definition: WorkloadKind, at field: String) {
+        var definition = definition
+        // A policy that redefines a built-in autoscaler, for example to add scaleFields, must not hide what it scales.
+        // The built-in expressions use no variables, so they fit any definition.
+        if definition.autoscaler == nil, let builtIn = WorkloadKinds.definitions[definition.kind],
+            builtIn.autoscaler != nil
+        {
+            definition.autoscaler = builtIn.autoscaler
+            definition.version = definition.version ?? builtIn.version
+        }
         self.definition = definition
         var compiler = Compiler(environment: Self.base, prefix: field)
         references = compiler.compile(definition.references, "references")
@@ -57,15 +74,20 @@ package final class CompiledWorkloadKind: Sendable {
         suspended = compiler.compile(definition.suspended, "suspended", .bool)
         finished = compiler.compile(definition.finished, "finished", .bool)
         deadline = compiler.compile(definition.deadline, "deadline", .int)
+        cron = compiler.compile(definition.schedule?.cron, "schedule.cron", .string)
+        overlaps = compiler.compile(definition.schedule?.overlaps, "schedule.overlaps", .bool)
+        autoscaler = definition.autoscaler.map { autoscaler in
+            AutoscalerPrograms(
+                target: compiler.compile(autoscaler.target, "autoscaler.target"),
+                minReplicas: compiler.compile(autoscaler.minReplicas, "autoscaler.minReplicas", .int),
+                maxReplicas: compiler.compile(autoscaler.maxReplicas, "autoscaler.maxReplicas", .int))
+        }
         notReady = compiler.compile(definition.notReady, "notReady")
         compiler.declare("item")
         podSets = definition.podSets.enumerated().compactMap { compiler.compile($1, "podSets[\($0)]") }
-        if definition.version == nil, !definition.podSets.isEmpty {
-            compiler.report("version", "is required with podSets, so that existing objects can be counted")
-        }
-        if definition.createdLabel == nil, !definition.creates.isEmpty {
-            compiler.report(
-                "createdLabel", "is required with creates, so that other objects of those kinds still count")
+        if definition.version == nil, !definition.podSets.isEmpty || definition.autoscaler != nil {
+            let needing = definition.podSets.isEmpty ? "autoscaler" : "podSets"
+            compiler.report("version", "is required with \(needing), so that existing objects can be counted")
         }
         if definition.kind.isOwn { compiler.report("kind", "\(definition.kind.name) is one of Interlock's own kinds") }
         environment = compiler.environment
@@ -78,9 +100,9 @@ package final class CompiledWorkloadKind: Sendable {
     /// Whether an autoscaler can set the number of its pods.
     package var hasReplicas: Bool { replicas != nil }
 
-    /// Nil if existing objects are not counted.
+    /// Nil if existing objects are neither counted nor read as autoscalers.
     package var listedVersion: String? {
-        guard !isFree, let version = definition.version else { return nil }
+        guard !isFree || autoscaler != nil, let version = definition.version else { return nil }
         return definition.kind.group.isEmpty ? version : "\(definition.kind.group)/\(version)"
     }
 
@@ -125,7 +147,6 @@ package final class CompiledWorkloadKind: Sendable {
                 forEach: compile(set.forEach, "\(field).forEach"), pod: pod,
                 minCount: compile(set.minCount, "\(field).minCount", .int),
                 maxCount: compile(set.maxCount, "\(field).maxCount", .int),
-                currentCount: compile(set.currentCount, "\(field).currentCount", .int),
                 unlimited: compile(set.unlimited, "\(field).unlimited"))
         }
     }

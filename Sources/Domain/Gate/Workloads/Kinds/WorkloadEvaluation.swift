@@ -57,6 +57,30 @@ struct WorkloadEvaluation {
         try count(kind.deadline, "deadline").flatMap { $0 > 0 ? .seconds(Int64($0)) : nil }
     }
 
+    /// Nil for a kind without a schedule.
+    mutating func schedule() throws(Failure) -> (cron: String, overlaps: Bool)? {
+        guard let program = kind.cron else { return nil }
+        guard case .string(let cron) = try value(of: program, "schedule.cron") else {
+            throw Self.mistyped("schedule.cron", "string")
+        }
+        guard kind.overlaps != nil else { return (cron, true) }
+        return (cron, try isTrue(kind.overlaps, "schedule.overlaps"))
+    }
+
+    /// Nil if the object scales nothing.
+    mutating func scaledTarget() throws(Failure) -> ChangeTarget? {
+        guard let program = kind.autoscaler?.target else { return nil }
+        let reference = try value(of: program, "autoscaler.target").json
+        guard reference.objectValue != nil else { throw Self.mistyped("autoscaler.target", "map") }
+        return ChangeTarget(reference: reference, isScaled: true)
+    }
+
+    mutating func scaledReplicas() throws(Failure) -> ClosedRange<Int> {
+        let least = try count(kind.autoscaler?.minReplicas, "autoscaler.minReplicas") ?? 0
+        let most = try count(kind.autoscaler?.maxReplicas, "autoscaler.maxReplicas") ?? WorkloadKinds.anyReplicas
+        return least...max(least, most)
+    }
+
     mutating func podSets() throws(Failure) -> [PodSet] {
         var sets: [PodSet] = []
         for programs in kind.podSets {
@@ -79,7 +103,6 @@ struct WorkloadEvaluation {
         var set = PodSet(count: try count(programs.maxCount, "maxCount") ?? 1, pod: merged)
         set.minCount = try count(programs.minCount, "minCount") ?? set.count
         set.count = max(set.count, set.minCount)
-        set.currentCount = try count(programs.currentCount, "currentCount") ?? set.count
         set.unlimited = try message(of: programs.unlimited, "unlimited")
         return set
     }

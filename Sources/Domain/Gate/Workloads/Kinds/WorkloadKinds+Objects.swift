@@ -10,16 +10,13 @@ extension WorkloadKinds {
     /// The pods of a change's target before the change, and after it. Nil if there is no object, or its kind runs no pods.
     package func shapes(of change: TargetChange) -> (before: WorkloadShape?, after: WorkloadShape?) {
         guard mayRunPods(change.kind) else { return (nil, nil) }
-        var old = change
-        old.state.annotations = change.state.annotationsBefore ?? change.state.annotations
+        let old = change.withEarlierMetadata
         let before = change.before.map { shape(of: old, spec: $0, mayHaveFinished: true) }
         guard change.operation != .delete, let spec = change.after else { return (before, nil) }
         // Some operators run a finished workload again when its spec changes.
-        return (
-            before,
-            spec == change.before && old.state.annotations == change.state.annotations
-                ? before : shape(of: change, spec: spec, mayHaveFinished: false)
-        )
+        let isRewritten = spec != change.before || old.state.annotations != change.state.annotations
+        guard isRewritten || change.state.relabeling != nil else { return (before, before) }
+        return (before, shape(of: change, spec: spec, mayHaveFinished: !isRewritten))
     }
 
     /// The objects that the pods of a change's target depend on.
@@ -66,8 +63,9 @@ extension WorkloadKinds {
         do throws(WorkloadEvaluation.Failure) {
             if mayHaveFinished, try evaluation.isFinished() { return WorkloadShape() }
             // A task that runs a suspended Job waits until somebody resumes it.
-            let isQueued = change.labels[Self.queueLabel] != nil || change.operation == .run
-            if !isQueued, try evaluation.isSuspended() { return WorkloadShape() }
+            let queue = change.ownLabels[Self.queueLabel]
+            let isSuspended = try evaluation.isSuspended()
+            if isSuspended, queue == nil, change.operation != .run { return WorkloadShape() }
             for reference in try evaluation.references() where change.state.references[reference.referenceKey] == .null
             {
                 return WorkloadShape(
@@ -75,11 +73,16 @@ extension WorkloadKinds {
                         "\(reference.kind.name) \(reference.name.shown) cannot be read; grant Interlock permission to get it"
                 )
             }
-            if let reason = try evaluation.whyUnknown() { return WorkloadShape(unknown: reason) }
-            var shape = WorkloadShape()
+            var shape = try evaluation.whyUnknown().map(WorkloadShape.init(unknown:)) ?? WorkloadShape()
+            shape.queue = queue
+            shape.isWaiting = isSuspended && queue != nil
+            guard shape.unknown == nil else { return shape }
             shape.podSets = try evaluation.podSets().map { $0.with(claims: change.claims) }
             shape.replicas = try evaluation.replicas().map(ReplicaRange.init(exactly:))
             shape.deadline = try evaluation.deadline()
+            if let schedule = try evaluation.schedule() {
+                shape.schedule(at: schedule.cron, overlaps: schedule.overlaps)
+            }
             return shape
         } catch {
             return WorkloadShape(unknown: error.message)
@@ -93,9 +96,22 @@ extension ChangeTarget {
 }
 
 extension TargetChange {
-    fileprivate func object(with spec: JSONValue) -> JSONValue {
+    /// The same with the labels and annotations that the target had before the change.
+    var withEarlierMetadata: TargetChange {
+        var old = self
+        old.state.annotations = state.annotationsBefore ?? state.annotations
+        old.labels = state.relabeling?.before ?? labels
+        old.state.relabeling = nil
+        return old
+    }
+
+    /// Without the labels that the change removes, which `labels` keeps for policies to match.
+    fileprivate var ownLabels: [String: String] { state.relabeling?.after ?? labels }
+
+    /// The target as the expressions of a definition read it.
+    func object(with spec: JSONValue) -> JSONValue {
         let metadata: JSONValue = [
-            "name": .string(target), "labels": labels.json, "annotations": state.annotations.json,
+            "name": .string(target), "labels": ownLabels.json, "annotations": state.annotations.json,
         ]
         return ["metadata": metadata, "spec": spec, "status": state.status ?? [:]]
     }

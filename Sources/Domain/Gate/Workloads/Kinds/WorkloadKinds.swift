@@ -34,6 +34,13 @@ package struct WorkloadKinds: Sendable {
         }
     }
 
+    /// The kinds whose definitions say what their objects scale, sorted by name.
+    package var autoscalerKinds: [TargetKind] {
+        let own = declared.filter { $0.value.contains { $0.kind.autoscaler != nil } }
+        return Set(Self.definitions.filter { $0.value.autoscaler != nil }.keys).union(own.keys)
+            .sorted { $0.rawValue < $1.rawValue }
+    }
+
     /// Whether objects of the kind run pods, or may. That includes every kind without a definition.
     package func mayRunPods(_ kind: TargetKind) -> Bool {
         !kind.isOwn && kind != .configMap && kind != .node && !ProtectedKinds.hasSecrets(kind)

@@ -16,7 +16,7 @@ extension CheckJudge {
             let all = NamespaceObjects(
                 [base?.set.others[namespace], set.others[namespace], set.others[""], live?.others[namespace]].flatMap {
                     $0 ?? []
-                })
+                }, policies.workloadKinds)
             for object in (base?.set.others[namespace] ?? []) + described {
                 let change = TargetChange(unchanged: object)
                 guard policies.workloadKinds.mayRunPods(change.kind) else { continue }

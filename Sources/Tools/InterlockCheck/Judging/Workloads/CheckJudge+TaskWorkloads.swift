@@ -7,7 +7,9 @@ import JSON
 extension CheckJudge {
     /// A file replaces the cluster's object of the same name.
     func others(in namespace: String) -> NamespaceObjects {
-        NamespaceObjects((set.others[namespace] ?? []) + (set.others[""] ?? []) + (live?.others[namespace] ?? []))
+        NamespaceObjects(
+            (set.others[namespace] ?? []) + (set.others[""] ?? []) + (live?.others[namespace] ?? []),
+            policies.workloadKinds)
     }
 
     /// A target of another kind, before and after the change; nil if neither the files nor the cluster have it.
@@ -26,7 +28,8 @@ extension CheckJudge {
             name: change.name, kind: change.target.kind, target: change.target.name, before: nil,
             after: states.applied?["spec"])
         let isWhole = change.spec?["selector"] != nil && change.spec?["template"] != nil
-        let targets = (isWhole ? [] : [change.target]) + ActedTarget.all(of: direct).map(\.target)
+        let targets =
+            (isWhole ? [] : [change.target]) + ActedTarget.all(of: direct, policies.workloadKinds).map(\.target)
         let missing = targets.first { target in
             policies.workloadKinds[target.kind]?.hasReplicas == true && others(in: namespace).object(target) == nil
                 && policies.policies.contains { $0.limitsWorkloads(of: target.kind, in: namespace) }

@@ -13,15 +13,16 @@ struct NamespaceSides {
     private let known: NamespaceObjects
 
     init(_ namespace: String, of judge: CheckJudge) {
-        base = judge.base.map { NamespaceObjects($0.set.others[namespace] ?? []) }
-        cluster = NamespaceObjects(judge.live?.others[namespace] ?? [])
-        files = NamespaceObjects(judge.set.others[namespace] ?? [])
+        let kinds = judge.policies.workloadKinds
+        base = judge.base.map { NamespaceObjects($0.set.others[namespace] ?? [], kinds) }
+        cluster = NamespaceObjects(judge.live?.others[namespace] ?? [], kinds)
+        files = NamespaceObjects(judge.set.others[namespace] ?? [], kinds)
         known = judge.others(in: namespace)
     }
 
     /// The titles of the workload and its autoscalers.
     func titles(of manifest: WorkloadManifest) -> [String] {
-        let scalers = files.autoscalers(of: TargetChange(manifest, before: nil, after: nil))
+        let scalers = files.autoscalers(of: TargetChange(manifest.target, before: nil, after: nil))
         return [manifest.title] + scalers.map { WorkloadManifest.title(of: $0, in: manifest.namespace) }
     }
 
@@ -33,14 +34,24 @@ struct NamespaceSides {
         let before = earlier.object(manifest.target) ?? (file == nil ? cluster.object(manifest.target) : nil)
         guard before != nil || file != nil else { return [] }
         if file == nil, base?.object(manifest.target) != nil {
-            return [earlier.scaled(known.described(TargetChange(manifest, before: before, after: nil), kinds), kinds)]
+            return [
+                earlier.scaled(known.described(TargetChange(manifest.target, before: before, after: nil), kinds), kinds)
+            ]
         }
         // An apply keeps the fields that the API server has filled in.
         let after = base == nil ? (before ?? [:]).applying(file ?? [:]) : file ?? before
-        var direct = known.described(TargetChange(manifest, before: before, after: after), kinds)
+        var direct = known.described(TargetChange(manifest.target, before: before, after: after), kinds)
         let scalers = earlier.autoscalers(of: direct) + files.autoscalers(of: direct)
         guard let scaler = scalers.last.map(NamespaceObjects.target(of:)) else { return [direct] }
-        let (old, new) = (earlier.scaled(direct, kinds), (base == nil ? known : files).scaled(direct, kinds))
+        var old = earlier.scaled(direct, kinds)
+        let new = (base == nil ? known : files).scaled(direct, kinds)
+        // Two unknown maximums are not equal, so an edit of such an autoscaler counts from the workload's own replicas.
+        let isOpen = files.autoscalers(of: direct).contains { object in
+            let target = NamespaceObjects.target(of: object)
+            let edit = TargetChange(target, before: earlier.object(target), after: object)
+            return ActedTarget.all(of: edit, kinds).contains(where: \.mayGrowWithoutLimit)
+        }
+        if isOpen { old.mostReplicas = nil }
         let keepsMaximum = old.mostReplicas == new.mostReplicas || before == nil
         direct.mostReplicas = keepsMaximum ? new.mostReplicas : nil
         direct.state.minReplicasBefore = old.state.minReplicasBefore
@@ -52,11 +63,14 @@ struct NamespaceSides {
 
 extension TargetChange {
     /// A new Job is judged as one that a task runs, with the bounds on Jobs.
-    fileprivate init(_ manifest: WorkloadManifest, before: JSONValue?, after: JSONValue?) {
+    init(_ object: ChangeTarget, before: JSONValue?, after: JSONValue?) {
         self.init(unchanged: after ?? before ?? [:])
-        (name, kind, target) = ("spec", manifest.target.kind, manifest.target.name)
+        (name, kind, target) = ("spec", object.kind, object.name)
         (self.before, self.after) = (before.map { $0["spec"] ?? [:] }, after.map { $0["spec"] ?? [:] })
         state.annotationsBefore = before.map { WorkloadState(of: $0).annotations }
+        if let before, after != nil {
+            state.relabeling = WorkloadState.Relabeling(from: TargetChange(unchanged: before).labels, to: labels)
+        }
         targetUID = before.map { _ in "given" }
         operation = after == nil ? .delete : kind == .job && before == nil ? .run : .apply
     }

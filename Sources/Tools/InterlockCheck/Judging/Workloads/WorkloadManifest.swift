@@ -30,13 +30,13 @@ struct WorkloadManifest {
 
     /// Each workload once. Those that a task of the files changes are that task's starting point, and are left out.
     static func all(in set: ManifestSet, under policies: PolicySet) -> [WorkloadManifest] {
-        var seen = Set(targetsOfTasks(in: set))
+        var seen = Set(targetsOfTasks(in: set, policies.workloadKinds))
         let named = Set(policies.policies.flatMap { $0.spec?.match.kinds ?? [] })
         let own = set.candidates.map {
             WorkloadManifest(namespace: $1, target: NamespaceObjects.target(of: $0.value), object: $0)
         }
         let scaled = own.filter { !seen.contains($0.title) }.compactMap { scaler in
-            ActedTarget.scaling(by: scaler.object.value).map {
+            policies.workloadKinds.scaling(by: scaler.object.value).map {
                 WorkloadManifest(namespace: scaler.namespace, target: $0.target, object: scaler.object)
             }
         }
@@ -51,13 +51,17 @@ struct WorkloadManifest {
         }
     }
 
-    private static func targetsOfTasks(in set: ManifestSet) -> [String] {
+    /// The titles of the objects that the tasks of the files change.
+    static func targetsOfTasks(in set: ManifestSet, _ kinds: WorkloadKinds) -> [String] {
         set.subjects.flatMap { subject -> [String] in
             guard case .task(let task) = subject.content else { return [] }
-            let known = NamespaceObjects(set.others[subject.key.namespace] ?? [])
+            let known = NamespaceObjects(set.others[subject.key.namespace] ?? [], kinds)
             return task.spec.changes.filter { $0.operation != .run }.flatMap { change in
-                let object = (known.object(change.target) ?? [:]).applying(["spec": .object(change.spec ?? [:])])
-                return ([change.target] + [ActedTarget.scaling(by: object)?.target].compactMap(\.self))
+                let new: JSONValue = [
+                    "apiVersion": .string(change.target.apiVersion ?? "v1"), "kind": .string(change.target.kind.name),
+                ]
+                let object = (known.object(change.target) ?? new).applying(["spec": .object(change.spec ?? [:])])
+                return ([change.target] + [kinds.scaling(by: object)?.target].compactMap(\.self))
                     .map { "\($0.kind.rawValue) \(subject.key.namespace)/\($0.name)" }
             }
         }

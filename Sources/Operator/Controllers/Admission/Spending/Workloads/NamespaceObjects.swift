@@ -7,16 +7,16 @@ import KubeCore
 public struct NamespaceObjects: Sendable {
     private var objects: [TargetKind: [String: JSONValue]] = [:]
     /// By the kind and the name of the workload that they scale.
-    private var scalers: [TargetKind: [String: [JSONValue]]] = [:]
+    private var scalers: [TargetKind: [String: [(object: JSONValue, replicas: ClosedRange<Int>)]]] = [:]
 
     /// - Parameter all: each with its `apiVersion` and `kind`. Of two with one name, the first counts.
-    public init(_ all: [JSONValue] = []) {
+    package init(_ all: [JSONValue], _ kinds: WorkloadKinds) {
         for object in all {
             let target = Self.target(of: object)
             guard objects[target.kind]?[target.name] == nil else { continue }
             objects[target.kind, default: [:]][target.name] = object
-            guard let scaled = ActedTarget.scaling(by: object)?.target else { continue }
-            scalers[scaled.kind, default: [:]][scaled.name, default: []].append(object)
+            guard let (scaled, replicas) = kinds.scaling(by: object) else { continue }
+            scalers[scaled.kind, default: [:]][scaled.name, default: []].append((object, replicas))
         }
     }
 
@@ -41,7 +41,7 @@ public struct NamespaceObjects: Sendable {
     /// The change with the replica range of its autoscalers. An indirect change already has its own range.
     package func scaled(_ change: TargetChange, _ kinds: WorkloadKinds) -> TargetChange {
         guard change.through == nil, change.mayHaveAutoscaler(kinds) else { return change }
-        let ranges = autoscalers(of: change).compactMap { ActedTarget.scaling(by: $0)?.replicas }
+        let ranges = (scalers[change.kind]?[change.target] ?? []).map(\.replicas)
         var change = change
         change.mostReplicas = ranges.map(\.upperBound).max()
         change.state.minReplicasBefore = ranges.map(\.lowerBound).max()
@@ -49,7 +49,9 @@ public struct NamespaceObjects: Sendable {
         return change
     }
 
-    package func autoscalers(of change: TargetChange) -> [JSONValue] { scalers[change.kind]?[change.target] ?? [] }
+    package func autoscalers(of change: TargetChange) -> [JSONValue] {
+        (scalers[change.kind]?[change.target] ?? []).map(\.object)
+    }
 
     package static func target(of object: JSONValue) -> ChangeTarget {
         ChangeTarget(

@@ -18,14 +18,27 @@ package struct WorkloadReader: Sendable {
     private let namespace: String
     private var memory: Memory?
     let kinds: WorkloadKinds
+    /// The kinds of autoscalers that it lists besides HorizontalPodAutoscalers.
+    private let otherScalers: [TargetKind]
 
     init(_ context: ControllerContext, in namespace: String, remembering memory: Memory? = nil) {
         (client, self.namespace, self.memory) = (context.client, namespace, memory)
-        kinds = context.cluster.policySetNow.workloadKinds
+        let policies = context.cluster.policySetNow
+        kinds = policies.workloadKinds
+        // Each kind costs two requests, so it is listed only where a policy uses it. An active ScaledObject has a
+        // HorizontalPodAutoscaler anyway, and agents can resume a paused one only if a policy names its kind.
+        otherScalers = kinds.autoscalerKinds.filter { kind in
+            kind != .horizontalPodAutoscaler
+                && policies.policies.contains { policy in
+                    policy.spec?.match.kinds.contains(kind) == true
+                        || policy.spec?.workloadKinds.contains { $0.kind == kind } == true
+                }
+        }
     }
 
     package init(client: any ClusterClient, in namespace: String, _ kinds: WorkloadKinds) {
         (self.client, self.namespace, self.kinds) = (ReadingClient(client), namespace, kinds)
+        otherScalers = kinds.autoscalerKinds.filter { $0 != .horizontalPodAutoscaler }
     }
 
     /// The change with its references, the claims of its pods, and the range of its autoscalers.
@@ -43,9 +56,9 @@ package struct WorkloadReader: Sendable {
         // are read only when needed and a missing permission is tolerated.
         let scalers =
             before?.mayCost == true || after?.mayCost == true
-            ? try await autoscalers()
-            : change.before == nil || !isForApproval ? [] : try await unlessForbidden(autoscalers) ?? []
-        return NamespaceObjects(scalers + [scaler].compactMap(\.self)).scaled(change, kinds)
+            ? try await allAutoscalers()
+            : change.before == nil || !isForApproval ? [] : try await unlessForbidden(allAutoscalers) ?? []
+        return NamespaceObjects(scalers + [scaler].compactMap(\.self), kinds).scaled(change, kinds)
     }
 
     /// The change with its references and the claims of its pods. The gate reports anything missing here as unknown.
@@ -109,13 +122,13 @@ package struct WorkloadReader: Sendable {
             target.before = direct?["spec"]
             planned.append(target)
             objects += [direct].compactMap(\.self)
-            for acted in ActedTarget.all(of: target) where acted.protection(from: target) == nil {
+            for acted in ActedTarget.all(of: target, kinds) where acted.protection(from: target) == nil {
                 objects += [try await unlessForbidden { try await object(acted.target) }].compactMap(\.self)
             }
         }
         planned += objects.map(TargetChange.init(unchanged:))
         if planned.contains(where: { $0.mayHaveAutoscaler(kinds) }) {
-            objects += try await unlessForbidden(autoscalers) ?? []
+            objects += try await unlessForbidden(allAutoscalers) ?? []
         }
         var reader = self
         reader.memory = Memory()
@@ -161,9 +174,26 @@ package struct WorkloadReader: Sendable {
         return try await client.find(ResourceReference(kind: kind, key: key))
     }
 
-    /// The items of a list do not name their kind.
-    func autoscalers() async throws -> [JSONValue] {
-        let kind = ResourceKind.horizontalPodAutoscaler
+    /// The HorizontalPodAutoscalers of the namespace.
+    func autoscalers() async throws -> [JSONValue] { try await list(.horizontalPodAutoscaler) }
+
+    /// With the autoscalers of other kinds that the cluster has and that may be listed. A paused ScaledObject has no
+    /// HorizontalPodAutoscaler.
+    private func allAutoscalers() async throws -> [JSONValue] {
+        var scalers = try await autoscalers()
+        for kind in otherScalers {
+            guard let version = kinds[kind]?.listedVersion else { continue }
+            let found: [JSONValue]? = try await unlessForbidden {
+                guard let resource = try await client.resourceKind(kind.name, apiVersion: version) else { return nil }
+                return try await list(resource)
+            }
+            scalers += found ?? []
+        }
+        return scalers
+    }
+
+    /// The items of a list do not name their kind, so this adds it.
+    private func list(_ kind: ResourceKind) async throws -> [JSONValue] {
         do {
             return try await client.list(kind, in: namespace, labelled: nil).map {
                 $0.merging(patch: ["apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind)])

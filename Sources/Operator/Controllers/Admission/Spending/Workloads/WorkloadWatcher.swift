@@ -215,7 +215,10 @@ struct WorkloadWatcher: Sendable {
         -> WorkloadCache.Summary?
     {
         if kind.kind == .horizontalPodAutoscaler {
-            return ActedTarget.scaling(by: packed.value).map {
+            let scaler = packed.value.merging(patch: [
+                "apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind.name),
+            ])
+            return context.cluster.policySetNow.workloadKinds.scaling(by: scaler).map {
                 .autoscaler(of: $0.target.kind, name: $0.target.name, replicas: $0.replicas)
             }
         }

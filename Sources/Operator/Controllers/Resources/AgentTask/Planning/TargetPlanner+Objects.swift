@@ -15,7 +15,7 @@ extension TargetPlanner {
             let planned = change.operation == .run ? try planJob(change, of: request.uid) : try planChange(change)
             guard case .planned(let direct, let admitted, let denials) = planned else { return [planned] }
             if let cluster = source.cluster {
-                for acted in ActedTarget.all(of: direct) {
+                for acted in ActedTarget.all(of: direct, source.policies.workloadKinds) {
                     if let cause = acted.protection(from: direct) { return [.refused(.targetProtected(cause: cause))] }
                     if let refused = cluster.refusal(of: acted.target, through: change.target.title, for: request) {
                         return [refused]
@@ -55,8 +55,9 @@ extension TargetPlanner {
 
     /// The changes of the objects on which the target of a change acts.
     func indirectChanges(of change: TargetChange) throws -> [TargetChange] {
+        let all = ActedTarget.all(of: change, source.policies.workloadKinds)
         // Skip protected targets: the gate denies them, and the controller may not even be allowed to read them.
-        try ActedTarget.all(of: change).filter { $0.protection(from: change) == nil }.map { acted in
+        return try all.filter { $0.protection(from: change) == nil }.map { acted in
             guard ObjectName.isPossible(acted.target.name) else {
                 throw UnavailableTarget(message: ObjectName.problem(with: acted.target.name))
             }
@@ -128,7 +129,7 @@ extension TargetPlanner {
     /// The autoscaler that would overwrite the replicas of a target; nil if there is none.
     private func autoscaler(of target: ChangeTarget) throws -> String? {
         try source.autoscalers().first { scaler in
-            let scaled = ActedTarget.scaling(by: scaler)?.target
+            let scaled = source.policies.workloadKinds.scaling(by: scaler)?.target
             return scaled?.kind == target.kind && scaled?.name == target.name
         }?[path: "metadata", "name"]?.stringValue
     }

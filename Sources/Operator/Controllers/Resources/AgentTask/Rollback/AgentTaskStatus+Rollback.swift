@@ -43,7 +43,7 @@ extension AgentTaskStatus {
         guard let cost = plan?.cost, cost.hourlyDelta > .zero else { return "" }
         let hourly = cost.hourlyDelta
         return """
-            ; keeping them would cost \(hourly.text) \(cost.currency) per hour, \((hourly * Money.hoursPerMonth).text) \
+            ; keeping them would cost \(hourly.text) \(cost.currency) per hour, \(cost.monthly.delta.text) \
             per month
             """
     }
