@@ -42,6 +42,9 @@ final class WorkloadChange: Sendable {
     let isWaiting: Bool
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
+    /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
+    let dutyBefore: Duty?
+    let duty: Duty?
     /// The workload's current entry in the ledger.
     let counted: CountedWorkload?
     /// Its smallest size before the recent increases without approval; nil if the change counts alone.
@@ -94,6 +97,8 @@ final class WorkloadChange: Sendable {
         queue = (new ?? old)?.queue
         isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
         self.present = present
+        dutyBefore = old?.duty
+        duty = new?.duty
         let steps = counted?.unapproved.filter { ($0.isMinimum == true) == isAboutLeast } ?? []
         start =
             raises ? steps.smallest(below: (isAboutLeast ? least : most).before, within: window, at: context.now) : nil
@@ -205,7 +210,7 @@ extension WorkloadKinds {
 
 extension FieldChange {
     /// For workloads whose pods are unknown: whether the field only lowers a number of replicas, or suspends the workload.
-    fileprivate var stopsOrShrinks: Bool {
+    var stopsOrShrinks: Bool {
         let name = path.split(separator: "/").last?.lowercased() ?? ""
         if name == "suspend" { return to == true }
         guard name.hasSuffix("replicas") || name == "replicacount", let from = from?.integerValue,
