@@ -468,7 +468,7 @@ enum FullObjects {
           scaling: [{at: "2026-11-21T10:08:59Z", from: 2, to: 6, leasedSince: "2026-11-21T09:08:59Z"}]
           unapproved: [{at: "2026-11-21T10:08:59Z", replicas: 2, floor: 1}]
           provider: {kind: NodePool, name: np, uid: u, replicas: 6, waitingSince: "2026-11-21T10:08:59Z", joined: 2, message: m,
-            autoscaled: true, referenced: true, takeover: {at: "2026-11-21T10:08:59Z", replicas: 2, size: 2, kept: 4}}
+            nodeGroup: g, autoscaled: true, referenced: true, takeover: {at: "2026-11-21T10:08:59Z", replicas: 2, size: 2, kept: 4}}
           machines:
           - {nodes: 2, instanceType: t, gpuClass: c, gpusPerNode: 8, capacityType: Spot, region: r, zone: z, draining: true}
           leaving:

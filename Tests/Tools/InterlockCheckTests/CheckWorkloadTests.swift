@@ -90,6 +90,42 @@ struct CheckWorkloadTests {
         report.findings.filter { $0.level == .denied }.map(\.rule)
     }
 
+    @Test(
+        "Nodes and NodePools among the files give a workload the price of the machines that it selects",
+        arguments: [
+            """
+            apiVersion: v1
+            kind: Node
+            metadata: {name: a, labels: {fleet: serve, nvidia.com/gpu.product: NVIDIA-L4}}
+            status: {capacity: {nvidia.com/gpu: 2}}
+            """,
+            """
+            apiVersion: karpenter.sh/v1
+            kind: NodePool
+            metadata: {name: serve}
+            spec:
+              template:
+                metadata: {labels: {fleet: serve}}
+                spec: {requirements: [{key: node.kubernetes.io/instance-type, operator: In, values: [g6.12xlarge]}]}
+            """,
+        ])
+    func machines(object: String) {
+        let workload = """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: rank, namespace: dev}
+            spec:
+              template:
+                spec:
+                  nodeSelector: {fleet: serve}
+                  containers: [{name: main, image: rank, resources: {limits: {nvidia.com/gpu: 2}}}]
+            ---
+
+            """
+        #expect(report(workload).changes.last?.plan?.cost?.hourlyDelta == Money(8))
+        #expect(report(workload + object).changes.last?.plan?.cost?.hourlyDelta == Money(2))
+    }
+
     @Test("a manifest of a kind that a policy names is judged, with its autoscaler, and is not reported as skipped")
     func manifests() {
         let large = report(Self.manifest(replicas: 40))

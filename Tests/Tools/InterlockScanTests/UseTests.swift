@@ -40,6 +40,15 @@ struct ScanUseTests {
         #expect(scan.unrequested?.hourly == .exactly("55"))
     }
 
+    @Test("a fraction of the KAI Scheduler counts, and the pod that reserves its GPU does not")
+    func fractions() throws {
+        var half = Fixture.pod("half", in: "shop", on: "a", [:])
+        half["metadata"]?["annotations"] = ["gpu-fraction": "0.5"]
+        let reservation = Fixture.pod("gpu", in: "kai-resource-reservation", on: "a", ["nvidia.com/gpu": 1])
+        let scan = try Fixture.scan([Fixture.node("a", "g6.xlarge"), half, reservation])
+        #expect(scan.namespaces?.map(\.share.hourly) == [.exactly("0.5")])
+    }
+
     @Test("pods never have more than their node")
     func tooMany() throws {
         let scan = try Fixture.scan([

@@ -14,6 +14,8 @@ public struct Commitments: Sendable {
     private var unpriced: SortedKeys = SortedKeys()
     /// For each later date, the pools that have no price from then on.
     private var ending: [SortedKeys] = []
+    /// Pools that govern an existing object, or will.
+    private(set) var references: TreeSet<ObjectKey> = []
     /// Finds the pools by the objects that make their nodes.
     private(set) var index: PoolIndex = PoolIndex()
     /// The nodes and NodePools of the cluster, for estimates.
@@ -57,6 +59,11 @@ public struct Commitments: Sendable {
             if old?.pool == newValue { return }
             let new = newValue.map { appraise($0) }
             entries[key] = new
+            if newValue?.specs.contains(where: \.isReference) == true {
+                references.insert(key)
+            } else {
+                references.remove(key)
+            }
             index.replace(old?.pool, by: newValue, at: key)
             noteMissingPrices(of: key, new)
             ledgers = ledgers.mapValues { ledger in

@@ -80,7 +80,10 @@ extension DecodedChange {
                 ([.setImage, .setResources, .undoRollout].contains(operation) ? fields(after: ": ") : "") + gpus
             )
         }
-        if change.operation == .run { return ("Run", (job.map { " with \($0.summary)" } ?? "") + risks) }
+        if change.operation == .run {
+            let use: String = job.map { " with \($0.summary)" } ?? ""
+            return ("Run", use + (workload?.shortageRemark ?? "") + risks)
+        }
         // The fields of a direct creation include all defaults of the API server.
         guard let before else { return ("Create", gpus + (change.direct == nil ? fields(after: ": ") : "")) }
         guard let old = before["replicas"]?.integerValue, let new = after["replicas"]?.integerValue, old != new else {

@@ -8,6 +8,19 @@ package enum NodeSource: Sendable, Hashable {
     /// With the name of the group at its cloud.
     case nodeGroup(NodeGroupKind, String)
     case clusterAPI(MachineKind, ObjectKey)
+
+    /// The existing object that a pool of this namespace names; nil if it names none.
+    init?(_ provider: PoolProvider, in namespace: String, nameOnNodes: String?) {
+        if let pool = provider.nodePool {
+            self = .nodePool(pool.name)
+        } else if let group = provider.nodeGroup {
+            self = .nodeGroup(group.kind, nameOnNodes ?? group.name)
+        } else if let target = provider.clusterAPI {
+            self = .clusterAPI(target.kind, ObjectKey(namespace: namespace, name: target.name))
+        } else {
+            return nil
+        }
+    }
 }
 
 /// What the labels and annotations of a node say about the pool that it may belong to.

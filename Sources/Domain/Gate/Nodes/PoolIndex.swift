@@ -11,6 +11,7 @@ struct PoolIndex: Sendable {
     /// The pools whose nodes only their owner labels, by the pool's name.
     private var byLabel: TreeDictionary<String, [ObjectKey]> = [:]
     private(set) var revision: Revision = Revision()
+    private(set) var groups: GovernedGroups = .none
 
     /// The pools that name the object in their admitted or reserved spec, in order.
     func pools(of source: NodeSource) -> [ObjectKey] { bySource[source] ?? [] }
@@ -25,6 +26,11 @@ struct PoolIndex: Sendable {
         revision = Revision()
         Self.move(key, from: old?.source, to: new?.source, in: &bySource)
         Self.move(key, from: old?.ownersLabel, to: new?.ownersLabel, in: &byLabel)
+        let template: NodeTemplate? = new.flatMap { NodeTemplate(of: $0) }
+        guard template != groups.templates[key] else { return }
+        var templates: [ObjectKey: NodeTemplate] = groups.templates
+        templates[key] = template
+        groups = GovernedGroups(templates)
     }
 
     private static func move<Place: Hashable>(
@@ -46,10 +52,7 @@ struct PoolIndex: Sendable {
 extension Commitments.Pool {
     /// The existing object that the pool governs, or will.
     var source: NodeSource? {
-        guard let provider = (admitted ?? reserved)?.provider else { return nil }
-        if let pool = provider.nodePool { return .nodePool(pool.name) }
-        if let group = provider.nodeGroup { return .nodeGroup(group.kind, nameOnNodes ?? group.name) }
-        return provider.clusterAPI.map { .clusterAPI($0.kind, ObjectKey(namespace: key.namespace, name: $0.name)) }
+        (admitted ?? reserved).flatMap { NodeSource($0.provider, in: key.namespace, nameOnNodes: nameOnNodes) }
     }
 
     /// The value of `PoolKey.name`, if it is the owner of the nodes who sets that label.

@@ -113,7 +113,7 @@ final class DecodedChange: @unchecked Sendable {
 
     private var ownEffect: String? {
         if case .cloudResource(_, let after?) = content, after.isReplaced { return "deleted and recreated" }
-        if let job { return "runs with \(job.summary)" }
+        if let job { return "runs with \(job.summary)\(workload?.shortageRemark ?? "")" }
         if let actor = change.through {
             let old = change.before?["replicas"]?.integerValue
             var limits: [String] = []

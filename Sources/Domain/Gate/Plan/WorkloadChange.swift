@@ -36,6 +36,8 @@ final class WorkloadChange: Sendable {
     let start: WorkloadStep?
     let window: DurationString
     let scaler: WorkloadScaler?
+    /// Set if the pools of its pods are too small for the change.
+    let shortage: PoolShortage?
 
     var before: WorkloadSize { isAboutLeast ? least.before : most.before }
     var after: WorkloadSize { isAboutLeast ? least.after : most.after }
@@ -57,6 +59,12 @@ final class WorkloadChange: Sendable {
                 after: WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices))
         }
         let (least, most) = (sizes(.least), sizes(.most))
+        shortage =
+            most.after.boundPods.isEmpty
+            ? nil
+            : PoolShortage(
+                of: change, in: request.namespace, sizes: most, current: sizes(.current).before,
+                replicas: new?.replicas?.most, pools, in: context)
         let isAboutLeast = most.after.problem == nil && least.after.exceeds(least.before) && least.growth > most.growth
         let isLonger = new?.outlasts(old) == true && most.after.hourly > .zero
         let raises =
@@ -150,10 +158,13 @@ final class WorkloadChange: Sendable {
         let old = before.unknownGPUs == nil && before.gpus != after.gpus ? "\(before.gpus) → " : ""
         var gpus = "\(old)\(after.gpus) \(after.gpus == 1 ? "GPU" : "GPUs")"
         if isAboutLeast { gpus = "at least \(gpus) of at most \(most.after.gpus)" }
-        guard let pool = after.pool, after.gpusOnPool > 0 else { return gpus }
+        guard after.gpusOnPool > 0 else { return gpus }
         let part = after.gpusOutside == 0 ? "" : ", \(after.gpusOnPool) of them"
-        return "\(gpus)\(part) on GPUNodePool \(pool.name)"
+        return "\(gpus)\(part) on \(after.pools.poolTitle)\(shortageRemark)"
     }
+
+    /// For the end of a summary; empty if all pods fit.
+    var shortageRemark: String { shortage.map { " (\($0.summary))" } ?? "" }
 
     /// For the plan: `8 → 14 GPUs within 1h without approval, +41.28 USD per hour`.
     func sum(in currency: String?) -> String? {

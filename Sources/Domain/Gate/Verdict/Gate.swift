@@ -65,6 +65,7 @@ public enum Gate {
                 input.requesterSum?.until
             ]
         assessment.sumChangesAt = ends.compactMap(\.self).min()
+        assessment.shortages = input.shortages
         assessment.uid = request.uid
         assessment.involved = InvolvedPerson.all(in: request, input.changes)
         assessment.identities = context.policies.identities

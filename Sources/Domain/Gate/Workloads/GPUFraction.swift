@@ -34,6 +34,33 @@ struct GPUFraction: Sendable, Hashable {
     }
 }
 
+/// The pod templates of an object that request a part of a GPU. A definition yields only their PodSpecs, so this finds
+/// the annotations that belong to one, for every kind.
+struct FractionalTemplates {
+    private var templates: [(containers: JSONValue, annotations: JSONValue)] = []
+
+    init(in object: JSONValue) { add(object) }
+
+    private mutating func add(_ value: JSONValue) {
+        if let containers = value[path: "spec", "containers"] {
+            guard let annotations = value[path: "metadata", "annotations"], GPUFraction(annotations: annotations) != nil
+            else { return }
+            return templates.append((containers, annotations))
+        }
+        for element in value.arrayValue ?? [] { add(element) }
+        for (_, member) in value.objectValue ?? [:] { add(member) }
+    }
+
+    /// Of templates with the same containers, those with the largest request.
+    ///
+    /// - Parameter parts: a PodSpec, and what a definition adds to it.
+    func annotations(of parts: [JSONValue]) -> JSONValue? {
+        func units(_ annotations: JSONValue) -> Int { GPUFraction(annotations: annotations)?.units(onGPUOf: nil) ?? 0 }
+        let own = templates.filter { template in parts.contains { $0["containers"] == template.containers } }
+        return own.map { $0.annotations }.max { units($0) < units($1) }
+    }
+}
+
 extension PodDevices {
     /// The scheduler holds each shared GPU with a pod of its own in these namespaces. Counting that pod beside the pods
     /// that use the GPU would count the GPU twice.

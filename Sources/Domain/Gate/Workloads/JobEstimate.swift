@@ -28,11 +28,14 @@ struct JobEstimate: Sendable, Hashable {
         problem = size.unknownGPUs ?? size.unknownPrice ?? (duration == nil ? "it has no activeDeadlineSeconds" : nil)
         guard problem == nil, let duration else { return }
         var hourly = size.hourly
-        if let key = size.pool, let spec = pools.spec(key) {
+        if !size.pools.isEmpty {
             let placement = PodPlacement(pod: change.after?[path: "template", "spec"] ?? [:])
-            switch Self.hourly(of: size, at: placement, on: key, spec, prices) {
-            case .success(let price): hourly = hourly + price
-            case .failure(let reason): problem = reason.message
+            for key in size.pools {
+                switch pools.spec(key).map({ Self.hourly(of: size, at: placement, on: key, $0, prices) }) {
+                case .success(let price)?: hourly = max(hourly, size.hourly + price)
+                case .failure(let reason)?: problem = reason.message
+                case nil: break
+                }
             }
         } else if let pool = change.pool, pools.spec(ObjectKey(namespace: namespace, name: pool)) == nil {
             problem = "GPUNodePool \(pool) does not exist or is not admitted"

@@ -11,9 +11,18 @@ struct PodPlacement: Sendable, Hashable {
     private(set) var instanceTypes: [String] = []
     /// As clouds and NVIDIA's feature discovery name them: `h100`, `nvidia-tesla-t4`, `NVIDIA-A100-SXM4-40GB`.
     private(set) var models: [String] = []
+    /// The whole requirement, for comparing it with the nodes of a cluster.
+    let selection: NodeSelection
+
+    static let modelLabels: [String] = [
+        "nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "cloud.google.com/gke-tpu-accelerator",
+        "karpenter.k8s.aws/instance-gpu-name", "eks.amazonaws.com/instance-gpu-name", "k8s.amazonaws.com/accelerator",
+        "karpenter.azure.com/sku-gpu-name",
+    ]
 
     /// - Parameter pod: a PodSpec.
     init(pod: JSONValue) {
+        selection = NodeSelection(pod: pod)
         nodeName = pod["nodeName"]?.stringValue.flatMap { $0.isEmpty ? nil : $0 }
         let required = pod[path: "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]
         let terms = (required?["nodeSelectorTerms"]?.arrayValue ?? []).map(Self.values(ofTerm:))
@@ -24,10 +33,7 @@ struct PodPlacement: Sendable, Hashable {
         for (key, value) in pod["nodeSelector"]?.objectValue ?? [:] { allowed[key] = [value.stringValue ?? ""] }
         guard !allowed.isEmpty else { return }
         instanceTypes = values("node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type")
-        models = values(
-            "nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "cloud.google.com/gke-tpu-accelerator",
-            "karpenter.k8s.aws/instance-gpu-name", "eks.amazonaws.com/instance-gpu-name",
-            "k8s.amazonaws.com/accelerator", "karpenter.azure.com/sku-gpu-name")
+        models = Set(Self.modelLabels.flatMap { allowed[$0] ?? [] }).sorted()
     }
 
     private static func values(ofTerm term: JSONValue) -> [String: Set<String>] {
@@ -75,7 +81,7 @@ struct PodPlacement: Sendable, Hashable {
     }
 
     /// Whether it selects only the nodes of the existing object that a pool governs.
-    func selectsObject(of spec: GPUNodePoolSpec) -> Bool {
+    private func selectsObject(of spec: GPUNodePoolSpec) -> Bool {
         if let pool = spec.provider.nodePool { return values(ReferenceLabel.nodePool) == [pool.name] }
         return spec.provider.nodeGroup.map { values(ReferenceLabel.of($0.kind)) == [$0.name] } ?? false
     }

@@ -15,10 +15,12 @@ package struct PodSet: Sendable, Hashable {
     /// Zero for pods that cannot cost anything, so that those compare as equal.
     private(set) var requests: PodRequests = PodRequests()
 
-    /// - Parameter pod: a PodSpec.
-    package init(count: Int, pod: JSONValue) {
+    /// - Parameters:
+    ///   - pod: a PodSpec.
+    ///   - annotations: those of the pods.
+    package init(count: Int, pod: JSONValue, annotations: JSONValue? = nil) {
         (self.count, minCount, currentCount) = (count, count, count)
-        devices = PodDevices(pod: pod)
+        devices = PodDevices(pod: pod, annotations: annotations)
         placement = PodPlacement(pod: pod)
         if mayCost { requests = PodRequests(pod: pod) }
     }

@@ -1,19 +1,33 @@
 import InterlockAPI
-import JSON
 import KubeCore
 
-/// The pools on which workloads may run, and how many of their GPUs no workload has taken yet.
+/// The machines and pools on which workloads may run, and how many GPUs of the pools no workload has taken yet.
 struct PoolRoom: Sendable {
+    /// What sizes depend on besides prices and room. A cache can keep it, because it does not hold the commitments.
+    struct Basis: Sendable {
+        fileprivate let machines: ClusterMachines
+        fileprivate let pools: PoolIndex.Revision
+
+        func isSame(as other: Basis) -> Bool { machines === other.machines && pools === other.pools }
+    }
+
     private let commitments: Commitments
     /// The pools that a request changes; nil for one that it deletes.
     private var changed: [ObjectKey: GPUNodePoolSpec?] = [:]
     private var taken: [String: Int] = [:]
-    /// Whether every pool has room foreverything.
+    private(set) var basis: Basis
+    /// Whether every pool has room for everything.
     var isEndless = false
 
-    init(_ commitments: Commitments) { self.commitments = commitments }
+    init(_ commitments: Commitments) {
+        self.commitments = commitments
+        basis = Basis(machines: commitments.machines, pools: commitments.index.revision)
+    }
 
-    mutating func assume(_ spec: GPUNodePoolSpec?, for key: ObjectKey) { changed[key] = .some(spec) }
+    mutating func assume(_ spec: GPUNodePoolSpec?, for key: ObjectKey) {
+        changed[key] = .some(spec)
+        basis = Basis(machines: commitments.machines, pools: PoolIndex.Revision())
+    }
 
     /// - Parameter pool: as `namespace/name`.
     mutating func take(_ gpus: Int, of pool: String?) {
@@ -27,27 +41,77 @@ struct PoolRoom: Sendable {
         return commitments[key].flatMap { $0.admitted ?? $0.reserved }
     }
 
-    /// The pool whose nodes the pods select: by Interlock's labels, or by those of an existing object.
+    // MARK: Pools that pods name
+
+    /// The pool that the pods name: by Interlock's labels, or by that of the object which the pool governs. This needs
+    /// no knowledge of the cluster.
     func pool(selectedBy placement: PodPlacement, in namespace: String) -> ObjectKey? {
-        if let key = placement.pool(forPodsIn: namespace) { return key }
-        return (placement.selectedSources.flatMap { commitments.index.pools(of: $0) } + changed.keys)
-            .filter { spec($0).map(placement.selectsObject) == true }.min()
+        placement.pool(forPodsIn: namespace) ?? placement.selectedSources.compactMap(pool(of:)).min()
     }
 
-    /// Whether the pods can run only on this pool, so that the pool's size limits them.
-    ///
-    /// Only Karpenter labels nodes in a way that proves their pool. A NodePool whose limit exceeds the admitted size
-    /// may not be under Interlock's control yet.
+    private func pool(of source: NodeSource) -> ObjectKey? {
+        (commitments.index.pools(of: source) + changed.keys).filter { self.source(of: $0) == source }.min()
+    }
+
+    private func source(of key: ObjectKey) -> NodeSource? {
+        spec(key).flatMap { NodeSource($0.provider, in: key.namespace, nameOnNodes: commitments[key]?.nameOnNodes) }
+    }
+
+    /// Whether the pods that name a pool can run only there, so that the pool's size limits them.
     func binds(_ placement: PodPlacement, to key: ObjectKey, _ spec: GPUNodePoolSpec) -> Bool {
         if spec.provider.karpenter != nil { return placement.pool(forPodsIn: key.namespace) == key }
-        guard spec.provider.nodePool != nil, placement.selectsObject(of: spec) else { return false }
+        return source(of: key).map(placement.selectedSources.contains) == true && limitsItsNodes(key)
+    }
+
+    /// Whether the size of a workload with these pods depends on the room that others have taken. That is so only if
+    /// they name a pool that does not bind them.
+    func dependsOnRoom(_ placement: PodPlacement, in namespace: String) -> Bool {
+        guard let key = pool(selectedBy: placement, in: namespace), let spec = spec(key) else { return false }
+        return !binds(placement, to: key, spec)
+    }
+
+    // MARK: The cluster
+
+    /// Nil if the cluster is not known, or the pod has no single kind of accelerator.
+    func reach(of set: PodSet, _ pod: Accelerators, prices: PriceTable) -> PodReach? {
+        guard pod.units.count == 1, let (resource, units) = pod.units.first else { return nil }
+        let requested: Set<String> = Set(set.devices.resources.keys).union([resource].compactMap(\.self))
+        let demand = ClusterChoices.Demand(
+            placement: set.placement, resource: resource, gpuUnits: units, requested: requested)
+        return commitments.machines.choices(beside: commitments.index.groups, at: prices)?.reach(of: demand)
+    }
+
+    /// The pools that govern every machine on which the pods can run, in order; empty if some machine has none.
+    func pools(confining reach: PodReach) -> [ObjectKey] {
+        guard reach.isComplete else { return [] }
+        var keys: Set<ObjectKey> = []
+        for origin in reach.origins {
+            var key: ObjectKey? = commitments.pool(governing: origin)
+            // The request may create the pool, or an admitted task may be about to.
+            if case .nodePool(let name)? = origin.source { key = pool(of: .nodePool(name)) ?? key }
+            guard let key, keys.contains(key) || limitsItsNodes(key) else { return [] }
+            keys.insert(key)
+        }
+        return keys.sorted()
+    }
+
+    /// An object with more nodes than are admitted may not be under Interlock's control yet. A group without a node
+    /// here may be one of another cluster.
+    private func limitsItsNodes(_ key: ObjectKey) -> Bool {
+        guard let spec = spec(key) else { return false }
+        if spec.provider.karpenter != nil { return true }
+        guard let source = source(of: key),
+            spec.provider.nodePool != nil || commitments.machines.sources.contains(source)
+        else { return false }
         let staying = (commitments[key]?.machines ?? []).filter { !$0.isDraining }
         return staying.reduce(Int128(0)) { $0 + Int128(spec.size(of: $1)) } <= Int128(spec.desiredReplicas)
     }
 
+    // MARK: Room
+
+    func gpus(of key: ObjectKey) -> Int { spec(key).map { Int(min(PoolCount.gpus.value(of: $0), 1 << 40)) } ?? 0 }
+
     func room(in key: ObjectKey) -> Int {
-        if isEndless { return 1 << 40 }
-        let gpus = spec(key).map { Int(min(PoolCount.gpus.value(of: $0), 1 << 40)) } ?? 0
-        return max(0, gpus - taken[key.description, default: 0])
+        isEndless ? 1 << 40 : max(0, gpus(of: key) - taken[key.description, default: 0])
     }
 }

@@ -2,7 +2,8 @@ import InterlockAPI
 import Machines
 import Synchronization
 
-/// The price of pods outside of pools: their share of the most expensive machine that their selectors allow.
+/// The price of pods outside of pools: their share of the most expensive machine on which they can run. The
+/// cluster tells which that is, and the price list is the last resort.
 extension PriceTable {
     typealias PodPrice = Result<(hourly: Money, assumption: String?), PriceProblem>
 
@@ -36,18 +37,23 @@ extension PriceTable {
         let placement: PodPlacement
     }
 
-    func hourly(of pod: Accelerators, _ requests: PodRequests, pods: Int, at placement: PodPlacement) -> PodPrice {
+    /// - Parameter reach: nil if the cluster is not known.
+    func hourly(
+        of pod: Accelerators, _ requests: PodRequests, pods: Int, at placement: PodPlacement,
+        within reach: PodReach? = nil
+    ) -> PodPrice {
         if let problem { return .failure(PriceProblem(message: problem)) }
         var sum = Money.zero
         // The wording of the assumption is part of the plan's digest.
         var assumption: String?
         let demands: [String?: Int] = pod.units.isEmpty ? [nil: 0] : pod.units
         for (resource, gpuUnits) in demands.sorted(by: { ($0.key ?? "") < ($1.key ?? "") }) {
-            let found: [Offer]
-            do throws(PriceProblem) {
-                found = try rememberedOffers(for: Selection(resource: resource, placement: placement)).get()
-            } catch {
-                return .failure(error)
+            var found: [Offer] = reach?.offers ?? []
+            if reach == nil || reach?.doubt != nil {
+                switch rememberedOffers(for: Selection(resource: resource, placement: placement)) {
+                case .success(let listed): found += listed
+                case .failure(let problem): return .failure(problem)
+                }
             }
             let costs = found.map { (offer: $0, cost: $0.cost(gpuUnits: gpuUnits, requests, pods: pods)) }
             guard let (costliest, cost) = costs.max(by: { ($0.cost, $1.offer.name) < ($1.cost, $0.offer.name) }) else {
@@ -62,8 +68,11 @@ extension PriceTable {
                     ? "pods without a GPU are priced by their share of the CPUs or memory of \(costliest.name)"
                     : "each pod without a GPU is priced as a whole \(costliest.name), whose CPUs and memory no PriceBook lists"
             } else if placement.instanceTypes.isEmpty, placement.models.isEmpty {
-                assumption =
-                    "priced as \(costliest.name), the dearest in the PriceBooks, because the pods select no GPU"
+                let doubt: String? = reach == nil ? "the pods select no GPU" : reach?.doubt
+                let reason: String =
+                    doubt.map { "the dearest in the PriceBooks, because \($0)" }
+                    ?? "the most expensive machine in the cluster on which the pods can run"
+                assumption = "priced as \(costliest.name), \(reason)"
             }
         }
         return .success((sum, assumption))
@@ -134,6 +143,24 @@ extension PriceTable {
         return classes + types.compactMap { offer(ofType: $0, at: placement) }
     }
 
+    /// What a machine of the cluster costs at most; empty if nothing tells.
+    ///
+    /// Without a price of its own, it costs as much as on demand, or else as the most expensive machine with its GPUs.
+    /// An instance type that the pods name needs its own price.
+    func offers(for type: NodeType, at placement: PodPlacement) -> [Offer] {
+        let regions: [String] = type.region.map { [$0] } ?? []
+        for capacityType in [type.capacityType, .onDemand] {
+            guard let hourly = highest(for: type.spec, in: regions, as: capacityType) else { continue }
+            return [offer(type.title, ofType: type.instanceType ?? "", hourly: hourly, gpus: type.gpus)]
+        }
+        guard let gpuClass = type.gpuClass, placement.instanceTypes.isEmpty else { return [] }
+        return offers(at: placement) { other, _ in GPUClassNames.areSame(other, gpuClass) }.map { offer in
+            var offer = offer
+            offer.name = gpuClass.shown
+            return offer
+        }
+    }
+
     private func offer(ofType type: String, at placement: PodPlacement) -> Offer? {
         // If the PriceBooks disagree, the smallest GPU count is used, because it gives the highest price per GPU.
         let known = facts[type]?.min { $0.gpus < $1.gpus }
@@ -141,24 +168,32 @@ extension PriceTable {
         node.instanceType = type
         node.gpuClass = known?.gpuClass ?? ""
         node.gpusPerNode = min(max(1, known?.gpus ?? 1), 1 << 20)
-        let builtIn = InstanceCapacity.builtIn[type]
         return highest(for: node, at: placement).map {
-            Offer(
-                name: type, hourly: $0, gpus: known == nil ? nil : node.gpusPerNode,
-                cpus: (facts[type]?.compactMap(\.cpus).min() ?? builtIn?.cpus).map { min($0, 1 << 12) },
-                memoryGiB: (facts[type]?.compactMap(\.memoryGiB).min() ?? builtIn?.memoryGiB).map { min($0, 1 << 20) })
+            offer(type, ofType: type, hourly: $0, gpus: known == nil ? nil : node.gpusPerNode)
         }
     }
 
-    /// The cost of one node in the most expensive region that the pods allow.
+    private func offer(_ name: String, ofType type: String, hourly: Money, gpus: Int?) -> Offer {
+        let builtIn = InstanceCapacity.builtIn[type]
+        return Offer(
+            name: name, hourly: hourly, gpus: gpus,
+            cpus: (facts[type]?.compactMap(\.cpus).min() ?? builtIn?.cpus).map { min($0, 1 << 12) },
+            memoryGiB: (facts[type]?.compactMap(\.memoryGiB).min() ?? builtIn?.memoryGiB).map { min($0, 1 << 20) })
+    }
+
     private func highest(for node: GPUNodePoolSpec, at placement: PodPlacement) -> Money? {
+        highest(for: node, in: placement.regions, as: placement.capacityType)
+    }
+
+    /// The cost of one node in the most expensive of these regions, or without any, of all regions.
+    private func highest(for node: GPUNodePoolSpec, in regions: [String], as capacityType: CapacityType) -> Money? {
         var node = node
         node.replicas = 1
-        node.capacityType = placement.capacityType
+        node.capacityType = capacityType
         let subjects =
             GPUClassNames.all(of: node.gpuClass).map(Subject.gpuClass) + [Subject.instanceType(node.instanceType ?? "")]
         let priced = subjects.flatMap { prices[$0] ?? [] }.map { $0.region ?? "" }
-        return Set(placement.regions.isEmpty ? priced : placement.regions).compactMap { region -> Money? in
+        return Set(regions.isEmpty ? priced : regions).compactMap { region -> Money? in
             node.region = region
             guard case .success(let cost) = hourly(of: node) else { return nil }
             return cost

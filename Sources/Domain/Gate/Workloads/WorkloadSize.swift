@@ -3,14 +3,22 @@ import KubeCore
 
 /// The GPUs of all pods of a workload, who pays for them, and what they cost.
 struct WorkloadSize: Sendable, Hashable {
+    /// Pods that can run only on the nodes of some pools.
+    struct BoundPods: Sendable, Hashable {
+        let pools: [ObjectKey]
+        let set: PodSet
+        let pod: Accelerators
+    }
+
     /// The pods that have accelerators or take GPU machines, without those that can run only on a pool.
     private(set) var pods: Int = 0
     /// In the units of `Accelerators.unitsPerGPU`.
     private var gpuUnits: Int = 0
     private var gpuUnitsOnPool: Int = 0
     private var gpuUnitsOutside: Int = 0
-    /// The pool on which its pods run; of several, the first.
-    private(set) var pool: ObjectKey?
+    /// The pools on which its pods run; if pod sets differ in this, those of the first.
+    private(set) var pools: [ObjectKey] = []
+    private(set) var boundPods: [BoundPods] = []
     /// Whether some of its pods may run outside of pools. Otherwise pools pay for all, and their sizes limit them.
     private(set) var isUnbound: Bool = false
     /// Whether its pods have accelerators, or may have some.
@@ -60,28 +68,36 @@ struct WorkloadSize: Sendable, Hashable {
         let gpuClass = spec?.onlyGPUClass ?? prices.onlyClass(for: set.placement)
         let pod = set.devices.accelerators(claims: set.claims, prices: prices, gpuClass: gpuClass)
         let own = min(pod.total, 1 << 30) * set.count
-        var (isBound, paid) = (false, 0)
+        var paid: Int = 0
+        var binding: [ObjectKey] = []
+        var reach: PodReach?
         if let key, let spec, fits(set, pod, on: key, spec, isNamed: isNamed, prices) {
-            pool = pool ?? key
-            isBound = pools.binds(set.placement, to: key, spec)
+            if self.pools.isEmpty { self.pools = [key] }
+            if pools.binds(set.placement, to: key, spec) { binding = [key] }
             // Unless the pods provably run on the pool, the pool covers no more GPUs than it has available.
             let room = key == pool ? pools.room(in: key) * Accelerators.unitsPerGPU - gpuUnitsOnPool : 0
-            paid = isBound ? own : min(own, max(0, room))
+            paid = binding.isEmpty ? min(own, max(0, room)) : own
             if key == pool { gpuUnitsOnPool += paid }
+            if own > paid { reach = pools.reach(of: set, pod, prices: prices) }
+        } else {
+            reach = pools.reach(of: set, pod, prices: prices)
+            binding = reach.map(pools.pools(confining:)) ?? []
+            if self.pools.isEmpty { self.pools = binding }
+            if !binding.isEmpty, binding == self.pools { gpuUnitsOnPool += own }
         }
         guard !pod.isNothing || prices.hasOnlyGPUMachines(at: set.placement) else { return }
         hasAccelerators = hasAccelerators || !pod.isNothing
         gpuUnits += own
         let unknown = set.unlimited ?? (set.count > 0 ? pod.unknown : nil)
         unknownGPUs = unknownGPUs ?? unknown
-        guard !isBound else { return }
+        guard binding.isEmpty else { return boundPods.append(BoundPods(pools: binding, set: set, pod: pod)) }
         isUnbound = true
         isUncountable = isUncountable || set.unlimited != nil
         unknownOutside = unknownOutside ?? unknown
         pods += set.count
         gpuUnitsOutside += own - paid
         guard set.count > 0, own > paid || pod.isNothing else { return }
-        switch prices.hourly(of: pod, set.requests, pods: set.count, at: set.placement) {
+        switch prices.hourly(of: pod, set.requests, pods: set.count, at: set.placement, within: reach) {
         case .success(let price):
             hourly = hourly + (paid == 0 ? price.hourly : price.hourly.scaled(by: Int64(own - paid), over: Int64(own)))
             assumption = assumption ?? price.assumption
@@ -101,6 +117,9 @@ struct WorkloadSize: Sendable, Hashable {
         if isNamed { missingLabel = missingLabel ?? set.placement.missingLabel(for: spec) }
         return mismatch == nil
     }
+
+    /// The first of `pools`.
+    var pool: ObjectKey? { pools.first }
 
     /// Whole ones, rounded up.
     var gpus: Int { Accelerators.gpus(inUnits: gpuUnits) }

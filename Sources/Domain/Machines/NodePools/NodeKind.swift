@@ -99,6 +99,12 @@ public struct NodeKind: Hashable, Sendable {
         requirement.allows(value(of: requirement.label), ignoresCase: cloud == .azure)
     }
 
+    /// Nil if the kind of machine does not determine the label.
+    package func satisfies(_ requirement: LabelRequirement) -> Bool? {
+        if case .any = value(of: requirement.label) { return nil }
+        return requirement.obstacle == nil ? meets(requirement) : nil
+    }
+
     // MARK: Labels
 
     func value(of label: NodeLabel?) -> LabelValue {

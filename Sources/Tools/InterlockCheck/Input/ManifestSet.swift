@@ -34,6 +34,8 @@ package struct ManifestSet {
 
     package private(set) var subjects: [Subject] = []
     private(set) var nodePools: [NodePoolManifest] = []
+    /// The Nodes and the NodePools of Karpenter in all files, for the estimates of workloads.
+    private(set) var machines: (nodes: [ClusterNode], nodePools: [JSONValue]) = ([], [])
     package private(set) var policies: [CompiledPolicy] = []
     package private(set) var books: [PriceBook] = []
     /// Objects of other kinds by namespace, such as the Deployment that a task changes.
@@ -93,6 +95,11 @@ package struct ManifestSet {
         }
         var foreign: [(title: String, kind: String)] = []
         for object in documents.flatMap({ ManifestObject.objects(of: $0, source: text) }) {
+            switch (object.apiVersion, object.kind) {
+            case ("v1", "Node"): machines.nodes.append(ClusterNode(PackedJSON(object.value)))
+            case ("karpenter.sh/v1", "NodePool"): machines.nodePools.append(object.value)
+            default: break
+            }
             if let manifest = NodePoolManifest(object) {
                 if purpose == .subjects { nodePools.append(manifest) }
             } else if let kind = add(object, for: purpose) {

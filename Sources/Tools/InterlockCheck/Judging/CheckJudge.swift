@@ -47,6 +47,7 @@ struct CheckJudge {
         market = NodeMarket(
             prices: prices, books: books, policies: policies.policies.compactMap(\.spec), region: settings.region)
         commitments = live?.snapshot.commitments ?? Commitments()
+        commitments.machines = commitments.machines.adding(nodes: set.machines.nodes, nodePools: set.machines.nodePools)
     }
 
     var policyCount: Int { policies.policies.count }

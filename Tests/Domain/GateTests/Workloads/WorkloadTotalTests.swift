@@ -113,7 +113,10 @@ struct WorkloadTotalTests {
         }
         world.pools = [Fixture.committed("own", karpenter), Fixture.committed("trial", Fixture.pool())]
         let bound = world.assess(World.scale(from: 1, to: 40, pod: Self.selecting("own")))
-        #expect(bound.plan.changes.first?.effect == "1 → 40 replicas, 2 → 80 GPUs on GPUNodePool own")
+        #expect(
+            bound.plan.changes.first?.effect
+                == "1 → 40 replicas, 2 → 80 GPUs on GPUNodePool own (8 of 40 replicas fit; GPUNodePool own has 16 GPUs)"
+        )
         #expect(bound.plan.cost == nil)
         #expect(bound.verdict.decision == .allow)
         let named = world.assess(World.scale(from: 1, to: 40, pod: ["nodeSelector": ["interlock.dev/pool": "own"]]))

@@ -10,6 +10,7 @@ struct WorkloadEvaluation {
     }
 
     private let kind: CompiledWorkloadKind
+    private let fractions: FractionalTemplates
     private var activation: Activation
     private var rest: UInt64 = RuleLimits.perPolicy
     /// No real workload has more, and the limit keeps sums far from overflowing.
@@ -20,6 +21,7 @@ struct WorkloadEvaluation {
     /// - Parameter references: the objects that it refers to, by `Kind/name`.
     init(_ kind: CompiledWorkloadKind, of object: JSONValue, references: JSONObject = [:]) {
         self.kind = kind
+        fractions = FractionalTemplates(in: object)
         var object = object
         for part in ["metadata", "spec", "status"] where object[part]?.objectValue == nil { object[part] = [:] }
         for part in ["labels", "annotations"] where object[path: "metadata", part]?.objectValue == nil {
@@ -76,7 +78,9 @@ struct WorkloadEvaluation {
         let parts = (pod.arrayValue ?? [pod]).filter { !$0.isNull }
         guard parts.allSatisfy({ $0.objectValue != nil }) else { throw Self.mistyped("pod", "PodSpec") }
         let merged = parts.reduce(JSONValue.object([:])) { $0.applying($1) }
-        var set = PodSet(count: try count(programs.maxCount, "maxCount") ?? 1, pod: merged)
+        var set = PodSet(
+            count: try count(programs.maxCount, "maxCount") ?? 1, pod: merged,
+            annotations: fractions.annotations(of: parts))
         set.minCount = try count(programs.minCount, "minCount") ?? set.count
         set.count = max(set.count, set.minCount)
         set.currentCount = try count(programs.currentCount, "currentCount") ?? set.count

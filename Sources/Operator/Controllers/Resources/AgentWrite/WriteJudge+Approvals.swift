@@ -77,6 +77,7 @@ extension WriteJudge {
         let now = context.now()
         var status = task.status
         let gate = pipeline.gateContext(for: request, isStored: false, at: now)
+        verdict.shortages = Gate.shortages(of: change, in: gate)
         if let plan = status.plan,
             let cause = Gate.priceRise(of: change, since: plan, approvedIn: status.approvals, in: gate)
         {

@@ -14,6 +14,8 @@ struct WriteVerdict: Sendable {
     var routine: [RoutineOperation] = []
     /// What would pass, and what to do: one sentence each.
     var advice: [String] = []
+    /// How many replicas fit, if the workload outgrows its pools. The headline has it, too.
+    var shortages: [String] = []
     /// Whether the write passes whatever the outcome.
     var isAudited: Bool = false
     /// The approval that the write needs or used.
@@ -49,6 +51,7 @@ struct WriteVerdict: Sendable {
             self.init(.denied, because: rules.joined(separator: "; "))
         }
         self.summary = summary
+        shortages = result.assessment.shortages
         routine = plan.changes.first?.routine ?? []
     }
 
@@ -63,7 +66,10 @@ struct WriteVerdict: Sendable {
 
     func answer(to write: AgentWrite) -> WriteAnswer {
         let headline = headline(of: write)
-        guard !passes else { return WriteAnswer(warnings: warnings(headline, isDryRun: write.review.isDryRun)) }
+        guard !passes else {
+            let pending: [String] = shortages.map { "Interlock: \($0). The rest stay pending until the pool has room." }
+            return WriteAnswer(warnings: warnings(headline, isDryRun: write.review.isDryRun) + pending)
+        }
         guard outcome != .undecided else { return .undecided(reason) }
         let state = outcome == .denied ? "denied this write" : "requires approval for this write"
         let first =
