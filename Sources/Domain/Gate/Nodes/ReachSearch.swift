@@ -39,17 +39,20 @@ struct ReachSearch {
             if offers.isEmpty { unpriced.append(type.title) }
             result.offers += offers
         }
-        let unread: [String] = reach.origins.compactMap { origin in
-            guard case .nodePool(let name)? = origin.source, !choices.described.contains(.nodePool(name)) else {
-                return nil
-            }
-            return name
-        }
-        if result.doubt == nil, let name = unread.min() { result.doubt = "NodePool \(name.shown) was not read" }
+        result.doubt = result.doubt ?? unreadNodePool(among: reach.origins)
         if result.doubt == nil, let title = unpriced.min() {
             result.doubt = "the pods can run on \(title), which has no price"
         }
         return result
+    }
+
+    /// A clause about the first NodePool of these nodes whose template is not known; nil if all are.
+    private func unreadNodePool(among origins: some Sequence<NodeOrigin>) -> String? {
+        let names: [String] = origins.compactMap { origin in
+            guard case .nodePool(let name)? = origin.source else { return nil }
+            return choices.described.contains(.nodePool(name)) ? nil : name
+        }
+        return names.min().map { "NodePool \($0.shown) was not read" }
     }
 
     private mutating func miss(_ reason: String) {
@@ -76,6 +79,8 @@ struct ReachSearch {
             miss("no node or NodePool fits \(isOnly ? "the pods" : "one term of the pods' affinity")")
         } else if specific.isEmpty {
             let origins: [NodeOrigin] = nodes.map(\.node.origin) + templates.map(\.template.origin)
+            // If one NodePool was not read, others that have no nodes may be missing, too.
+            if let reason = unreadNodePool(among: origins) { miss(reason) }
             guard origins.contains(where: \.isOfGroup) else { return }
             miss("the pods select no GPU, and a node group without nodes can have any")
         } else if !specific.contains(where: { Self.unseenValue(of: $0, nodes, templates) == nil }) {

@@ -31,7 +31,9 @@ struct ReferenceWorkloadTests {
     func selecting() {
         let change = WorkloadWorld.scale(from: 4, to: 5, pod: ["nodeSelector": ["karpenter.sh/nodepool": "gpu"]])
         let assessment = Self.world().assess(change)
-        #expect(assessment.plan.changes.first?.effect == "4 → 5 replicas, 8 → 10 GPUs on GPUNodePool gpu")
+        #expect(
+            assessment.plan.changes.first?.effect
+                == "4 → 5 replicas, 8 → 10 GPUs on GPUNodePool gpu (4 of 5 replicas fit; GPUNodePool gpu has 8 GPUs)")
         #expect(assessment.ruleNames == [])
         let other = WorkloadWorld.scale(from: 4, to: 5, pod: ["nodeSelector": ["karpenter.sh/nodepool": "other"]])
         #expect(Self.world().assess(other).ruleNames == ["guard/maxGPUs"])

@@ -89,6 +89,9 @@ struct ClusterEstimateTests {
         #expect(try world.scale(Self.serve).plan.cost?.note?.contains("g5.xlarge, which has no price") == true)
         world = World(nodes: [World.node("g6.xlarge", ["fleet": "serve", "karpenter.sh/nodepool": "serve"])])
         #expect(try world.scale(Self.serve).plan.cost?.hourlyAfter == Money(20))
+        world.govern(nodePool: "serve", gpus: 4)
+        #expect(try world.scale(Self.serve).plan.cost == nil)
+        #expect(try world.scale("{}").plan.cost?.hourlyAfter == Money(20))
     }
 
     @Test("machines that are too small, or that a limit of zero excludes, do not count")
