@@ -122,7 +122,8 @@ struct NamespaceSums: Sendable {
         let all = size(of: bounded)
         own.workload.estimate = WorkloadAmount(all)
         own.workload.pool = all.pool
-        own.workload.gpusOnPool = all.gpusOnPool
+        // A pool's size limits the pods that can run only there, so they take no room from the others.
+        own.workload.gpusOnPool = all.isUnbound ? all.gpusOnPool : 0
         if id.kind == .pod {
             // The definition of a pod describes that pod alone, and not the objects that it owns.
             own.workload.whole += WorkloadAmount(all).beyond(branch.pods.reduce(.zero) { $0 + $1.amount })
@@ -132,7 +133,7 @@ struct NamespaceSums: Sendable {
             let (rest, present) = bounded.split(by: own.pods)
             own.workload.whole = own.workload.whole.atLeast(present + WorkloadAmount(size(of: rest)))
         }
-        pools.take(all)
+        if all.isUnbound { pools.take(all) }
         own.kinds.insert(id.kind)
         own.unknown.add(UnknownAmount(gpus: all.unknownOutside, price: all.unknownPrice))
         own.queue = shape.queue ?? own.queue
@@ -158,7 +159,7 @@ extension WorkloadShape {
             var missing = count(of: set, .most)
             for (place, pods) in existing.enumerated() where missing > 0 && unused[place] > 0 {
                 let actual = pods.template.set
-                guard actual.devices == set.devices, actual.placement.isWithin(set.placement) else { continue }
+                guard actual.devices == set.devices, actual.placement.selection.isWithin(set.placement.selection) else { continue }
                 let taken = min(missing, unused[place])
                 present += pods.amount.part(taken, of: pods.count)
                 missing -= taken
@@ -176,4 +177,11 @@ extension WorkloadAmount {
 
 extension RaisedWorkload {
     var since: Int64 { from?.microseconds ?? 0 }
+}
+
+extension NodeSelection {
+    /// Whether it has at least the conditions of another selection. Kueue and webhooks add conditions to pods.
+    fileprivate func isWithin(_ other: NodeSelection) -> Bool {
+        terms.allSatisfy { own in other.terms.contains { $0.allSatisfy(own.contains) } }
+    }
 }

@@ -57,9 +57,7 @@ package final class PodTemplate: Sendable {
 
     /// - Parameter pod: a PodSpec.
     package init(pod: JSONValue, annotations: JSONValue? = nil, claims: ClaimRequests = [:]) {
-        var set = PodSet(count: 1, pod: pod)
-        set.devices = PodDevices(pod: pod, annotations: annotations)
-        self.set = set.with(claims: claims)
+        set = PodSet(count: 1, pod: pod, annotations: annotations).with(claims: claims)
     }
 
     /// The claims that other pods can use, too; nil unless it has no other devices.

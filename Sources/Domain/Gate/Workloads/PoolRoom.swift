@@ -34,6 +34,11 @@ struct PoolRoom: Sendable {
         if let pool { taken[pool] = min(taken[pool, default: 0] + min(max(0, gpus), 1 << 40), 1 << 40) }
     }
 
+    /// Gives back what a workload has taken, because a request changes it.
+    mutating func release(_ gpus: Int, of pool: ObjectKey?) {
+        if let pool { taken[pool.description] = max(0, taken[pool.description, default: 0] - gpus) }
+    }
+
     mutating func take(_ size: WorkloadSize) { take(size.gpusOnPool, of: size.pool?.description) }
 
     func spec(_ key: ObjectKey) -> GPUNodePoolSpec? {

@@ -132,6 +132,13 @@ struct WorkloadSize: Sendable, Hashable {
     /// Why the cost outside of pools is not known.
     var problem: String? { unknownOutside ?? unknownPrice }
 
+    /// The same with a lower cost, if the pods are known to cost less than the estimate.
+    func costing(atMost paid: Money?) -> WorkloadSize {
+        var size = self
+        size.hourly = min(hourly, paid ?? hourly)
+        return size
+    }
+
     /// What it adds to another size: first the cost, then the GPU units.
     func growth(from other: WorkloadSize) -> (hourly: Money, gpuUnits: Int) {
         (hourly - other.hourly, gpuUnitsOutside - other.gpuUnitsOutside)
