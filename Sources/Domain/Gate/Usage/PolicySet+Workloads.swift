@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 extension PolicySet {
     /// The kinds whose definitions estimate what existing objects can still add, each with the policies that name it.
