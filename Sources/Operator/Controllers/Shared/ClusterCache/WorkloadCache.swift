@@ -122,10 +122,10 @@ final class WorkloadCache: Sendable {
     func update(_ object: (kind: TargetKind, key: ObjectKey)?, _ change: (inout ClusterWorkloads) -> Bool) {
         var hasChanged = false
         // Under the same lock, so that no decision sees a pod whose owners are neither read nor marked as unread.
-        reconfigure(if: { state in
+        modify { state in
             hasChanged = change(&state.workloads)
             return state.demands != state.workloads.demands
-        })
+        }
         guard hasChanged else { return }
         let all = listeners.withLock { $0 }
         for listener in all.change { listener() }
@@ -133,13 +133,14 @@ final class WorkloadCache: Sendable {
     }
 
     private func reconfigure(_ change: (inout State) -> Void) {
-        reconfigure(if: { state in
+        modify { state in
             change(&state)
             return true
-        })
+        }
     }
 
-    private func reconfigure(if change: (inout State) -> Bool) {
+    /// - Parameter change: returns whether the wanted or the unread kinds may have changed.
+    private func modify(_ change: (inout State) -> Bool) {
         let result: (isOther: Bool, isListed: Bool)? = state.withLock { state in
             let (wanted, wasListing) = (state.wanted, state.kindBeingListed != nil)
             guard change(&state) else { return nil }

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Logging
 
 /// Writes the reduced objects of one kind into the `WorkloadCache`.
 struct WorkloadRecorder {
