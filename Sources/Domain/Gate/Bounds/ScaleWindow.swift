@@ -3,26 +3,21 @@ import KubeCore
 
 /// The sizes that a pool had within the window over which a policy measures scale-ups.
 ///
-/// Admitted nodes count even if the provider never started them. A record without a timestamp is treated as current.
+/// Admitted nodes count even if the provider never started them.
 struct ScaleWindow: Sendable {
     let length: DurationString
     private let before: Int
-    private let records: [ScaleRecord]
+    private let steps: [History.Step]
 
     /// - Parameter length: `scaleWindow` of the policy.
     init(_ length: DurationString?, of pool: PoolGrowth) {
         let length = length ?? PolicyBounds.defaultScaleWindow
         self.length = length
         before = pool.before
-        // Subtracting a very long window from the current time can overflow.
-        let reach = pool.now.microseconds.subtractingReportingOverflow(length.microseconds)
-        let start = Timestamp(microseconds: reach.overflow ? .min : reach.partialValue)
-        let isWindow = length.milliseconds > 0
-        records = isWindow ? pool.records.filter { $0.at.map { $0 > start } ?? true } : []
+        steps = pool.records.history.within(length, at: pool.now).steps
         // A full history merges its oldest records into one that keeps the smallest size. If that size is zero, the
         // smallest nonzero size is lost.
-        isFewestRunningUnknown =
-            records.count >= [ScaleRecord].longestScaleHistory && records.contains { $0.from <= 0 }
+        isFewestRunningUnknown = steps.count >= ScaleRecord.maximumKept && steps.contains { $0.lowest <= 0 }
     }
 
     /// The fewest nodes: `maxScaleStep` counts from here.
@@ -51,20 +46,15 @@ struct ScaleWindow: Sendable {
     /// below `count`.
     private func end(ofFewerThan count: Int, orNone isRunning: Bool) -> Timestamp? {
         guard before >= count else { return nil }
-        let fewer = records.filter { record in
-            [record.from, record.to].contains { $0 < count && (isRunning || $0 > 0) }
-        }
+        let fewer = steps.filter { $0.sizes.contains { $0 < count && (isRunning || $0 > 0) } }
         guard let last = fewer.compactMap(\.at).max() else { return nil }
-        let end = last.microseconds.addingReportingOverflow(length.microseconds)
-        return end.overflow ? nil : Timestamp(microseconds: end.partialValue)
+        let end = Int128(last.microseconds) + Int128(length.milliseconds) * 1_000
+        return Int64(exactly: end).map { Timestamp(microseconds: $0) }
     }
 
-    private var counts: [Int] { records.flatMap { [max(0, $0.from), max(0, $0.to)] } }
+    private var counts: [Int] { steps.flatMap(\.sizes).map { max(0, $0) } }
 }
 
-extension DurationString {
-    fileprivate var microseconds: Int64 {
-        let product = milliseconds.multipliedReportingOverflow(by: 1_000)
-        return product.overflow ? .max : product.partialValue
-    }
+extension History.Step {
+    fileprivate var sizes: [Int] { [lowest, sizeAfter ?? lowest] }
 }

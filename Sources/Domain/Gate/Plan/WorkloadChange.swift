@@ -67,9 +67,12 @@ final class WorkloadChange: Sendable {
         (self.change, self.counted, self.least, self.most) = (change, counted, least, most)
         (self.isAboutLeast, self.raises, self.window) = (isAboutLeast, raises, window)
         (durationBefore, duration) = (old?.deadline, new?.deadline)
-        let steps = counted?.unapproved.filter { ($0.isMinimum == true) == isAboutLeast } ?? []
-        start =
-            raises ? steps.smallest(below: (isAboutLeast ? least : most).before, within: window, at: context.now) : nil
+        let before: WorkloadSize = (isAboutLeast ? least : most).before
+        let steps: History? = counted?.unapproved.history.within(window, at: context.now).filter {
+            ($0.subject == .minimumSize) == isAboutLeast
+                && ($0.gpusBefore < before.gpusOutside || $0.hourlyBefore < before.hourly)
+        }
+        start = raises ? steps?.sum.map { WorkloadStep($0) } : nil
         scaler = changes.first { $0.through != nil }.flatMap { Self.scaler(of: $0, in: request) }
     }
 
@@ -164,7 +167,14 @@ final class WorkloadChange: Sendable {
     }
 
     /// When the earliest step leaves the window.
-    var sumChangesAt: Timestamp? { start?.at.map { $0 + min(window.duration, StepSum.longestWindow) } }
+    var sumChangesAt: Timestamp? { start?.step.end(of: window) }
+
+    /// What the workload's history keeps about this change.
+    func step(at now: Timestamp) -> History.Step {
+        History.Step(
+            subject: isAboutLeast ? .minimumSize : .size, at: now, lowest: before.pods, gpusBefore: before.gpusOutside,
+            hourlyBefore: before.hourly)
+    }
 }
 
 extension WorkloadKinds {
@@ -186,31 +196,5 @@ extension FieldChange {
         else { return false }
         // A maximum of zero means no maximum to several operators.
         return to < from && to >= (name.hasPrefix("max") ? 1 : 0)
-    }
-}
-
-extension [WorkloadStep] {
-    fileprivate func smallest(below size: WorkloadSize, within window: DurationString, at now: Timestamp)
-        -> WorkloadStep?
-    {
-        let recent = filter { step in
-            (step.at.map { now - $0 < window.duration } ?? true)
-                && (step.gpus < size.gpusOutside || step.hourly < size.hourly)
-        }
-        guard window.milliseconds > 0, let first = recent.first else { return nil }
-        var smallest = recent.reduce(first) { $0.merged(with: $1) }
-        smallest.at = recent.compactMap(\.at).min()
-        return smallest
-    }
-}
-
-extension WorkloadStep {
-    /// The smaller sizes of the two steps, dated at the time of this one.
-    func merged(with other: WorkloadStep) -> WorkloadStep {
-        var step = self
-        step.pods = min(pods, other.pods)
-        step.gpus = min(gpus, other.gpus)
-        step.hourly = min(hourly, other.hourly)
-        return step
     }
 }

@@ -24,8 +24,8 @@ public struct WorkloadList: Sendable, Hashable {
 
     /// What one admission has added to the list.
     package struct Hold: Sendable {
-        fileprivate var operations: [RecentOperation] = []
-        fileprivate var increases: [RecentIncrease] = []
+        fileprivate var operations: [History.Step] = []
+        fileprivate var increases: [History.Step] = []
         fileprivate var entries: [(before: CountedWorkload?, held: CountedWorkload)] = []
 
         package init() {}
@@ -69,12 +69,12 @@ public struct WorkloadList: Sendable, Hashable {
         var hold = Hold()
         guard Self.mayRecord(request, under: context.policies) else { return hold }
         let input = GateInput(request, in: context)
-        hold.increases = increases.record(input, isApproved: isApproved, jobs: jobs)
+        hold.increases = increases.history.recordIncreases(of: input, isApproved: isApproved, jobs: jobs)
         let isAudited = context.policies.audits(request)
         // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
         let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
         hold.operations = judged.changes.flatMap { $0.routine?.records ?? [] }
-        operations.record(hold.operations, isApproved: isApproved, at: context.now)
+        operations.history.record(hold.operations, isApproved: isApproved, keeping: RoutineReview.window)
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed
@@ -112,8 +112,8 @@ public struct WorkloadList: Sendable, Hashable {
 
     /// Takes back what the admission of a write added, because the API server did not store the write.
     package mutating func release(_ hold: Hold, at now: Timestamp) {
-        operations.release(hold.operations)
-        increases.release(hold.increases)
+        operations.history.release(hold.operations)
+        increases.history.release(hold.increases)
         for (before, held) in hold.entries {
             // An entry that a later write has replaced is that write's.
             let current = entries.first {
@@ -208,20 +208,9 @@ extension CountedWorkload {
         taskUID = request.uid
         change = workload.change.stepName
         until = workload.duration.map { now + $0.duration }
-        // An approval resets the cumulative total, because the approved plan showed it.
-        guard !isApproved, workload.change.operation != .run else { return }
-        var step = WorkloadStep()
-        step.at = now
-        step.pods = workload.before.pods
-        step.gpus = workload.before.gpusOutside
-        step.hourly = workload.before.hourly
-        step.isMinimum = workload.isAboutLeast ? true : nil
-        unapproved = [step] + (workload.counted?.unapproved ?? [])
-        // Merges the two oldest steps conservatively, so that truncating the history never allows more.
-        while unapproved.count > WorkloadStep.maximumKept {
-            let oldest = unapproved.removeLast()
-            unapproved[unapproved.count - 1] = unapproved[unapproved.count - 1].merged(with: oldest)
-        }
+        guard workload.change.operation != .run else { return }
+        unapproved = workload.counted?.unapproved ?? []
+        unapproved.history.record([workload.step(at: now)], isApproved: isApproved)
     }
 
     /// What it has cost, and will cost if nothing changes. Its account has the kind and the name in place of a pool.

@@ -12,6 +12,8 @@ struct RoutineReview: Sendable {
     /// Without a `maxFactor`, the replicas can change by this factor. A change by this many replicas is always allowed.
     static let defaultScaleFactor: Int = 4
     static let defaultScaleStep: Int = 10
+    /// How long operations count against rates and scale factors.
+    static let window: DurationString = .hours(1)
 
     let operations: [(operation: RoutineOperation, fields: [FieldDifference])]
     /// The paths of the fields that a policy lists as routine or as harmless.
@@ -19,7 +21,7 @@ struct RoutineReview: Sendable {
     /// The bounds that the change exceeds. Each follows the word `it`.
     private(set) var excess: [String] = []
     /// What the ledger remembers if the change is admitted without approval.
-    private(set) var records: [RecentOperation] = []
+    private(set) var records: [History.Step] = []
     /// When an earlier operation stops counting against an exceeded bound.
     private(set) var until: Timestamp?
     private var ruled: Set<RoutineOperation> = []
@@ -38,14 +40,16 @@ struct RoutineReview: Sendable {
             covered = Set(decoded.differences.filter { field in harmless.contains { $0.covers(field) } }.map(\.path))
         }
         // An admitted request is already in the history and must not be counted twice.
-        let recent = request.isAdmitted ? [] : context.commitments.operations.filter { $0.counts(at: context.now) }
+        let recent = (request.isAdmitted ? [] : context.commitments.operations).history.within(
+            Self.window, at: context.now)
         for (operation, fields) in operations {
             let rules: [Rule] = policies.flatMap { policy in
                 policy.content.routine
                     .filter { $0.operation == operation && ($0.kinds.isEmpty || $0.kinds.contains(change.kind)) }
                     .map { (policy.name, $0) }
             }
-            let record = RecentOperation(operation, by: request, at: context.now)
+            var record = History.Step(.operation(operation), by: request, at: context.now)
+            record.count = 1
             if operation == .scale {
                 reviewScale(fields, of: change, rules, record, recent)
             } else if rules.contains(where: { $0.bounds.maxPerHour != nil }) {
@@ -71,36 +75,37 @@ struct RoutineReview: Sendable {
     }
 
     private mutating func reviewRate(
-        _ rule: Rule, _ record: RecentOperation, _ recent: [RecentOperation], in request: ChangeRequest,
-        at change: TargetChange,
+        _ rule: Rule, _ record: History.Step, _ recent: History, in request: ChangeRequest, at change: TargetChange,
         _ context: GateContext
     ) {
         guard let limit = rule.bounds.maxPerHour else { return }
-        let own = recent.filter { $0.operation == record.operation && $0.hasRequester(of: record) }
+        let operation: RoutineOperation = rule.bounds.operation
+        let own: History.Step? = recent.filter { $0.subject == record.subject && $0.hasRequester(of: record) }.sum
         let inRequest = request.changes.prefix { $0.name != change.name }.count { earlier in
             RoutineOperation.all(in: DecodedChange(earlier), context.policies.workloadKinds)
-                .contains { $0.operation == record.operation }
+                .contains { $0.operation == operation }
         }
-        guard own.reduce(inRequest, { $0 + $1.count }) >= limit else { return }
+        guard inRequest + (own?.count ?? 0) >= limit else { return }
         excess.append(
-            "exceeds the \(limit) \(record.operation.rawValue) operations per hour that policy \(rule.policy) allows")
+            "exceeds the \(limit) \(operation.rawValue) operations per hour that policy \(rule.policy) allows")
         note(endOf: own)
     }
 
     /// The factor counts from the sizes of the last hour, so that small steps do not add up to a large one.
     private mutating func reviewScale(
-        _ fields: [FieldDifference], of change: TargetChange, _ rules: [Rule], _ template: RecentOperation,
-        _ recent: [RecentOperation]
+        _ fields: [FieldDifference], of change: TargetChange, _ rules: [Rule], _ template: History.Step,
+        _ recent: History
     ) {
         for (index, field) in fields.enumerated() {
             let (old, new) = (Self.replicas(field.from), Self.replicas(field.to))
             var record = template
-            record.field = String("\(change.kind.rawValue)/\(change.target)\(field.path)".prefix(400))
-            (record.lowest, record.highest, record.count) = (old, old, index == 0 ? 1 : 0)
+            record.name = String("\(change.kind.rawValue)/\(change.target)\(field.path)".prefix(400))
+            record.lowest = old
+            record.highest = old
+            record.count = index == 0 ? 1 : 0
             records.append(record)
-            let earlier = recent.filter { $0.field == record.field && $0.namespace == record.namespace }
-            let sizes = [old] + earlier.flatMap { [$0.lowest, $0.highest].compactMap(\.self) }
-            let start = (new > old ? sizes.min() : sizes.max()) ?? old
+            let earlier: History.Step? = recent.filter(record.hasTarget).sum
+            let start: Int = new > old ? min(old, earlier?.lowest ?? old) : max(old, earlier?.highest ?? old)
             let (small, large) = (max(1, min(start, new)), max(start, new))
             let scaling =
                 "scales from \(start) to \(NumberText.count(new, "replica"))" + (start == old ? "" : " within an hour")
@@ -116,8 +121,8 @@ struct RoutineReview: Sendable {
         }
     }
 
-    private mutating func note(endOf operations: [RecentOperation]) {
-        until = (operations.compactMap(\.end) + [until].compactMap(\.self)).min()
+    private mutating func note(endOf sum: History.Step?) {
+        until = [until, sum?.end(of: Self.window)].compactMap(\.self).min()
     }
 
     private static func replicas(_ value: JSONValue?) -> Int { max(0, Int(Int32(clamping: value?.integerValue ?? 0))) }

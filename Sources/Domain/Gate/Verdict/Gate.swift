@@ -83,9 +83,7 @@ public enum Gate {
         plan.changes = zip(input.changes, input.impacts).map { planned($0, impact: $1, of: input) }
         plan.unknownCost = input.estimate.unknown
         if let sum = input.requesterSum, let currency = input.estimate.currency,
-            let first = input.changes.firstIndex(where: {
-                RecentIncrease(of: $0, in: input.request, input.context) != nil
-            })
+            let first = input.changes.firstIndex(where: { $0.increase(in: input.request, input.context) != nil })
         {
             let total = sum.summary(total: input.summedEstimate.hourlyDelta, currency: currency)
             plan.changes[first].sum = [plan.changes[first].sum, total].compactMap(\.self).joined(separator: "; ")

@@ -49,7 +49,7 @@ struct LeaseTermTests {
             records.record(from: from, to: to, at: Fixture.now + .seconds(Int64(step)))
         }
         records.record(from: 7, to: 7, at: Fixture.now)
-        #expect(records.count == [ScaleRecord].longestScaleHistory)
+        #expect(records.count == 64)
         #expect(records.map { min($0.from, $0.to) }.min() == 1)
         #expect(records.first?.at == Fixture.now + .seconds(199))
     }

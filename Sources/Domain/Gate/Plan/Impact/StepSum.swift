@@ -4,9 +4,6 @@ import KubeCore
 /// A change to a pool, combined with its recent unapproved changes. Many small steps must not avoid an approval that
 /// one large step would require.
 struct StepSum: Sendable {
-    /// The cap on a window when its end is computed: one leap year.
-    static let longestWindow: Duration = .seconds(366 * 86_400)
-
     /// The pool with the size from which the sum counts.
     let start: GPUNodePoolSpec
     /// When the earliest step leaves the window.
@@ -20,26 +17,25 @@ struct StepSum: Sendable {
             return nil
         }
         let window = Self.window(for: change.change, of: request, in: context)
-        guard window.milliseconds > 0 else { return nil }
-        let recent = change.change.unapproved.filter { $0.at.map { context.now - $0 < window.duration } ?? true }
-        let counted: [UnapprovedStep]
+        let recent: History = change.change.unapproved.history.within(window, at: context.now)
         var start = before
-        if after.desiredReplicas > before.desiredReplicas {
-            counted = recent.filter { $0.replicas < before.desiredReplicas }
-            start.replicas = counted.map { max(0, $0.replicas) }.min()
-        } else if after.desiredReplicas < before.desiredReplicas {
-            counted = recent.filter { $0.floor > max(before.floor, after.desiredReplicas) }
-            start.floor = counted.map(\.floor).max() ?? before.floor
+        if after.desiredReplicas > before.desiredReplicas,
+            let sum = recent.filter({ $0.lowest < before.desiredReplicas }).sum
+        {
+            start.replicas = max(0, sum.lowest)
+            until = sum.end(of: window)
+        } else if after.desiredReplicas < before.desiredReplicas,
+            let sum = recent.filter({ $0.highest > max(before.floor, after.desiredReplicas) }).sum
+        {
+            start.floor = sum.highest
             start.replicas = max(start.floor, before.desiredReplicas)
+            until = sum.end(of: window)
         } else {
             return nil
         }
-        guard !counted.isEmpty else { return nil }
         self.start = start
         self.window = window
         self.after = after
-        // The cap keeps a very long window from overflowing the timestamp.
-        until = counted.compactMap(\.at).min().map { $0 + min(window.duration, StepSum.longestWindow) }
     }
 
     /// How long steps add up: the longest window of the policies that match.
@@ -69,19 +65,19 @@ struct StepSum: Sendable {
 }
 
 extension GPUNodePoolStatus {
-    /// Records the size before `spec`, which `admittedBy` describes. An approval resets the cumulative total, because
-    /// the approved plan showed it.
+    /// Records the size before `spec`, which `admittedBy` describes.
     mutating func recordStep(to spec: GPUNodePoolSpec, at now: Timestamp) {
-        if admittedBy?.isApproved == true { return unapproved.removeAll() }
-        guard let before = withoutLeases, before.desiredReplicas != spec.desiredReplicas || before.floor != spec.floor
-        else { return }
-        unapproved.insert(UnapprovedStep(at: now, replicas: before.desiredReplicas, floor: before.floor), at: 0)
-        // Merges the two oldest steps conservatively, so that truncating the history never allows more.
-        while unapproved.count > UnapprovedStep.maximumKept {
-            let oldest = unapproved.removeLast()
-            let last = unapproved.count - 1
-            unapproved[last].replicas = min(unapproved[last].replicas, oldest.replicas)
-            unapproved[last].floor = max(unapproved[last].floor, oldest.floor)
-        }
+        let isApproved: Bool = admittedBy?.isApproved == true
+        let before: GPUNodePoolSpec = withoutLeases ?? spec
+        guard isApproved || before.desiredReplicas != spec.desiredReplicas || before.floor != spec.floor else { return }
+        let step = History.Step(at: now, lowest: before.desiredReplicas, highest: before.floor)
+        unapproved.history.record([step], isApproved: isApproved)
+    }
+}
+
+extension [ScaleRecord] {
+    /// Records a change of the admitted size of a pool.
+    public mutating func record(from before: Int, to after: Int, at now: Timestamp) {
+        if before != after { history.record([History.Step(at: now, lowest: before, sizeAfter: after)]) }
     }
 }
