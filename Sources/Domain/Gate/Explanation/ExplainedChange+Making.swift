@@ -62,10 +62,16 @@ extension DecodedChange {
             return ("Delete", ", which its \(owner.name) replaces")
         }
         guard let after else {
-            let forced = others.contains("/deleteOptions/gracePeriodSeconds") ? ", without a grace period" : ""
-            let orphans =
-                others.contains("/deleteOptions/propagationPolicy") ? ", and leave its dependents running" : gpus
-            return ("Delete", forced + orphans)
+            func option(_ name: String) -> JSONValue? {
+                change.direct?.otherFields.first { $0.path == "/deleteOptions/\(name)" }?.to
+            }
+            let grace: String? = option("gracePeriodSeconds").map {
+                $0 == 0 ? ", without a grace period" : ", with its grace period shortened to \($0.integerValue ?? 0)s"
+            }
+            let dependents: String? = option("propagationPolicy").map {
+                $0 == "Orphan" ? ", and leave its dependents running" : ", and delete its dependents" + gpus
+            }
+            return ("Delete", (grace ?? "") + (dependents ?? gpus))
         }
 
         if change.direct?.verb == .connect {

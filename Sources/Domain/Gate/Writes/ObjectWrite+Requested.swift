@@ -140,7 +140,7 @@ extension ObjectWrite {
             admitted.uid == nil || WithheldUID.stored(admitted.uid, names: live[path: "metadata", "uid"]?.stringValue)
         if write.verb == .delete {
             let options: JSONValue? = applying(write.patch, to: [:])?["deleteOptions"]
-            if !isSame || shows(deletionWith: options, live) { return .written }
+            if !isSame || DeletionOptions.areInEffect(options, on: live) { return .written }
         }
         guard isSame else { return .changed }
         let content =

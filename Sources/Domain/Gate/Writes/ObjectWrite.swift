@@ -47,22 +47,9 @@ package struct ObjectWrite: Sendable, Hashable {
 
     /// - Parameter options: the DeleteOptions of the request.
     package init(deleting old: JSONValue, options: JSONValue? = nil) {
-        var unusual = JSONObject()
-        if options?["propagationPolicy"] == "Orphan" || options?["orphanDependents"] == true {
-            unusual["propagationPolicy"] = "Orphan"
-        }
-        if options?["gracePeriodSeconds"] == 0, Self.hasGracePeriod(old) { unusual["gracePeriodSeconds"] = 0 }
-        self.init(
-            .delete, Self.target(of: old), stored: old,
-            after: unusual.isEmpty ? nil : ["deleteOptions": .object(unusual)])
-    }
-
-    /// False for a pod that no kubelet has to stop. The API server itself sets the grace period of its deletion to 0.
-    private static func hasGracePeriod(_ object: JSONValue) -> Bool {
-        guard target(of: object).kind == .pod else { return true }
-        return object[path: "spec", "nodeName"]?.stringValue?.isEmpty == false
-            && !["Failed", "Succeeded"].contains(object[path: "status", "phase"])
-            && object[path: "spec", "terminationGracePeriodSeconds"] != 0
+        let target = Self.target(of: old)
+        let unusual: JSONObject = DeletionOptions.unusual(options, for: old, of: target.kind)
+        self.init(.delete, target, stored: old, after: unusual.isEmpty ? nil : ["deleteOptions": .object(unusual)])
     }
 
     /// - Parameters:
@@ -88,7 +75,7 @@ package struct ObjectWrite: Sendable, Hashable {
         // Neither the values nor their digests may reach a status, a message or the journal.
         self.before = before.map { _ in ["spec": [:]] }
         self.after =
-            verb == .delete ? nil : ["spec": before == after ? [:] : ["content": .string(HiddenValues.placeholder)]]
+            verb == .delete ? after : ["spec": before == after ? [:] : ["content": .string(HiddenValues.placeholder)]]
     }
 
     /// An object with a generated name gets another one each time, so its plan has a placeholder.
@@ -109,20 +96,11 @@ package struct ObjectWrite: Sendable, Hashable {
     /// Whether nothing changes that Interlock judges.
     package var isEmpty: Bool { verb == .update && before == after }
 
-    /// Whether it deletes an object that is already marked for deletion in this way. The API server sends such a request
-    /// itself, between marking a pod and removing it.
+    /// Whether it repeats a deletion that has begun, and changes neither its grace period nor its propagation. The API
+    /// server sends such a request itself, between marking a pod and removing it.
     package var isDeletionUnderWay: Bool {
         guard verb == .delete, let stored else { return false }
-        return Self.shows(deletionWith: after?["deleteOptions"], stored)
-    }
-
-    /// - Parameter options: the unusual ones.
-    static func shows(deletionWith options: JSONValue?, _ object: JSONValue) -> Bool {
-        guard let metadata = object["metadata"], metadata["deletionTimestamp"]?.stringValue != nil else { return false }
-        let isImmediate: Bool = metadata["deletionGracePeriodSeconds"] ?? 0 == 0
-        let orphans: Bool = metadata["finalizers"]?.arrayValue?.contains("orphan") == true
-        return (options?["gracePeriodSeconds"] == nil || isImmediate)
-            && (options?["propagationPolicy"] == nil || orphans)
+        return DeletionOptions.areInEffect(after?["deleteOptions"], on: stored)
     }
 
     var operation: Operation { verb == .delete ? .delete : verb == .create && target.kind == .job ? .run : .apply }

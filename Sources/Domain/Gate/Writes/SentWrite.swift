@@ -47,7 +47,7 @@ package struct SentWrite: Sendable {
         switch (write.verb, live) {
         case (.create, _): if isSame { sighting.progress = .written }
         case (.delete, let live?) where isSame:
-            if ObjectWrite.shows(deletionWith: write.after?["deleteOptions"], live) { sighting.progress = .written }
+            if DeletionOptions.areInEffect(write.after?["deleteOptions"], on: live) { sighting.progress = .written }
         case (.delete, _), (.connect, _): sighting.progress = .written
         case (.update, let live?) where isSame: compare(live, in: &sighting)
         case (.update, _): return .unknown
