@@ -42,6 +42,21 @@ package struct ClusterWorkloads: Sendable {
         return inventory
     }
 
+    /// The pods, workloads or autoscalers of a kind.
+    package func keys(of kind: TargetKind) -> Set<ObjectKey> {
+        var keys: Set<ObjectKey> = []
+        for (namespace, workloads) in namespaces {
+            let ids: [WorkloadID] = Array(workloads.objects.keys) + workloads.scalers.keys
+            let names: [String] = ids.filter { $0.kind == kind }.map(\.name) + (kind == .pod ? Array(workloads.pods.keys) : [])
+            for name in names { keys.insert(ObjectKey(namespace: namespace, name: name)) }
+        }
+        return keys
+    }
+
+    package var nodeKeys: Set<ObjectKey> { Set(nodes.keys.map { ObjectKey(name: $0) }) }
+
+    package var nodePoolKeys: Set<ObjectKey> { Set(nodePools.keys.map { ObjectKey(name: $0) }) }
+
     /// - Parameter record: nil if the object was deleted.
     @discardableResult
     package mutating func set(_ record: WorkloadRecord?, for id: WorkloadID, in namespace: String) -> Bool {

@@ -21,6 +21,8 @@ package struct Queues: Sendable, Hashable {
         specs[kind, default: [:]][key] = spec
     }
 
+    package func keys(of kind: TargetKind) -> Set<ObjectKey> { Set((specs[kind] ?? [:]).keys) }
+
     /// The name of the ClusterQueue behind a LocalQueue; empty if there is none.
     func clusterQueue(of name: String, in namespace: String) -> String {
         specs[Self.localQueue]?[ObjectKey(namespace: namespace, name: name)]?["clusterQueue"]?.stringValue ?? ""

@@ -80,8 +80,8 @@ package final class PodTemplate: Sendable {
 
 /// What is kept of a pod that requests devices.
 package struct PodRecord: Sendable, Equatable {
-    /// Tells a pod from an earlier one of the same name.
-    package var uid: String
+    /// A hash of its UID, which tells it from an earlier pod of the same name.
+    let uid: Int
     package var owner: WorkloadID?
     /// Only those that policies select by.
     package var labels: [String: String] = [:]
@@ -98,7 +98,7 @@ package struct PodRecord: Sendable, Equatable {
     var lastSeen: Timestamp?
 
     package init(uid: String, owner: WorkloadID?, template: PodTemplate) {
-        self.uid = uid
+        self.uid = uid.hashValue
         self.owner = owner
         self.template = template
     }
@@ -106,6 +106,6 @@ package struct PodRecord: Sendable, Equatable {
     package static func == (left: PodRecord, right: PodRecord) -> Bool {
         left.uid == right.uid && left.owner == right.owner && left.labels == right.labels && left.queue == right.queue
             && left.node == right.node && left.from == right.from && left.until == right.until
-            && left.template.set == right.template.set
+            && (left.template === right.template || left.template.set == right.template.set)
     }
 }

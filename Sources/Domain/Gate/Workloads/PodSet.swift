@@ -5,7 +5,6 @@ package struct PodSet: Sendable, Hashable {
     /// The most pods at a time.
     package var count: Int
     var minCount: Int
-    var currentCount: Int
     /// Why there may be any number of pods; nil if `count` is the most.
     var unlimited: String?
     package var devices: PodDevices
@@ -19,7 +18,8 @@ package struct PodSet: Sendable, Hashable {
     ///   - pod: a PodSpec.
     ///   - annotations: those of the pods.
     package init(count: Int, pod: JSONValue, annotations: JSONValue? = nil) {
-        (self.count, minCount, currentCount) = (count, count, count)
+        self.count = count
+        minCount = count
         devices = PodDevices(pod: pod, annotations: annotations)
         placement = PodPlacement(pod: pod)
         if mayCost { requests = PodRequests(pod: pod) }

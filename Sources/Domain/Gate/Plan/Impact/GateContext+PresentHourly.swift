@@ -7,6 +7,13 @@ extension GateContext {
             $0.endedAt == nil && $0.name == name && $0.kind == kind && $0.namespace == namespace
         }
         guard let entry else { return (.zero, .zero) }
-        return (entry.minHourly ?? entry.hourly, entry.hourly)
+        guard entry.isObserved == true else { return (entry.minHourly ?? entry.hourly, entry.hourly) }
+        let branch = ownerTrees { $0 == namespace }.first?.branches[entry.id]
+        func hourly(_ bound: WorkloadShape.Bound) -> Money {
+            let pods: Money = branch?.pods.reduce(.zero) { $0 + $1.amount.hourly } ?? .zero
+            let size = WorkloadSize(of: branch?.shape, bound, in: namespace, PoolRoom(commitments), prices: prices)
+            return kind == .pod ? max(pods, size.hourly) : size.hourly
+        }
+        return (hourly(.least), hourly(.most))
     }
 }

@@ -82,6 +82,17 @@ final class WorkloadCache: Sendable {
 
     var hasReadAll: Bool { kindBeingListed == nil }
 
+    /// The objects of a kind that are recorded.
+    func keys(of watched: WatchedKind) -> Set<ObjectKey> {
+        let workloads = state.withLock { $0.workloads }
+        return switch watched.role {
+        case .nodes: workloads.nodeKeys
+        case .nodePools: workloads.nodePoolKeys
+        case .queues: workloads.queues.keys(of: watched.kind)
+        case .pods, .autoscalers, .workloads, .owners: workloads.keys(of: watched.kind)
+        }
+    }
+
     /// The time from which every pod was seen; nil while some cannot be read.
     var podsWatchedSince: Timestamp? { state.withLock { $0.podsWatchedSince } }
 

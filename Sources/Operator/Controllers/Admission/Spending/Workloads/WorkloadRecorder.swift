@@ -4,30 +4,78 @@ import JSON
 import KubeCore
 import Logging
 
-/// Writes the reduced objects of one kind into the `WorkloadCache`.
-struct WorkloadRecorder {
-    private let watched: WatchedKind
+/// Writes the objects of one kind into the `WorkloadCache`.
+actor WorkloadRecorder {
+    let watched: WatchedKind
     private let context: ControllerContext
+    /// Recording can take requests, during which a retry must not overtake a newer version of its object.
+    private let lock: AsyncLock = AsyncLock()
     private let memory: WorkloadReader.Memory = WorkloadReader.Memory()
-    /// By a pod with only the reduced spec, and its namespace if it has claims.
     private var templates: [JSONValue: PodTemplate] = [:]
     /// The objects whose size may become known when another object is created.
-    private(set) var incomplete: Set<ObjectKey> = []
+    private var incomplete: [ObjectKey: (object: PackedJSON, resource: ResourceKind)] = [:]
+    /// During a list: the recorded objects that it has not shown yet.
+    private var unlisted: Set<ObjectKey> = []
+    private var lastContact: Timestamp?
 
     init(_ watched: WatchedKind, _ context: ControllerContext) {
         self.watched = watched
         self.context = context
     }
 
-    /// Reads claims and referenced objects again the next time that they are needed.
-    mutating func forgetDependencies() {
-        memory.forget()
-        templates = templates.filter { $0.key[path: "spec", "resourceClaims"] == nil }
+    private var cache: WorkloadCache { context.cluster.workloads }
+
+    // MARK: Lists
+
+    func beginList() { unlisted = cache.keys(of: watched) }
+
+    /// - Parameter problems: why objects cannot be read, by namespace; an empty name stands for all.
+    func endList(problems: [String: String]) async throws {
+        try await lock.withLock {
+            // A list does not say when the objects that it lacks were deleted.
+            for key in unlisted { forget(key, lastSeen: lastContact) }
+            unlisted = []
+            noteContact()
+            cache.report(problems, of: watched, at: context.now())
+        }
     }
 
-    mutating func record(_ object: PackedJSON, as key: ObjectKey) async {
+    func failList() { cache.report(["": "the API server cannot list them at the moment"], of: watched, at: context.now()) }
+
+    func noteContact() { lastContact = context.now() }
+
+    /// For a kind that is no longer watched in this role.
+    func forgetAll() {
+        for key in cache.keys(of: watched) { forget(key, lastSeen: nil) }
+    }
+
+    // MARK: Objects
+
+    func record(_ objects: [PackedJSON], of resource: ResourceKind) async throws {
+        try await lock.withLock {
+            for object in objects { await record(object, of: resource) }
+            if unlisted.isEmpty { noteContact() }
+        }
+    }
+
+    func delete(_ object: PackedJSON) async throws {
+        try await lock.withLock { forget(Self.key(of: object), lastSeen: nil) }
+    }
+
+    /// Creating a missing claim or runtime causes no event on the workload, so call this at intervals.
+    func retryIncomplete() async throws {
+        try await lock.withLock {
+            memory.forget()
+            templates = templates.filter { $0.key[path: "spec", "resourceClaims"] == nil }
+            for (object, resource) in incomplete.values.shuffled().prefix(100) { await record(object, of: resource) }
+        }
+    }
+
+    private func record(_ object: PackedJSON, of resource: ResourceKind) async {
+        let key = Self.key(of: object)
         let id = WorkloadID(watched.kind, key.name)
-        incomplete.remove(key)
+        unlisted.remove(key)
+        incomplete[key] = nil
         switch watched.role {
         case .nodes: update(key) { [now = context.now()] in $0.set(ClusterNode(object), named: key.name, at: now) }
         case .nodePools:
@@ -35,27 +83,38 @@ struct WorkloadRecorder {
             update(key) { $0.set(nodePool: value, named: key.name) }
         case .queues: set(queue: object["spec"]?.value ?? [:], for: key)
         case .autoscalers:
-            let scaling = context.cluster.policySetNow.workloadKinds.scaling(by: object.value)
+            let scaling = context.cluster.policySetNow.workloadKinds.scaling(by: Self.whole(object, of: resource))
             update(key) { $0.set(scaling, of: id, in: key.namespace) }
-        case .pods where object["spec"] != nil:
-            let pod = await pod(object, key)
+        case .pods:
+            guard let template = object.podTemplate else { return link(object, as: key) }
+            let pod = pod(object, await self.template(template, key))
+            if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (PackedJSON(object.value), resource) }
             update(key) { [now = context.now()] in $0.set(pod, for: key, at: now) }
-        case .workloads where object["spec"] != nil:
-            let change = await withDependencies(object.value, key)
-            let kinds = context.cluster.policySetNow.workloadKinds
-            let record = WorkloadRecord(change, selectedBy: watched.labels, kinds)
-            if record.shape?.lacksDependencies == true { incomplete.insert(key) }
+        case .workloads where object.string(at: "metadata", "deletionTimestamp") == nil:
+            let change = await withDependencies(Self.whole(object, of: resource), key)
+            let record = WorkloadRecord(change, selectedBy: watched.labels, context.cluster.policySetNow.workloadKinds)
+            guard let shape = record.shape else { return link(object, as: key) }
+            if shape.lacksDependencies { incomplete[key] = (PackedJSON(object.value), resource) }
             update(key) { $0.set(record, for: id, in: key.namespace) }
-        case .pods, .workloads, .owners:
-            let record = WorkloadRecord(owner: Self.owner(of: object), labels: Self.labels(of: object))
-            update(key) { $0.set(record, for: id, in: key.namespace) }
+        case .workloads, .owners: link(object, as: key)
         }
     }
 
+    /// Records an object that costs nothing itself, but may stand between pods and their top owner.
+    private func link(_ object: PackedJSON, as key: ObjectKey) {
+        let (owner, labels) = (Self.owner(of: object), labels(of: object))
+        // A Deployment keeps up to ten ReplicaSets without pods.
+        let isEmpty =
+            watched.kind.name == "ReplicaSet" && object.integer(at: "spec", "replicas") == 0
+            && object.integer(at: "status", "replicas") == 0
+        guard !isEmpty, owner != nil || !labels.isEmpty else { return forget(key, lastSeen: nil) }
+        update(key) { $0.set(WorkloadRecord(owner: owner, labels: labels), for: WorkloadID(watched.kind, key.name), in: key.namespace) }
+    }
+
     /// - Parameter lastSeen: nil if the deletion itself was observed.
-    mutating func delete(_ key: ObjectKey, lastSeen: Timestamp? = nil) {
+    private func forget(_ key: ObjectKey, lastSeen: Timestamp?) {
         let (id, now) = (WorkloadID(watched.kind, key.name), context.now())
-        incomplete.remove(key)
+        incomplete[key] = nil
         switch watched.role {
         case .nodes: update(key) { $0.set(nil, named: key.name, at: now) }
         case .nodePools: update(key) { $0.set(nodePool: nil, named: key.name) }
@@ -67,7 +126,7 @@ struct WorkloadRecorder {
     }
 
     private func update(_ key: ObjectKey, _ change: (inout ClusterWorkloads) -> Bool) {
-        context.cluster.workloads.update((watched.kind, key), change)
+        cache.update((watched.kind, key), change)
     }
 
     private func set(queue spec: JSONValue?, for key: ObjectKey) {
@@ -78,35 +137,26 @@ struct WorkloadRecorder {
         }
     }
 
-    private mutating func pod(_ object: PackedJSON, _ key: ObjectKey) async -> PodRecord {
+    private func pod(_ object: PackedJSON, _ template: PodTemplate) -> PodRecord {
         let now = context.now()
         // A clock that is ahead must not postpone the cost.
-        func time(_ field: String) -> Timestamp? {
-            object.string(at: "status", field).map { min(Timestamp(parsing: $0) ?? now, now) }
-        }
+        func time(_ text: String?) -> Timestamp { min(text.flatMap(Timestamp.init(parsing:)) ?? now, now) }
         var pod = PodRecord(
-            uid: object.string(at: "metadata", "uid") ?? "", owner: Self.owner(of: object),
-            template: await template(of: object, key))
-        pod.labels = Self.labels(of: object)
-        pod.queue = object.string(at: "status", "queue")
-        pod.node = object.string(at: "status", "node")
-        pod.from = pod.node == nil ? nil : time("from") ?? now
-        pod.until = time("until")
-        if pod.until == nil, pod.template.lacksClaims { incomplete.insert(key) }
+            uid: object.string(at: "metadata", "uid") ?? "", owner: Self.owner(of: object), template: template)
+        pod.labels = labels(of: object)
+        pod.queue = object.queueOfPod
+        pod.node = object.nodeOfPod
+        if pod.node != nil { pod.from = time(object.bindingTimeOfPod) }
+        if object.isFinishedPod { pod.until = time(object.endTimeOfPod) }
         return pod
     }
 
-    private mutating func template(of object: PackedJSON, _ key: ObjectKey) async -> PodTemplate {
-        let spec: JSONValue = object["spec"]?.value ?? [:]
-        let annotations = PodDevices.annotations(of: object)
-        let hasClaims = spec["resourceClaims"] != nil
-        let pod: JSONValue = [
-            "apiVersion": "v1", "kind": "Pod", "spec": spec,
-            "metadata": ["namespace": .string(hasClaims ? key.namespace : ""), "annotations": annotations ?? [:]],
-        ]
+    private func template(_ pod: JSONValue, _ key: ObjectKey) async -> PodTemplate {
         if let known = templates[pod] { return known }
+        let spec: JSONValue = pod["spec"] ?? [:]
         let template = PodTemplate(
-            pod: spec, annotations: annotations, claims: hasClaims ? await withDependencies(pod, key).claims : [:])
+            pod: spec, annotations: pod[path: "metadata", "annotations"],
+            claims: spec["resourceClaims"] == nil ? [:] : await withDependencies(pod, key).claims)
         if templates.count >= 4_096 { templates.removeAll() }
         templates[pod] = template
         return template
@@ -124,15 +174,29 @@ struct WorkloadRecorder {
         }
     }
 
+    /// The items of a list do not name their kind.
+    private static func whole(_ object: PackedJSON, of resource: ResourceKind) -> JSONValue {
+        var whole = object.value
+        whole["apiVersion"] = .string(resource.apiVersion)
+        whole["kind"] = .string(resource.kind)
+        return whole
+    }
+
+    private static func key(of object: PackedJSON) -> ObjectKey {
+        ObjectKey(
+            namespace: object.string(at: "metadata", "namespace") ?? "",
+            name: object.string(at: "metadata", "name") ?? "")
+    }
+
     private static func owner(of object: PackedJSON) -> WorkloadID? {
         WorkloadState.controller(in: object["metadata"]?["ownerReferences"]?.value).flatMap {
             WorkloadID(owner: $0.kind, $0.name)
         }
     }
 
-    private static func labels(of object: PackedJSON) -> [String: String] {
+    private func labels(of object: PackedJSON) -> [String: String] {
         var labels: [String: String] = [:]
-        for (key, value) in object["metadata"]?["labels"]?.value.objectValue ?? [:] { labels[key] = value.stringValue }
+        for key in watched.labels { labels[key] = object.string(at: "metadata", "labels", key) }
         return labels
     }
 }

@@ -5,120 +5,109 @@ import KubeCore
 import KubeRuntime
 import Synchronization
 
-/// Gives an informer the objects of one kind, reduced to the fields that costs depend on.
+/// Passes the objects of one kind to a recorder, and only their versions to the informer that lists and watches them.
+/// The informer's store therefore stays empty: a copy of each pod would take more memory than the rest of the controller.
 ///
 /// Where no watch is possible, it makes the informer list again at intervals: if the kind is not installed, or the
 /// controller may only list it, or may read it only in single namespaces.
 final class WorkloadSource: ObjectSource {
     static let interval: Duration = .seconds(30)
 
-    struct State {
+    /// What the last list found out.
+    struct Access {
         /// Nil if the kind is not installed.
         var resource: ResourceKind?
-        var canWatch: Bool = false
-        /// From the first page of a list until its watch begins.
-        var isListing: Bool = false
         var isOfSingleNamespaces: Bool = false
         /// Why objects cannot be read, by namespace; an empty name stands for all.
         var problems: [String: String] = [:]
     }
 
-    private let watched: WatchedKind
+    private let recorder: WorkloadRecorder
     private let client: ReadingClient
     private let sources: any InformerFactory
     private let clock: any Clock<Duration>
     private let namespaces: @Sendable () -> [String]
-    private let reduce: @Sendable (PackedJSON, ResourceKind) -> PackedJSON?
-    private let onListEnd: @Sendable (_ problems: [String: String]) -> Void
-    // A mutex: the informer's task writes it, and the task that applies the changes reads it.
-    private let shared: Mutex<State> = Mutex(State())
+    // A mutex, because a source must be sendable. Only the informer's task writes it.
+    private let shared: Mutex<Access> = Mutex(Access())
 
-    /// - Parameters:
-    ///   - namespaces: those to try if the whole cluster cannot be listed.
-    ///   - reduce: returns nil for an object that does not matter.
-    ///   - onListEnd: is called after the informer has reported the changes of a list, and after a list has failed.
+    /// - Parameter namespaces: those to try if the whole cluster cannot be listed.
     init(
-        _ watched: WatchedKind, client: ReadingClient, sources: any InformerFactory, clock: any Clock<Duration>,
-        namespaces: @escaping @Sendable () -> [String],
-        reduce: @escaping @Sendable (PackedJSON, ResourceKind) -> PackedJSON?,
-        onListEnd: @escaping @Sendable ([String: String]) -> Void = { _ in }
+        for recorder: WorkloadRecorder, client: ReadingClient, sources: any InformerFactory, clock: any Clock<Duration>,
+        namespaces: @escaping @Sendable () -> [String]
     ) {
-        self.watched = watched
+        self.recorder = recorder
         self.client = client
         self.sources = sources
         self.clock = clock
         self.namespaces = namespaces
-        self.reduce = reduce
-        self.onListEnd = onListEnd
     }
 
-    var state: State { shared.withLock { $0 } }
+    var access: Access { shared.withLock { $0 } }
+
+    private var watched: WatchedKind { recorder.watched }
 
     func page(after continueToken: String?) async throws -> ObjectPage {
         do {
-            if let continueToken, let resource = state.resource {
-                return try await page(of: resource, in: "", after: continueToken)
+            let page: ObjectPage
+            if let continueToken, let resource = access.resource {
+                page = try await record(resource, in: "", after: continueToken)
+            } else {
+                await recorder.beginList()
+                page = try await firstPage()
             }
-            return try await firstPage()
+            if page.continueToken?.isEmpty != false { try await recorder.endList(problems: access.problems) }
+            return page
         } catch {
-            if !Task.isCancelled { onListEnd(["": "the API server cannot list them at the moment"]) }
+            if !Task.isCancelled { await recorder.failList() }
             throw error
         }
     }
 
     private func firstPage() async throws -> ObjectPage {
-        var next = State(isListing: true)
+        var next = Access()
         defer { shared.withLock { $0 = next } }
         // A list that no watch continues needs some version, too.
-        var whole = ObjectPage(items: [PackedJSON](), resourceVersion: "1")
+        let only = ObjectPage(items: [PackedJSON](), resourceVersion: "1")
         for version in watched.apiVersions where next.resource == nil {
             next.resource = try await client.resourceKind(watched.kind.name, apiVersion: version)
         }
-        guard let resource = next.resource else { return whole }
-        let denial = "the controller needs permission to list and watch \(resource.qualifiedPlural)"
-        do {
-            let first = try await page(of: resource, in: "", after: nil)
-            next.canWatch = true
-            return first
-        } catch  where Self.status(of: error)?.hasCode(.forbidden, .methodNotAllowed) == true {
+        guard let resource = next.resource else { return only }
+        do { return try await record(resource, in: "", after: nil) } catch  where Self.isRefusal(error) {
             next.isOfSingleNamespaces = true
         }
+        let denial = "the controller needs permission to list and watch \(resource.qualifiedPlural)"
         guard resource.isNamespaced, watched.isRequired else {
             next.problems[""] = denial
-            return whole
+            return only
         }
         for namespace in namespaces() {
             do {
                 var token: String?
                 repeat {
-                    let page = try await page(of: resource, in: namespace, after: token)
-                    whole.items += page.items
-                    token = page.continueToken
+                    token = try await record(resource, in: namespace, after: token).continueToken
                 } while token?.isEmpty == false
-            } catch  where Self.status(of: error)?.hasCode(.forbidden, .methodNotAllowed) == true {
+            } catch  where Self.isRefusal(error) {
                 next.problems[namespace] = denial
             }
         }
-        return whole
+        return only
     }
 
-    private func page(of resource: ResourceKind, in namespace: String, after token: String?) async throws -> ObjectPage {
+    /// - Returns: the page without its objects.
+    private func record(_ resource: ResourceKind, in namespace: String, after token: String?) async throws -> ObjectPage {
         var page = try await sources.source(of: resource, in: namespace).page(after: token)
-        page.items = page.items.compactMap { reduce($0, resource) }
+        try await recorder.record(page.items, of: resource)
+        page.items = []
         return page
     }
 
     func events(since resourceVersion: String) async throws -> Events {
-        let before = shared.withLock { state in
-            defer { state.isListing = false }
-            return state
-        }
-        if before.isListing { onListEnd(before.problems) }
-        if before.canWatch, let resource = before.resource {
+        let access = access
+        if let resource = access.resource, !access.isOfSingleNamespaces {
             do {
                 return try await events(of: try sources.source(of: resource, in: ""), resource, since: resourceVersion)
-            } catch  where Self.status(of: error)?.hasCode(.forbidden, .notFound, .methodNotAllowed) == true {
-                // Falls back to listing at intervals.
+            } catch {
+                guard Self.isRefusal(error) else { throw error }
             }
         }
         // The bookmark tells the informer that this was no failure, so that it lists again without a further delay.
@@ -139,20 +128,28 @@ final class WorkloadSource: ObjectSource {
         -> Events
     {
         let events = try await source.events(since: version)
-        return Events { [reduce] in
+        return Events { [recorder] in
             var iterator = events.makeAsyncIterator()
             return {
-                switch try await iterator.next() {
-                // An object that no longer matters leaves the cache like a deleted one.
-                case .applied(let object)?: reduce(object, resource).map(ObjectEvent.applied) ?? .deleted(object)
-                case .deleted(let object)?: .deleted(reduce(object, resource) ?? object)
-                case let other: other
+                let event = try await iterator.next()
+                switch event {
+                case .applied(let object)?: try await recorder.record([object], of: resource)
+                case .deleted(let object)?: try await recorder.delete(object)
+                case .bookmark?: await recorder.noteContact()
+                case .failed?, nil: break
+                }
+                switch event {
+                case .applied(let object)?, .deleted(let object)?:
+                    return .bookmark(resourceVersion: object.string(at: "metadata", "resourceVersion") ?? "")
+                default: return event
                 }
             }
         }
     }
 
-    private static func status(of error: any Error) -> Status? { error as? Status ?? (error as? APIError)?.status }
+    private static func isRefusal(_ error: any Error) -> Bool {
+        (error as? Status ?? (error as? APIError)?.status)?.hasCode(.forbidden, .notFound, .methodNotAllowed) == true
+    }
 
     struct Events: AsyncSequence {
         let start: () -> () async throws -> ObjectEvent?

@@ -14,10 +14,10 @@ struct WorkloadWatcher: Sendable {
 
     private var cache: WorkloadCache { context.cluster.workloads }
 
-    /// A running informer. When it is cancelled, it returns the keys of the objects that it has recorded.
+    /// A running informer.
     private struct Feed {
-        let watched: WatchedKind
-        let task: Task<Set<ObjectKey>, Never>
+        let recorder: WorkloadRecorder
+        let task: Task<Void, Never>
     }
 
     /// Follows the wanted kinds until the task is cancelled.
@@ -37,7 +37,7 @@ struct WorkloadWatcher: Sendable {
             }
             timer.cancel()
             for feed in feeds.values { feed.task.cancel() }
-            for feed in feeds.values { _ = await feed.task.value }
+            for feed in feeds.values { await feed.task.value }
         }
     }
 
@@ -45,20 +45,17 @@ struct WorkloadWatcher: Sendable {
         let wanted = Dictionary(uniqueKeysWithValues: cache.wanted.map { ($0.kind, $0) })
         // A deleted policy still counts its workloads until its settling time has passed.
         let isSettling = context.cluster.settlingPolicies(at: context.now()) != nil
-        var inherited: [TargetKind: Set<ObjectKey>] = [:]
-        for (kind, feed) in feeds where wanted[kind] != feed.watched && !(isSettling && wanted[kind] == nil) {
+        for (kind, feed) in feeds where wanted[kind] != feed.recorder.watched && !(isSettling && wanted[kind] == nil) {
             feed.task.cancel()
-            inherited[kind] = await feed.task.value
+            await feed.task.value
             feeds[kind] = nil
-            cache.report(nil, of: feed.watched, at: context.now())
+            cache.report(nil, of: feed.recorder.watched, at: context.now())
             // A successor keeps the records until its own list is complete, because pods must not end in between.
-            guard wanted[kind]?.role != feed.watched.role else { continue }
-            var recorder = WorkloadRecorder(feed.watched, context)
-            for key in inherited.removeValue(forKey: kind) ?? [] { recorder.delete(key) }
+            if wanted[kind]?.role != feed.recorder.watched.role { await feed.recorder.forgetAll() }
         }
         for (kind, watched) in wanted where feeds[kind] == nil {
-            let keys = inherited[kind] ?? []
-            feeds[kind] = Feed(watched: watched, task: Task { await follow(watched, inheriting: keys) })
+            let recorder = WorkloadRecorder(watched, context)
+            feeds[kind] = Feed(recorder: recorder, task: Task { await follow(recorder) })
         }
     }
 
@@ -81,57 +78,19 @@ struct WorkloadWatcher: Sendable {
         return true
     }
 
-    private enum Step: Sendable {
-        case change(Change<JSONValue>, lastSeen: Timestamp?)
-        case listEnd(problems: [String: String])
-        case retry
-    }
-
-    /// Recording an object can take requests, so the informer's changes pass through a queue.
-    private func follow(_ watched: WatchedKind, inheriting keys: Set<ObjectKey>) async -> Set<ObjectKey> {
-        let (steps, queue) = AsyncStream.makeStream(of: Step.self)
-        let source = source(of: watched, orIn: { namespaces(of: watched) }) { queue.yield(.listEnd(problems: $0)) }
+    private func follow(_ recorder: WorkloadRecorder) async {
+        let watched = recorder.watched
         let informer = Informer<JSONValue>(
-            name: "workloads/\(watched.kind.rawValue)", source: source, logger: context.logger
+            name: "workloads/\(watched.kind.rawValue)", source: source(for: recorder) { namespaces(of: watched) },
+            logger: context.logger
         ) { json throws(DecodingFailure) in json }
-        informer.onChange { [weak informer, now = context.now] change in
-            // A list does not say when the objects that it lacks were deleted.
-            let silence = source.state.isListing ? informer?.sinceLastContact : nil
-            queue.yield(.change(change, lastSeen: silence.map { now() + (.zero - $0) }))
-        }
-        return await withTaskGroup(of: Void.self) { group in
+        await withDiscardingTaskGroup { group in
             group.addTask { await informer.run() }
-            group.addTask { while await sleep() { queue.yield(.retry) } }
-            defer { group.cancelAll() }
-            return await apply(steps, of: watched, informer, inheriting: keys)
-        }
-    }
-
-    private func apply(
-        _ steps: AsyncStream<Step>, of watched: WatchedKind, _ informer: Informer<JSONValue>,
-        inheriting keys: Set<ObjectKey>
-    ) async -> Set<ObjectKey> {
-        var recorder = WorkloadRecorder(watched, context)
-        var inherited = keys
-        for await step in steps {
-            switch step {
-            case .change(.deleted(let object), let lastSeen): recorder.delete(object.key, lastSeen: lastSeen)
-            case .change(let change, _): await recorder.record(change.object.document, as: change.key)
-            case .listEnd(let problems):
-                if informer.hasSynced {
-                    for key in inherited where informer.store[key] == nil { recorder.delete(key) }
-                    inherited = []
-                }
-                cache.report(problems, of: watched, at: context.now())
-            case .retry:
-                // Creating a missing claim or runtime causes no event on the workload.
-                recorder.forgetDependencies()
-                for key in recorder.incomplete.shuffled().prefix(100) {
-                    if let object = informer.store[key] { await recorder.record(object.document, as: key) }
-                }
+            while await sleep() {
+                // It throws only when the task is cancelled.
+                do { try await recorder.retryIncomplete() } catch { break }
             }
         }
-        return inherited.union(informer.store.keys)
     }
 
     /// For a preview: reads each kind once, and leaves out what its user may not read.
@@ -147,14 +106,12 @@ struct WorkloadWatcher: Sendable {
             done.insert(watched)
             let matched = namespaces(of: watched)
             let tried = matched.filter { namespace == nil || $0 == namespace }
-            let source = source(of: watched, orIn: { tried })
-            var recorder = WorkloadRecorder(watched, context)
+            let source = source(for: WorkloadRecorder(watched, context)) { tried }
             var page: ObjectPage?
             while watched.role != .pods || limitsPods, page == nil || page?.continueToken?.isEmpty == false {
                 page = try await source.page(after: page?.continueToken)
-                for item in page?.items ?? [] { await recorder.record(item, as: item.key) }
             }
-            let state = source.state
+            let state = source.access
             if watched.isRequired, !state.problems.isEmpty || (state.isOfSingleNamespaces && tried != matched) {
                 incomplete.append(watched.kind)
             }
@@ -163,14 +120,10 @@ struct WorkloadWatcher: Sendable {
         return incomplete
     }
 
-    private func source(
-        of watched: WatchedKind, orIn namespaces: @escaping @Sendable () -> [String],
-        onListEnd: @escaping @Sendable ([String: String]) -> Void = { _ in }
-    ) -> WorkloadSource {
-        let projection = WorkloadProjection(watched: watched, kinds: context.cluster.policySetNow.workloadKinds)
-        return WorkloadSource(
-            watched, client: context.client, sources: sources, clock: clock, namespaces: namespaces,
-            reduce: projection.reduced, onListEnd: onListEnd)
+    private func source(for recorder: WorkloadRecorder, orIn namespaces: @escaping @Sendable () -> [String])
+        -> WorkloadSource
+    {
+        WorkloadSource(for: recorder, client: context.client, sources: sources, clock: clock, namespaces: namespaces)
     }
 
     /// The namespaces in which a policy counts a kind.
@@ -180,11 +133,5 @@ struct WorkloadWatcher: Sendable {
         return context.cluster.namespaces.store.objects.filter { namespace in
             policies.contains { $0.covers(namespace: namespace.key.name, labels: namespace.namespaceLabels) }
         }.map(\.key.name).sorted()
-    }
-}
-
-extension PackedJSON {
-    fileprivate var key: ObjectKey {
-        ObjectKey(namespace: string(at: "metadata", "namespace") ?? "", name: string(at: "metadata", "name") ?? "")
     }
 }

@@ -1,0 +1,62 @@
+import Gate
+import JSON
+
+/// Reads the few fields of a Pod that its cost depends on. A cluster can have tens of thousands of pods, and decoding
+/// their environments, volumes and statuses would take most of the controller's time.
+extension PackedJSON {
+    /// A Pod with only its devices and its selection of nodes, which the pods of one workload share; nil if it
+    /// requests no device.
+    var podTemplate: JSONValue? {
+        guard let spec = self["spec"] else { return nil }
+        var needed = JSONObject()
+        for field in ["initContainers", "containers"] {
+            needed[field] = spec[field]?.elements.map { .array($0.map(\.resourcesOfContainer)) }
+        }
+        for field in ["overhead", "resourceClaims"] { needed[field] = spec[field]?.value }
+        let annotations = PodDevices.annotations(of: self)
+        let namespace = string(at: "metadata", "namespace") ?? ""
+        guard !PodDevices(pod: .object(needed), annotations: annotations).isEmpty,
+            !PodDevices.reservationNamespaces.contains(namespace)
+        else { return nil }
+        for field in ["nodeSelector", "resources"] { needed[field] = spec[field]?.value }
+        needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
+        if nodeOfPod == nil { needed["tolerations"] = spec["tolerations"]?.value }
+        // The namespace only matters for claims.
+        let metadata: JSONValue = [
+            "namespace": .string(needed["resourceClaims"] == nil ? "" : namespace), "annotations": annotations ?? [:],
+        ]
+        return ["apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": .object(needed)]
+    }
+
+    private var resourcesOfContainer: JSONValue {
+        var kept = JSONObject()
+        for field in ["resources", "restartPolicy"] { kept[field] = self[field]?.value }
+        return .object(kept)
+    }
+
+    var nodeOfPod: String? { string(at: "spec", "nodeName").flatMap { $0.isEmpty ? nil : $0 } }
+
+    /// The LocalQueue in which it waits for quota.
+    var queueOfPod: String? {
+        self["spec"]?["schedulingGates"]?.elements?.isEmpty == false ? string(at: "metadata", "labels", Queues.label) : nil
+    }
+
+    var isFinishedPod: Bool { ["Succeeded", "Failed"].contains(string(at: "status", "phase")) }
+
+    /// A pod that was created with the name of its node has no such condition at first.
+    var bindingTimeOfPod: String? {
+        let scheduled = self["status"]?["conditions"]?.elements?.first {
+            $0.string(at: "type") == "PodScheduled" && $0.string(at: "status") == "True"
+        }
+        return scheduled?.string(at: "lastTransitionTime") ?? string(at: "status", "startTime")
+            ?? string(at: "metadata", "creationTimestamp")
+    }
+
+    /// The end of its last container, or else the last change of a condition. These times are in UTC, so they sort as
+    /// text.
+    var endTimeOfPod: String? {
+        let containers = ["containerStatuses", "initContainerStatuses"].map { self["status"]?[$0]?.elements ?? [] }
+        return containers.joined().compactMap { $0.string(at: "state", "terminated", "finishedAt") }.max()
+            ?? self["status"]?["conditions"]?.elements?.compactMap { $0.string(at: "lastTransitionTime") }.max()
+    }
+}
