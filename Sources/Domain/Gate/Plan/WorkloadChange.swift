@@ -98,7 +98,8 @@ final class WorkloadChange: Sendable {
         (self.isAboutLeast, self.raises, self.window) = (isAboutLeast, raises, window)
         (durationBefore, duration) = (old?.deadline, new?.deadline)
         let declared = WorkloadTime(deadline: old?.deadline, duty: old?.duty)
-        let observed = counted?.isObserved == true || counted == nil ? present?.time : counted?.until.map(WorkloadTime.until)
+        let observed =
+            counted?.isObserved == true || counted == nil ? present?.time : counted?.until.map(WorkloadTime.until)
         timeBefore = old?.deadline == nil ? declared : observed ?? declared
         timeAfter = raises || new?.duty != nil ? WorkloadTime(deadline: new?.deadline, duty: new?.duty) : timeBefore
         isScheduled = old?.isScheduled == true

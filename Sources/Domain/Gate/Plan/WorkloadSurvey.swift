@@ -122,7 +122,8 @@ struct WorkloadSurvey: Sendable {
         let isScaled = policy.content.match.kinds.contains { kinds[$0]?.hasReplicas == true }
         return all.filter { unread in
             let namespace = unread.namespace
-            return (unread.isNeededByAll || policy.matches(unread.kind)
+            return
+                (unread.isNeededByAll || policy.matches(unread.kind)
                 || (isScaled && kinds.autoscalerKinds.contains(unread.kind)))
                 && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels(namespace, context)))
         }

@@ -47,11 +47,14 @@ package struct ClusterWorkloads: Sendable {
         var keys: Set<ObjectKey> = []
         for (namespace, workloads) in namespaces {
             let ids: [WorkloadID] = Array(workloads.objects.keys) + workloads.scalers.keys
-            let names: [String] = ids.filter { $0.kind == kind }.map(\.name) + (kind == .pod ? Array(workloads.pods.keys) : [])
+            let names: [String] =
+                ids.filter { $0.kind == kind }.map(\.name) + (kind == .pod ? Array(workloads.pods.keys) : [])
             for name in names { keys.insert(ObjectKey(namespace: namespace, name: name)) }
         }
         return keys
     }
+
+    package func hasPod(_ key: ObjectKey) -> Bool { namespaces[key.namespace]?.pods[key.name] != nil }
 
     package var nodeKeys: Set<ObjectKey> { Set(nodes.keys.map { ObjectKey(name: $0) }) }
 

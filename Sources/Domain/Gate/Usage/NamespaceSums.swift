@@ -159,7 +159,9 @@ extension WorkloadShape {
             var missing = count(of: set, .most)
             for (place, pods) in existing.enumerated() where missing > 0 && unused[place] > 0 {
                 let actual = pods.template.set
-                guard actual.devices == set.devices, actual.placement.selection.isWithin(set.placement.selection) else { continue }
+                guard actual.devices == set.devices, actual.placement.selection.isWithin(set.placement.selection) else {
+                    continue
+                }
                 let taken = min(missing, unused[place])
                 present += pods.amount.part(taken, of: pods.count)
                 missing -= taken

@@ -69,7 +69,8 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection("reservations", \.reservations, "All reservations.", .itemsByKey(["uid"])),
         .collection(
             "workloads", \.workloads,
-            "Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.", .atomicItems),
+            "Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.",
+            .atomicItems),
         .collection(
             "increases", \.increases,
             "Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved.",

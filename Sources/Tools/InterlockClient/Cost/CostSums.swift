@@ -26,7 +26,9 @@ struct CostSums {
                 if part.agent == nil || part.agent == SpendScope.several { shared.insert(name) }
             }
             committed = sums
-            isMerged = parts.contains { [.namespace, .team].contains(grouping) ? $0.namespace.isEmpty : $0.pool.isEmpty }
+            isMerged = parts.contains {
+                [.namespace, .team].contains(grouping) ? $0.namespace.isEmpty : $0.pool.isEmpty
+            }
         }
         if grouping != .agent { shared = [] }
     }

@@ -24,7 +24,10 @@ struct PodSpendTests {
         world.autoscale(Self.chat, to: 1...40)
         world.run("pending", World.pod(gpus: 2), on: nil, owner: Self.set)
         world.count(after: 1_800)
-        #expect(world.ledger.running.map { "\($0.workload) \($0.gpus) \($0.hourly.text)" } == ["Deployment.apps/chat 2 24.00"])
+        #expect(
+            world.ledger.running.map { "\($0.workload) \($0.gpus) \($0.hourly.text)" } == [
+                "Deployment.apps/chat 2 24.00"
+            ])
         for id in [Self.chat, Self.set] { world.workloads.set(nil, for: id, in: "shop") }
         world.now = world.now + .seconds(1_800)
         world.delete(pod: "chat-a")
@@ -87,7 +90,8 @@ struct PodSpendTests {
         for round in 0..<200 {
             let names = (0..<50).map { "run-\(round)-\($0)" }
             for (index, name) in names.enumerated() {
-                world.run(name, World.pod(gpus: 1), on: "small", owner: index < 40 ? WorkloadID(kinds[index % 3], name) : nil)
+                world.run(
+                    name, World.pod(gpus: 1), on: "small", owner: index < 40 ? WorkloadID(kinds[index % 3], name) : nil)
             }
             world.now = world.now + .seconds(360)
             for name in names { world.delete(pod: name) }

@@ -71,7 +71,8 @@ struct PodTotalTests {
     func stuckRollout() {
         var world = World()
         Self.deploy(1, gpus: 1, on: ["big"], in: &world)
-        world.set(Self.chat, World.replicas(1, gpus: 1, ["nodeSelector": ["node.kubernetes.io/instance-type": "small"]]))
+        world.set(
+            Self.chat, World.replicas(1, gpus: 1, ["nodeSelector": ["node.kubernetes.io/instance-type": "small"]]))
         #expect(world.totals() == (1, Money(12)))
     }
 
@@ -127,7 +128,9 @@ struct PodTotalTests {
     @Test("a backlog commits at most its quota, and nothing if Interlock's admission check judges it later")
     func backlog() {
         var world = World()
-        for index in 0..<12 { world.set(WorkloadID(.job, "j\(index)"), World.job(gpus: 2, isSuspended: true), queue: "main") }
+        for index in 0..<12 {
+            world.set(WorkloadID(.job, "j\(index)"), World.job(gpus: 2, isSuspended: true), queue: "main")
+        }
         #expect(world.totals() == (24, Money(288)))
         world.setQuota(2)
         #expect(world.totals() == (2, Money(24)))
@@ -149,7 +152,8 @@ struct PodTotalTests {
         world.setQuota(4)
         let waiting = World.job(gpus: 4, seconds: 3_600, isSuspended: true)
         let decisions = (0..<4).map { index in
-            world.request(World.change(WorkloadID(.job, "j\(index)"), from: nil, to: waiting, queue: "main"), as: "t\(index)")
+            world.request(
+                World.change(WorkloadID(.job, "j\(index)"), from: nil, to: waiting, queue: "main"), as: "t\(index)")
         }
         #expect(decisions == [.allow, .allow, .allow, .deny])
 
@@ -157,7 +161,9 @@ struct PodTotalTests {
         world.setQuota(0)
         let id = WorkloadID(.job, "j")
         world.set(id, waiting, queue: "main")
-        #expect(world.request(World.change(id, from: waiting, to: World.job(gpus: 4, seconds: 3_600), queue: "main")) == .deny)
+        #expect(
+            world.request(World.change(id, from: waiting, to: World.job(gpus: 4, seconds: 3_600), queue: "main"))
+                == .deny)
     }
 
     @Test("an admitted change reserves its size until its workload shows it, and then counts once")

@@ -64,11 +64,14 @@ struct PodWorld {
     }
 
     private mutating func addNode(_ name: String, _ type: String, gpus: Int, labels: [String: String] = [:]) {
-        let all = labels.merging(["node.kubernetes.io/instance-type": type, "topology.kubernetes.io/region": "eu-west-1"]) {
+        let all = labels.merging([
+            "node.kubernetes.io/instance-type": type, "topology.kubernetes.io/region": "eu-west-1",
+        ]) {
             first, _ in first
         }
         let node: JSONValue = [
-            "metadata": ["name": .string(name), "labels": all.json], "status": ["capacity": ["nvidia.com/gpu": gpus.json]],
+            "metadata": ["name": .string(name), "labels": all.json],
+            "status": ["capacity": ["nvidia.com/gpu": gpus.json]],
         ]
         workloads.set(ClusterNode(PackedJSON(node)), named: name, at: now)
     }
@@ -89,7 +92,9 @@ struct PodWorld {
 
     static func pod(gpus: Int, _ more: JSONObject = onBig) -> JSONValue {
         var pod = more
-        pod["containers"] = [["name": "main", "image": "model", "resources": ["limits": ["nvidia.com/gpu": gpus.json]]]]
+        pod["containers"] = [
+            ["name": "main", "image": "model", "resources": ["limits": ["nvidia.com/gpu": gpus.json]]]
+        ]
         return .object(pod)
     }
 
@@ -105,14 +110,17 @@ struct PodWorld {
 
     static func change(_ id: WorkloadID, from: JSONValue?, to: JSONValue, queue: String? = nil) -> TargetChange {
         TargetChange(
-            name: id.name, kind: id.kind, target: id.name, labels: queue.map { [Queues.label: $0] } ?? [:], before: from,
+            name: id.name, kind: id.kind, target: id.name, labels: queue.map { [Queues.label: $0] } ?? [:],
+            before: from,
             after: to)
     }
 
     /// - Parameter spec: nil for an object that only links pods to their owner.
     mutating func set(_ id: WorkloadID, _ spec: JSONValue? = nil, owner: WorkloadID? = nil, queue: String? = nil) {
         var record = WorkloadRecord(owner: nil, labels: [:])
-        if let spec { record = WorkloadRecord(Self.change(id, from: spec, to: spec, queue: queue), selectedBy: [], .builtIn) }
+        if let spec {
+            record = WorkloadRecord(Self.change(id, from: spec, to: spec, queue: queue), selectedBy: [], .builtIn)
+        }
         record.owner = owner
         workloads.set(record, for: id, in: "shop")
     }
@@ -173,7 +181,8 @@ struct PodWorld {
         now = now + .seconds(seconds)
         let context = context
         let pods = PodUsage(
-            for: ledger, of: policy, since: ledger.through ?? period.start ?? now, watchedSince: watchedSince, in: context)
+            for: ledger, of: policy, since: ledger.through ?? period.start ?? now, watchedSince: watchedSince,
+            in: context)
         ledger = SpendMeter.advanced(ledger, of: period, by: pods.usage, to: now, zone: FixedOffset.utc)
         ledger.running = pods.running
         workloads.forget(endedBefore: now)

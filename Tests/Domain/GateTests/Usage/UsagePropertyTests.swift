@@ -133,7 +133,9 @@ private struct Simulation {
             let nodes = workload.selector.isEmpty ? ["big", "small", "pooled"] : ["big"]
             var owner = workload.id.kind == PodWorld.deployment ? workload.link : workload.id
             // As the workers of a LeaderWorkerSet and the executors of Spark.
-            if workload.id.kind == PodWorld.undefined, let first = workload.pods.first { owner = WorkloadID(.pod, first.name) }
+            if workload.id.kind == PodWorld.undefined, let first = workload.pods.first {
+                owner = WorkloadID(.pod, first.name)
+            }
             workload.pods.append(
                 Pod(
                     name: name(), spec: PodWorld.pod(gpus: workload.gpus, workload.selector), gpus: workload.gpus,
@@ -174,7 +176,8 @@ private struct Simulation {
             live?.mostReplicas = found?.most
             let context = world.context
             world.list.follow(
-                entry, .init(live: live, mayStillBeWritten: unwritten.contains { $0.id.name == entry.name }), in: context)
+                entry, .init(live: live, mayStillBeWritten: unwritten.contains { $0.id.name == entry.name }),
+                in: context)
         }
     }
 
@@ -182,7 +185,8 @@ private struct Simulation {
         switch pick(0...19) {
         case 0...3: request()
         case 4...6: if !unwritten.isEmpty { store(unwritten.removeFirst()) }
-        case 7 where withPeople: store(newWorkload(of: [PodWorld.deployment, .job, PodWorld.undefined, PodWorld.statefulSet]))
+        case 7 where withPeople:
+            store(newWorkload(of: [PodWorld.deployment, .job, PodWorld.undefined, PodWorld.statefulSet]))
         case 7...11: reconcile()
         case 12, 13: remove()
         case 14, 15: settle()

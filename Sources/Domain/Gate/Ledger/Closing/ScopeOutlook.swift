@@ -76,7 +76,8 @@ extension ScopeOutlook {
         let commitments = context.commitments
         // What workloads will cost is an estimate, so they close pools only through what their pods have spent.
         cost = ChargedCost(
-            commitments.forecast(.cost, of: scope, totals), closable: commitments.forecast(.closable, of: scope, totals),
+            commitments.forecast(.cost, of: scope, totals),
+            closable: commitments.forecast(.closable, of: scope, totals),
             closing: commitments.forecast(.closing, of: scope, totals))
         now = context.now
         amounts = Amount.all(of: budget, for: scope, in: ledger, at: context.now, zone: zone)

@@ -51,11 +51,14 @@ struct WatchedKind: Sendable, Hashable {
         }
         // Well-known kinds come first, so that invented ones cannot displace them.
         let owners = workloads.ownerKinds.filter { all[$0] == nil && $0.hasPossibleGroup }.sorted {
-            (policies.workloadKinds[$0] == nil ? 1 : 0, $0.rawValue) < (policies.workloadKinds[$1] == nil ? 1 : 0, $1.rawValue)
+            (policies.workloadKinds[$0] == nil ? 1 : 0, $0.rawValue) < (
+                policies.workloadKinds[$1] == nil ? 1 : 0, $1.rawValue
+            )
         }
         for kind in owners.prefix(mostOwnerKinds) {
             all[kind] = WatchedKind(
-                kind: kind, role: .owners, apiVersions: versions(of: kind, first: "v1"), labels: policies.selectedLabels)
+                kind: kind, role: .owners, apiVersions: versions(of: kind, first: "v1"), labels: policies.selectedLabels
+            )
         }
     }
 

@@ -66,7 +66,9 @@ final class WorkloadCache: Sendable {
     }
 
     /// Calls `listener` when other kinds have to be watched.
-    func onWantedChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.wanted.append(listener) } }
+    func onWantedChange(_ listener: @escaping @Sendable () -> Void) {
+        listeners.withLock { $0.wanted.append(listener) }
+    }
 
     /// Calls `listener` when `hasReadAll` becomes true.
     func onListed(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.listed.append(listener) } }
@@ -81,6 +83,8 @@ final class WorkloadCache: Sendable {
     var kindBeingListed: TargetKind? { state.withLock { $0.kindBeingListed } }
 
     var hasReadAll: Bool { kindBeingListed == nil }
+
+    func hasPod(_ key: ObjectKey) -> Bool { state.withLock { $0.workloads.hasPod(key) } }
 
     /// The objects of a kind that are recorded.
     func keys(of watched: WatchedKind) -> Set<ObjectKey> {

@@ -160,11 +160,14 @@ struct WorkloadScenarioTests {
         }
     }
 
-    private static let replicaSet = ResourceKind(group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
+    private static let replicaSet = ResourceKind(
+        group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
 
     /// Creates a node with 8 GPUs, and on it a pod of the Deployment `chat` with 2 of them.
     private static func runPod(_ objects: ObjectScenario) async throws {
-        func create(_ kind: ResourceKind, _ name: String, owner: JSONValue? = nil, _ content: JSONValue) async throws -> JSONValue {
+        func create(_ kind: ResourceKind, _ name: String, owner: JSONValue? = nil, _ content: JSONValue) async throws
+            -> JSONValue
+        {
             let key = kind.isNamespaced ? objects.scenario.key(name) : ObjectKey(name: name)
             var object = content.merging(patch: [
                 "apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind), "metadata": ["name": .string(name)],
@@ -238,7 +241,9 @@ struct WorkloadScenarioTests {
     func upgrade() {
         var (status, people) = (SpendLedgerStatus(), SpendAccount())
         let start = Timestamp(seconds: 1_800_000_000)
-        (people.pool, people.month) = ("Deployment.apps/chat", ExactAmount(hourly: Money(1), seconds: 60).spent(since: start))
+        (people.pool, people.month) = (
+            "Deployment.apps/chat", ExactAmount(hourly: Money(1), seconds: 60).spent(since: start)
+        )
         var (agents, nodes) = (people, people)
         (agents.agent, nodes.pool) = ("bot", "h100")
         (status.accounts, status.podsSince) = ([people, agents, nodes], start + .seconds(60))

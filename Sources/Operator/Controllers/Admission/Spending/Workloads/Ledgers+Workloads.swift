@@ -148,7 +148,8 @@ extension Ledgers {
             commitments.namespaceLabels[namespace] = history?.pastLabels(ofNamespace: namespace).last?.labels
         }
         let gate = GateContext(
-            policies: cluster.policySetNow, prices: cluster.prices(at: context.now()), commitments: commitments, now: now)
+            policies: cluster.policySetNow, prices: cluster.prices(at: context.now()), commitments: commitments,
+            now: now)
         return PodUsage(
             for: ledger.status, of: owner.policy.flatMap { cluster.compiledPolicy($0) }, since: start,
             watchedSince: cluster.workloads.podsWatchedSince, in: gate)

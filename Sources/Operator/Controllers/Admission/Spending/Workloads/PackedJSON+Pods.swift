@@ -38,7 +38,8 @@ extension PackedJSON {
 
     /// The LocalQueue in which it waits for quota.
     var queueOfPod: String? {
-        self["spec"]?["schedulingGates"]?.elements?.isEmpty == false ? string(at: "metadata", "labels", Queues.label) : nil
+        self["spec"]?["schedulingGates"]?.elements?.isEmpty == false
+            ? string(at: "metadata", "labels", Queues.label) : nil
     }
 
     var isFinishedPod: Bool { ["Succeeded", "Failed"].contains(string(at: "status", "phase")) }

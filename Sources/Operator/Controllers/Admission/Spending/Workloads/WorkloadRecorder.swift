@@ -30,8 +30,8 @@ actor WorkloadRecorder {
     func beginList() { unlisted = cache.keys(of: watched) }
 
     /// - Parameter problems: why objects cannot be read, by namespace; an empty name stands for all.
-    func endList(problems: [String: String]) async throws {
-        try await lock.withLock {
+    func endList(problems: [String: String]) async {
+        await lock.withLock {
             // A list does not say when the objects that it lacks were deleted.
             for key in unlisted { forget(key, lastSeen: lastContact) }
             unlisted = []
@@ -40,7 +40,9 @@ actor WorkloadRecorder {
         }
     }
 
-    func failList() { cache.report(["": "the API server cannot list them at the moment"], of: watched, at: context.now()) }
+    func failList() {
+        cache.report(["": "the API server cannot list them at the moment"], of: watched, at: context.now())
+    }
 
     func noteContact() { lastContact = context.now() }
 
@@ -51,20 +53,20 @@ actor WorkloadRecorder {
 
     // MARK: Objects
 
-    func record(_ objects: [PackedJSON], of resource: ResourceKind) async throws {
-        try await lock.withLock {
+    func record(_ objects: [PackedJSON], of resource: ResourceKind) async {
+        await lock.withLock {
             for object in objects { await record(object, of: resource) }
             if unlisted.isEmpty { noteContact() }
         }
     }
 
-    func delete(_ object: PackedJSON) async throws {
-        try await lock.withLock { forget(Self.key(of: object), lastSeen: nil) }
+    func delete(_ object: PackedJSON) async {
+        await lock.withLock { forget(Self.key(of: object), lastSeen: nil) }
     }
 
     /// Creating a missing claim or runtime causes no event on the workload, so call this at intervals.
-    func retryIncomplete() async throws {
-        try await lock.withLock {
+    func retryIncomplete() async {
+        await lock.withLock {
             memory.forget()
             templates = templates.filter { $0.key[path: "spec", "resourceClaims"] == nil }
             for (object, resource) in incomplete.values.shuffled().prefix(100) { await record(object, of: resource) }
@@ -86,15 +88,19 @@ actor WorkloadRecorder {
             let scaling = context.cluster.policySetNow.workloadKinds.scaling(by: Self.whole(object, of: resource))
             update(key) { $0.set(scaling, of: id, in: key.namespace) }
         case .pods:
-            guard let template = object.podTemplate else { return link(object, as: key) }
+            guard let template = object.podTemplate else {
+                // It can have replaced a pod with devices while no watch was running.
+                if cache.hasPod(key) { forget(key, lastSeen: lastContact) }
+                return link(object, as: key)
+            }
             let pod = pod(object, await self.template(template, key))
-            if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (PackedJSON(object.value), resource) }
+            if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (object, resource) }
             update(key) { [now = context.now()] in $0.set(pod, for: key, at: now) }
         case .workloads where object.string(at: "metadata", "deletionTimestamp") == nil:
             let change = await withDependencies(Self.whole(object, of: resource), key)
             let record = WorkloadRecord(change, selectedBy: watched.labels, context.cluster.policySetNow.workloadKinds)
             guard let shape = record.shape else { return link(object, as: key) }
-            if shape.lacksDependencies { incomplete[key] = (PackedJSON(object.value), resource) }
+            if shape.lacksDependencies { incomplete[key] = (object, resource) }
             update(key) { $0.set(record, for: id, in: key.namespace) }
         case .workloads, .owners: link(object, as: key)
         }
@@ -108,7 +114,11 @@ actor WorkloadRecorder {
             watched.kind.name == "ReplicaSet" && object.integer(at: "spec", "replicas") == 0
             && object.integer(at: "status", "replicas") == 0
         guard !isEmpty, owner != nil || !labels.isEmpty else { return forget(key, lastSeen: nil) }
-        update(key) { $0.set(WorkloadRecord(owner: owner, labels: labels), for: WorkloadID(watched.kind, key.name), in: key.namespace) }
+        update(key) {
+            $0.set(
+                WorkloadRecord(owner: owner, labels: labels), for: WorkloadID(watched.kind, key.name), in: key.namespace
+            )
+        }
     }
 
     /// - Parameter lastSeen: nil if the deletion itself was observed.

@@ -55,7 +55,7 @@ final class WorkloadSource: ObjectSource {
                 await recorder.beginList()
                 page = try await firstPage()
             }
-            if page.continueToken?.isEmpty != false { try await recorder.endList(problems: access.problems) }
+            if page.continueToken?.isEmpty != false { await recorder.endList(problems: access.problems) }
             return page
         } catch {
             if !Task.isCancelled { await recorder.failList() }
@@ -94,9 +94,10 @@ final class WorkloadSource: ObjectSource {
     }
 
     /// - Returns: the page without its objects.
-    private func record(_ resource: ResourceKind, in namespace: String, after token: String?) async throws -> ObjectPage {
+    private func record(_ resource: ResourceKind, in namespace: String, after token: String?) async throws -> ObjectPage
+    {
         var page = try await sources.source(of: resource, in: namespace).page(after: token)
-        try await recorder.record(page.items, of: resource)
+        await recorder.record(page.items, of: resource)
         page.items = []
         return page
     }
@@ -133,8 +134,8 @@ final class WorkloadSource: ObjectSource {
             return {
                 let event = try await iterator.next()
                 switch event {
-                case .applied(let object)?: try await recorder.record([object], of: resource)
-                case .deleted(let object)?: try await recorder.delete(object)
+                case .applied(let object)?: await recorder.record([object], of: resource)
+                case .deleted(let object)?: await recorder.delete(object)
                 case .bookmark?: await recorder.noteContact()
                 case .failed?, nil: break
                 }

@@ -86,10 +86,7 @@ struct WorkloadWatcher: Sendable {
         ) { json throws(DecodingFailure) in json }
         await withDiscardingTaskGroup { group in
             group.addTask { await informer.run() }
-            while await sleep() {
-                // It throws only when the task is cancelled.
-                do { try await recorder.retryIncomplete() } catch { break }
-            }
+            while await sleep() { await recorder.retryIncomplete() }
         }
     }
 
