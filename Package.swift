@@ -330,7 +330,7 @@ let package = Package(
                 "Previews", "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature",
                 "Summaries", "Text", "ToolFixtures", "YAML", lifecycle, log, metrics,
             ], exclude: ["Released/Fixtures"]),
-        Layer.operator.tests("KueueTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
+        Layer.operator.tests("KueueTests", ["Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(
             "InterlockTestKitTests", ["Controllers", "HTTP", "InterlockAPI", "InterlockTestKit", "JSON", "KubeCore"]),
         Layer.tools.tests(

@@ -31,6 +31,13 @@ rules:
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates]
   verbs: [get]
+# For checks without a pool: to describe the start of a Job, with the node labels of its flavors.
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get]
+- apiGroups: [kueue.x-k8s.io]
+  resources: [resourceflavors]
+  verbs: [get]
 # It requests nodes like any other requester, and changes and deletes only its own tasks. Without the verb update, the
 # admission policies would not let it change a spec, so it could not renew a lease.
 - apiGroups: [interlock.dev]

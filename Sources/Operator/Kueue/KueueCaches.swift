@@ -21,11 +21,25 @@ struct KueueCaches: Sendable {
         return Array(workload.checks.keys)
     }
 
+    /// The workloads with quota, by their checks.
+    private static let holding = Index<QueuedWorkload>("holding") { object in
+        guard let workload = object.value, workload.hasQuota, !workload.isOver else { return [] }
+        return Array(workload.checks.keys)
+    }
+
+    /// The workloads that could start next. Which queue, flavor and pool they would use is Kueue's decision.
+    private static let waiting = Index<QueuedWorkload>("waiting") { object in
+        guard object.value?.mayStart == true else { return [] }
+        return ["all"]
+    }
+
     init(_ client: APIClient, _ kinds: KueueKinds, logger: Logger) {
         checks = Informer(client, kinds.admissionCheck, logger: logger) { json throws(DecodingFailure) in
             try NodeCheck(json: json)
         }
-        workloads = Informer(client, kinds.workload, indexes: [Self.unfinished], logger: logger) {
+        workloads = Informer(
+            client, kinds.workload, indexes: [Self.unfinished, Self.holding, Self.waiting], logger: logger
+        ) {
             json throws(DecodingFailure) in
             try QueuedWorkload(json: json)
         }
@@ -71,16 +85,20 @@ struct KueueCaches: Sendable {
         workloads.store.objects(index: Self.unfinished.name, value: check.name)
     }
 
-    /// The workloads that run in the pool of a check, or for which nodes were leased.
-    func workloads(in check: NodeCheck, besides workload: QueuedWorkload) -> [QueuedWorkload] {
-        let pool = check.poolKey(for: workload.key)
-        return unfinished(with: check).compactMap { object -> QueuedWorkload? in
-            guard object.key != workload.key, let other = object.value,
-                let state = other.checks[check.name]?.state, check.poolKey(for: other.key) == pool
-            else { return nil }
-            let isRunning = state == .ready && other.hasQuota && !other.isEvicted
-            let hasNodes = task(WorkloadTask(workload: other, check: check).key)?.status.admission != nil
-            return isRunning || hasNodes ? other : nil
+    var hasWaitingWorkloads: Bool { !workloads.store.objects(index: Self.waiting.name, value: "all").isEmpty }
+
+    /// The workloads that have quota for the nodes of a pool, through any check.
+    func holders(of pool: ObjectKey) -> [PoolUse.Holder] {
+        var holders: [ObjectKey: PoolUse.Holder] = [:]
+        for check in activeChecks where check.pool == pool.name {
+            for object in workloads.store.objects(index: Self.holding.name, value: check.name) {
+                guard let workload = object.value, check.poolKey(for: workload.key) == pool,
+                    let state = workload.checks[check.name]?.state, state == .pending || state == .ready
+                else { continue }
+                holders[workload.key] = PoolUse.Holder(
+                    workload: workload, state: state, task: task(WorkloadTask(workload: workload, check: check).key))
+            }
         }
+        return Array(holders.values)
     }
 }

@@ -5,7 +5,8 @@ import KubeRuntime
 import Logging
 import ServiceLifecycle
 
-/// Gets nodes for the workloads of Kueue: each asks for a lease, and starts when it has its nodes.
+/// Gets nodes for the workloads of Kueue: each asks for a lease, and starts when it has its nodes. Without a
+/// pool, each asks to start within limits and budgets.
 ///
 /// All state is in the API server, and each write is conditional or repeats nothing, so a second process does no harm.
 public final class KueueController: Service {

@@ -6,6 +6,7 @@ import KubeCore
 public struct KueueKinds: Sendable {
     public let workload: ResourceKind
     public let admissionCheck: ResourceKind
+    let resourceFlavor: ResourceKind
 
     static let group = "kueue.x-k8s.io"
     /// Both have the same fields for admission checks. The newest first.
@@ -15,6 +16,8 @@ public struct KueueKinds: Sendable {
         workload = ResourceKind(group: Self.group, version: version, kind: "Workload", plural: "workloads")
         admissionCheck = ResourceKind(
             group: Self.group, version: version, kind: "AdmissionCheck", plural: "admissionchecks", isNamespaced: false)
+        resourceFlavor = ResourceKind(
+            group: Self.group, version: version, kind: "ResourceFlavor", plural: "resourceflavors", isNamespaced: false)
     }
 
     /// Nil if Kueue is not installed, or has only versions that are not known here.

@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// An AdmissionCheck that asks for nodes of a GPUNodePool.
+/// An AdmissionCheck that asks for nodes of a GPUNodePool or, without a pool, for the permission to start a Job.
 struct NodeCheck: Sendable, Hashable {
     static let controllerName = "interlock.dev/nodes"
     private static let defaultAgent = "kueue"
@@ -16,7 +16,8 @@ struct NodeCheck: Sendable, Hashable {
 
     var name: String
     var generation: Int
-    var pool: String
+    /// Nil if it checks only limits and budgets.
+    var pool: String?
     /// Of the pool and the tasks; nil for that of each workload.
     var namespace: String?
     var agent: String
@@ -33,13 +34,19 @@ struct NodeCheck: Sendable, Hashable {
         name = metadata.name
         generation = metadata.generation
         let parameters = json[path: "spec", "parameters"]
-        pool = parameters?["name"]?.stringValue ?? ""
+        pool = parameters?["name"]?.stringValue
         namespace = metadata.annotations[Annotation.namespace]
         agent = metadata.annotations[Annotation.agent] ?? Self.defaultAgent
         let length = metadata.annotations[Annotation.lease]
         lease = length.flatMap { DurationString(parsing: $0) } ?? Self.defaultLease
-        if parameters?["apiGroup"]?.stringValue != InterlockGroup.name
-            || parameters?["kind"]?.stringValue != GPUNodePool.kind.kind || pool.isEmpty
+        if parameters == nil {
+            // Such a check was probably meant to have a pool, and would start workloads without their nodes.
+            if namespace != nil || length != nil {
+                problem =
+                    "the annotations \(Annotation.namespace) and \(Annotation.lease) need a GPUNodePool in spec.parameters"
+            }
+        } else if parameters?["apiGroup"]?.stringValue != InterlockGroup.name
+            || parameters?["kind"]?.stringValue != GPUNodePool.kind.kind || (pool ?? "").isEmpty
         {
             problem = "spec.parameters must name a GPUNodePool of \(InterlockGroup.name)"
         } else if let length, DurationString(parsing: length) == nil {
@@ -49,14 +56,16 @@ struct NodeCheck: Sendable, Hashable {
         active = [condition?.status?.rawValue ?? "", condition?.message ?? ""]
     }
 
-    func poolKey(for workload: ObjectKey) -> ObjectKey {
-        ObjectKey(namespace: namespace ?? workload.namespace, name: pool)
+    func poolKey(for workload: ObjectKey) -> ObjectKey? {
+        pool.map { ObjectKey(namespace: namespace ?? workload.namespace, name: $0) }
     }
 
     /// Queues with a check that is not active start nothing.
     var condition: Condition {
-        Condition(
+        let purpose =
+            pool.map { "workloads get nodes from GPUNodePool \($0)" } ?? "Jobs start within limits and budgets"
+        return Condition(
             type: "Active", status: problem == nil ? .yes : .no, reason: problem == nil ? "Active" : "BadParameters",
-            message: problem ?? "workloads get nodes from GPUNodePool \(pool)", observedGeneration: generation)
+            message: problem ?? purpose, observedGeneration: generation)
     }
 }

@@ -30,6 +30,19 @@ extension [PodSet] {
         }
     }
 
+    /// Without the pods that fit no machine of the pool, which can happen after a change of its type.
+    func fitting(_ pool: GPUNodePoolSpec, _ prices: PriceTable) -> [PodSet] {
+        filter { [$0].size(of: pool, prices) != nil }
+    }
+
+    /// False only if the pods certainly have no accelerators.
+    func mayHaveGPUs(_ prices: PriceTable) -> Bool {
+        contains { set in
+            let pod = set.devices.accelerators(claims: set.claims, prices: prices, gpuClass: nil)
+            return set.count > 0 && (pod.total > 0 || pod.unknown != nil)
+        }
+    }
+
     /// Whole GPUs of all pods.
     func gpus(on pool: GPUNodePoolSpec, _ prices: PriceTable) -> Int {
         reduce(0) { $0 + Accelerators.gpus(inUnits: $1.count * $1.accelerators(on: pool, prices).total) }

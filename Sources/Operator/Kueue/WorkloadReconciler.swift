@@ -5,6 +5,7 @@ import KubeClient
 import KubeCore
 import KubeRuntime
 import Logging
+import Synchronization
 
 /// Answers the checks of workloads with what became of their tasks.
 struct WorkloadReconciler: Reconciler {
@@ -13,6 +14,19 @@ struct WorkloadReconciler: Reconciler {
     let caches: KueueCaches
     let now: @Sendable () -> Timestamp
     let logger: Logger
+    let memory: Memory = Memory()
+
+    final class Memory: Sendable {
+        let demand: Mutex<[ObjectKey: RecentDemand]> = Mutex([:])
+    }
+
+    /// What to do for one check of a workload.
+    private struct Step {
+        let request: WorkloadTask
+        let task: AgentTask?
+        let action: WorkloadAction
+        var gpus: Int = 0
+    }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         do {
@@ -25,69 +39,129 @@ struct WorkloadReconciler: Reconciler {
     }
 
     private func advance(_ key: ObjectKey) async throws -> Outcome {
-        let checks = caches.activeChecks
-        guard var workload = caches.workloads.store[key]?.value else {
-            for task in caches.tasks.store.objects where WorkloadTask.workload(of: task) == key {
-                try await delete(task.key, uid: task.uid)
-            }
-            return .done
-        }
-        var next: Duration?
         var claims = ClaimReader(client)
-        for check in checks {
-            var others: [PodSet] = []
-            let isCounted = workload.checks[check.name] != nil && workload.hasQuota && !workload.isOver
-            if isCounted {
-                workload.pods = try await claims.pods(of: workload)
-                for other in caches.workloads(in: check, besides: workload) {
-                    others += try await claims.pods(of: other)
-                }
-            }
-            let tasks = WorkloadTask(workload: workload, check: check)
-            let situation = WorkloadSituation(
-                workload: workload, check: check, task: caches.task(tasks.key),
-                pool: caches.pool(check.poolKey(for: key)), others: others, devices: isCounted ? caches.devices : .none,
-                now: now())
-            let action = situation.action
-            try await perform(action, tasks: tasks, situation: situation)
-            switch action {
-            case .rest(let wait): next = [next, wait].compactMap(\.self).min()
-            case .ask, .change, .renew, .release, .deactivate, .activate, .restart, .answer:
-                next = min(next ?? .seconds(10), .seconds(10))
-            }
+        guard let workload = caches.workloads.store[key]?.value else { return try await release(key, &claims) }
+        var steps: [Step] = []
+        for check in caches.activeChecks {
+            steps.append(try await step(for: WorkloadTask(workload: workload, check: check), &claims))
+        }
+        // One check must not activate a workload that waits for the task of another.
+        let isAwaited = steps.contains { $0.task != nil && $0.action != .activate }
+        var next: Duration?
+        for step in steps where !(isAwaited && step.action == .activate) {
+            try await perform(step)
+            let wait: Duration? = if case .rest(let wait) = step.action { wait } else { .seconds(10) }
+            next = [next, wait].compactMap(\.self).min()
         }
         return next.map { .after($0) } ?? .waitForChange
     }
 
-    private func perform(_ action: WorkloadAction, tasks: WorkloadTask, situation: WorkloadSituation) async throws {
+    /// Deletes the tasks of a workload that no longer exists.
+    private func release(_ workload: ObjectKey, _ claims: inout ClaimReader) async throws -> Outcome {
+        var outcome = Outcome.done
+        for cached in caches.tasks.store.objects where WorkloadTask.workload(of: cached) == workload {
+            if let task = cached.value, let name = task.spec.changes.first?.target.name,
+                let pool = caches.pool(ObjectKey(namespace: task.key.namespace, name: name)),
+                case .rest(let wait?) = WorkloadAction.handOver(
+                    task, from: pool, try await users(of: pool, &claims).use)
+            {
+                outcome = .after(wait)
+                continue
+            }
+            try await delete(cached.key, uid: cached.uid)
+        }
+        return outcome
+    }
+
+    private func step(for request: WorkloadTask, _ claims: inout ClaimReader) async throws -> Step {
+        let check = request.check
+        var workload = request.workload
+        let task = caches.task(request.key)
+        let state = workload.checks[check.name]?.state
+        let isCounted = state != nil && workload.hasQuota && !workload.isOver
+        if isCounted { workload.pods = try await claims.pods(of: workload) }
+        guard let key = check.poolKey(for: workload.key) else {
+            var situation = BudgetSituation(workload: workload, check: check, task: task, now: now())
+            if isCounted, state == .pending, workload.pods.mayHaveGPUs(caches.devices) {
+                situation.start = try await JobStart.read(of: workload, kinds, with: client)
+            }
+            return Step(request: request, task: task, action: situation.action)
+        }
+        var situation = WorkloadSituation(
+            workload: workload, check: check, task: task, pool: caches.pool(key), others: [],
+            devices: isCounted ? caches.devices : .none, now: now())
+        if isCounted || task != nil, let pool = situation.pool {
+            let (holders, use) = try await users(of: pool, &claims)
+            situation.others = holders.filter { $0.hasNodes && $0.workload.key != workload.key }.flatMap(
+                \.workload.pods)
+            situation.use = use
+        }
+        return Step(request: request, task: task, action: situation.action, gpus: situation.gpus)
+    }
+
+    private func users(of pool: GPUNodePool, _ claims: inout ClaimReader) async throws
+        -> (holders: [PoolUse.Holder], use: PoolUse)
+    {
+        // A successor first waits and then has quota, so reading in this order cannot miss it.
+        let mayHaveSuccessors = caches.hasWaitingWorkloads
+        var holders = caches.holders(of: pool.key)
+        for index in holders.indices {
+            holders[index].workload.pods = try await claims.pods(of: holders[index].workload)
+        }
+        var use = PoolUse(holders, of: pool, caches.devices)
+        memory.demand.withLock {
+            use.consider(&$0[pool.key, default: RecentDemand()], hasWaitingWorkloads: mayHaveSuccessors, at: now())
+        }
+        return (holders, use)
+    }
+
+    private func perform(_ step: Step) async throws {
+        let (tasks, task) = (step.request, step.task)
         let key = tasks.key
-        let task = situation.task
-        switch action {
+        switch step.action {
         case .rest: return
         case .ask(let nodes):
-            do throws(APIError) {
-                let user = try await client.authenticatedUser()
-                let manifest = Stamps(user: user.name, groups: user.groups).stamped(
-                    new: tasks.json(nodes: nodes, gpus: situation.gpus))
-                _ = try await client.create(AgentTask.kind, namespace: key.namespace, object: manifest)
-            } catch {
-                // The cache may be older than an earlier attempt.
-                guard error.isAlreadyExists else { throw error }
-            }
+            guard try await create(tasks.json(nodes: nodes, gpus: step.gpus), for: tasks) else { return }
             logger.info("requesting nodes", metadata: ["workload": "\(tasks.workload.key)", "nodes": "\(nodes)"])
+        case .askToStart(let write):
+            guard try await create(tasks.json(start: write), for: tasks) else { return }
+            logger.info("requesting the start", metadata: ["workload": "\(tasks.workload.key)"])
+        case .askAgain:
+            let attempt = (task?.metadata.generation ?? 0) + 1
+            try await edit(key, task: task, spec: ["justification": tasks.justification(attempt: attempt)])
         case .change(let nodes): try await edit(key, task: task, spec: ["changes": [tasks.change(nodes: nodes)]])
         case .renew:
             guard let task else { return }
             try await edit(key, task: task, spec: ["lease": .string(tasks.renewedLength(of: task).description)])
         case .release: try await delete(key, uid: task?.metadata.uid)
         case .deactivate(let reason):
-            try await setActive(false, waitingFor: .string(String(reason.prefix(1_024))), tasks.workload)
+            try await setActive(false, waitingFor: .string(reason.shortened), tasks.workload)
         case .activate: try await setActive(true, waitingFor: .null, tasks.workload)
         case .restart:
             try await delete(key, uid: task?.metadata.uid)
             try await setActive(true, waitingFor: .null, tasks.workload)
         case .answer(let state, let message, let wait):
             try await answer(tasks, state: state, message: message, wait: wait)
+        }
+    }
+
+    /// Returns whether this call has created the task.
+    private func create(_ manifest: JSONValue, for tasks: WorkloadTask) async throws -> Bool {
+        do throws(APIError) {
+            let user = try await client.authenticatedUser()
+            let stamped = Stamps(user: user.name, groups: user.groups).stamped(new: manifest)
+            _ = try await client.create(AgentTask.kind, namespace: tasks.key.namespace, object: stamped)
+            return true
+        } catch {
+            // The cache may be older than an earlier attempt.
+            if error.isAlreadyExists { return false }
+            // During a halt, the API server refuses new tasks. The workload shows why it waits.
+            guard error.isForbidden else { throw error }
+            let message = "AgentTask \(tasks.key) cannot be created: \(error)".shortened
+            if tasks.workload.checks[tasks.check.name]?.message != message {
+                try await answer(tasks, state: .pending, message: message, wait: nil)
+            }
+            return false
         }
     }
 
@@ -138,7 +212,7 @@ struct WorkloadReconciler: Reconciler {
         let changedAt = before?.state == state ? before?.changedAt : nil
         var entry: JSONObject = [
             "name": .string(tasks.check.name), "state": .string(state.rawValue),
-            "message": .string(String(message.prefix(1_024))),
+            "message": .string(message.shortened),
             "lastTransitionTime": .string(changedAt ?? "\(now().withoutFraction)"),
         ]
         if let wait { entry["requeueAfterSeconds"] = .integer(wait.components.seconds) }

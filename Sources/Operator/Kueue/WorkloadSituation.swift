@@ -3,15 +3,16 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// A workload with one check, its task, and its pool. Decides what is next.
+/// A workload with a check that names a pool, its task, and its pool. Decides what is next.
 struct WorkloadSituation: Sendable {
     var workload: QueuedWorkload
     var check: NodeCheck
     /// Nil if none was created, or it was deleted.
     var task: AgentTask?
     var pool: GPUNodePool?
-    /// The pods of other workloads that run in the pool, or for which nodes were leased.
+    /// The pods of the other workloads that keep their quota, and run in the pool or have a lease on it.
     var others: [PodSet]
+    var use: PoolUse = PoolUse()
     /// What the PriceBooks say about devices.
     var devices: PriceTable
     var now: Timestamp
@@ -24,13 +25,11 @@ struct WorkloadSituation: Sendable {
     private static let patience = Duration.seconds(30)
 
     var action: WorkloadAction {
-        guard let state = workload.checks[check.name]?.state, !workload.isOver else {
-            return task == nil ? .rest(nil) : .release
-        }
+        guard !workload.isDone(with: check) else { return release }
         guard check.problem == nil else { return .rest(nil) }
         guard workload.isActive else { return stopped }
         if workload.waitsFor != nil, task?.status.phase == .denied { return .restart }
-        guard workload.hasQuota, !workload.isEvicted else { return withoutQuota }
+        guard workload.keepsQuota, let state = workload.checks[check.name]?.state else { return withoutQuota }
         switch state {
         case .pending: return pending
         case .ready: return running
@@ -38,15 +37,17 @@ struct WorkloadSituation: Sendable {
         }
     }
 
+    private var release: WorkloadAction { task.map { .handOver($0, from: pool, use) } ?? .rest(nil) }
+
     /// Starts it again when it may have its nodes, unless somebody else has stopped it.
     private var stopped: WorkloadAction {
-        guard workload.waitsFor != nil else { return task == nil ? .rest(nil) : .release }
+        guard workload.waitsFor != nil else { return release }
         // Without its task, the workload would wait for ever.
         guard let task else { return .activate }
         if task.isRefused { return .restart }
         return switch task.status.phase {
         case .applying, .verifying, .succeeded, .failed, .rollingBack, .rolledBack: .activate
-        case .denied: workload.waitsFor == denial(of: task) ? .rest(nil) : .deactivate(denial(of: task))
+        case .denied: workload.waitsFor == task.denialReason ? .rest(nil) : .deactivate(task.denialReason)
         case .awaitingApproval, .planning, .stalled, .suspended, nil: .rest(nil)
         }
     }
@@ -56,14 +57,16 @@ struct WorkloadSituation: Sendable {
         guard let task, let phase = task.status.phase else { return .rest(nil) }
         if phase.isFailure { return .release }
         guard let admitted = task.status.admission?.at else { return .rest(nil) }
-        let end = max(workload.withoutQuotaSince ?? now, admitted) + Self.longestWithoutQuota
-        return end <= now ? .release : .rest(end - now)
+        let since = workload.hasQuota ? now : workload.quotaChangedAt ?? now
+        let end = max(since, admitted) + Self.longestWithoutQuota
+        return end <= now ? release : .rest(end - now)
     }
 
     private var pending: WorkloadAction {
         guard let pool, let admitted = pool.status.admitted, let own = pool.status.withoutLeases?.desiredReplicas else {
+            let name = check.poolKey(for: workload.key)?.description ?? ""
             return .answer(
-                .retry, "GPUNodePool \(check.poolKey(for: workload.key)) does not exist or is not admitted",
+                .retry, "GPUNodePool \(name) does not exist or is not admitted",
                 requeueAfter: Self.retry)
         }
         if let objection = objection(toPodsIn: pool, admitted) { return objection }
@@ -83,25 +86,29 @@ struct WorkloadSituation: Sendable {
         }
         guard needed > own else { return isReady(needed, of: pool) }
         guard let task else { return .ask(nodes: needed) }
+        let evaluating = waiting("Interlock is evaluating the request for \(needed) \(admitted.sizeUnit)")
+        guard !task.isEdited else { return evaluating }
+        // The lease of another workload does not count, because it ends with that workload.
+        let isLeased = task.leasedNodes ?? 0 >= needed && admitted.desiredReplicas >= needed
         switch task.status.phase {
         case .succeeded:
-            guard admitted.desiredReplicas >= needed else { return .change(nodes: needed) }
+            if task.status.lease?.term?.hasEnded(at: now) == true { return .release }
+            guard isLeased else { return .change(nodes: needed) }
             return isReady(needed, of: pool)
         case .applying, .verifying:
             // The task also waits for the pool to be Ready. The pods need only the limit.
-            if podsDecideNodes(of: pool), admitted.desiredReplicas >= needed { return isReady(needed, of: pool) }
+            if podsDecideNodes(of: pool), isLeased { return isReady(needed, of: pool) }
             return waiting("\(needed) \(admitted.sizeUnit) of \(title(pool)) are being provisioned")
         case .denied where task.isRefused:
             // A limit on asking passes by itself, so the workload needs no person.
             let since = task.status.session?.lastProgressAt ?? now
             return since + Self.retry <= now ? .release : again(after: task)
-        case .denied: return .deactivate(denial(of: task))
+        case .denied: return .deactivate(task.denialReason)
         case .failed, .rollingBack, .rolledBack: return again(after: task)
         case .awaitingApproval: return deactivated(task)
         case .planning, .stalled, .suspended, nil:
             let since = task.status.session?.startedAt ?? now
-            return since + Self.patience <= now
-                ? deactivated(task) : waiting("Interlock is evaluating the request for \(needed) \(admitted.sizeUnit)")
+            return since + Self.patience <= now ? deactivated(task) : evaluating
         }
     }
 
@@ -110,8 +117,7 @@ struct WorkloadSituation: Sendable {
 
     /// For this workload and the others; nil if one of its own pods fits no node.
     private func neededSize(of pool: GPUNodePoolSpec) -> Int? {
-        // After a change of the pool's type, the pods of an earlier workload may fit no more.
-        (others.filter { [$0].size(of: pool, devices) != nil } + workload.pods).size(of: pool, devices)
+        (others.fitting(pool, devices) + workload.pods).size(of: pool, devices)
     }
 
     /// Nil if the pool's nodes have what the pods ask for.
@@ -155,16 +161,7 @@ struct WorkloadSituation: Sendable {
     }
 
     /// Frees the quota for others. Only a deactivation does: with Retry, Kueue keeps it until the next attempt.
-    private func deactivated(_ task: AgentTask) -> WorkloadAction {
-        let reason = task.status.needs.map { "the approval of \($0)" } ?? task.status.message ?? "a decision"
-        return .deactivate("AgentTask \(task.key): \(reason)")
-    }
-
-    /// The workload stays as it is until somebody activates it.
-    private func denial(of task: AgentTask) -> String {
-        let reason = (task.status.message ?? "").prefix(500)
-        return "AgentTask \(task.key) is denied: \(reason); activate the workload to ask again"
-    }
+    private func deactivated(_ task: AgentTask) -> WorkloadAction { .deactivate(task.waitingReason) }
 
     private func waiting(_ message: String) -> WorkloadAction {
         workload.checks[check.name]?.message == message ? .rest(.seconds(10)) : .answer(.pending, message)
@@ -175,30 +172,22 @@ struct WorkloadSituation: Sendable {
         let later = WorkloadAction.rest(.seconds(60))
         // The lease has ended with its task.
         if let task, task.status.phase == .failed { return again(after: task) }
-        guard let task, let pool, task.status.phase == .succeeded else { return later }
+        guard let task, let pool, task.status.phase == .succeeded, !task.isEdited else { return later }
         if task.status.lease?.term?.isEnding(at: now) == true { return .renew }
         // People approved exactly this number. Asking them again for fewer would only be noise.
         guard task.status.approvals?.given.isEmpty ?? true, let own = pool.status.withoutLeases?.desiredReplicas,
-            let needed = pool.status.admitted.flatMap(neededSize), isCounted(on: pool),
-            needed < task.leasedNodes ?? 0
+            use.size < task.leasedNodes ?? 0
         else { return later }
-        return needed > own ? .change(nodes: needed) : .release
-    }
-
-    /// A claim may have been deleted after its pods have started. Their nodes then stay.
-    private func isCounted(on pool: GPUNodePool) -> Bool {
-        guard let admitted = pool.status.admitted else { return false }
-        return (others + workload.pods).map { $0.accelerators(on: admitted, devices) }.allSatisfy {
-            $0.total > 0 || $0.unknown == nil
-        }
+        return use.size > own ? .change(nodes: use.size) : .release
     }
 
     private func title(_ pool: GPUNodePool) -> String { "GPUNodePool \(pool.metadata.name)" }
 }
 
-extension AgentTask {
-    fileprivate var isRefused: Bool { status.refusal != nil && status.observedGeneration == metadata.generation }
-
-    /// The size of the pool that it asks for.
-    var leasedNodes: Int? { spec.changes.first?.spec?["replicas"]?.integerValue.map { Int(clamping: $0) } }
+extension WorkloadAction {
+    /// Deletes the task of a workload that no longer needs it, as soon as no other workload is about to take its nodes.
+    static func handOver(_ task: AgentTask, from pool: GPUNodePool?, _ use: PoolUse) -> WorkloadAction {
+        guard let leased = pool?.leasedSize(of: task), use.needsLease(ofSize: leased) else { return .release }
+        return .rest(.seconds(5))
+    }
 }

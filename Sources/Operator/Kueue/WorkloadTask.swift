@@ -5,7 +5,7 @@ import KubeCore
 import KubeRuntime
 import Text
 
-/// The AgentTask that asks for the nodes of a workload.
+/// The AgentTask that asks for the nodes of a workload, or for its start.
 struct WorkloadTask {
     private static let scheme: String = TaskOrigin.kueueScheme
 
@@ -16,27 +16,41 @@ struct WorkloadTask {
     var key: ObjectKey {
         let digest = Hexadecimal.text(Digest.sha256("\(workload.uid) \(check.name)".utf8)).prefix(10)
         return ObjectKey(
-            namespace: check.poolKey(for: workload.key).namespace,
+            namespace: check.poolKey(for: workload.key)?.namespace ?? workload.key.namespace,
             name: "kueue-\(workload.key.name.prefix(200))-\(digest)")
     }
 
     func json(nodes: Int, gpus: Int) -> JSONValue {
-        [
+        json(with: [
+            "justification": .string("It has quota in queue \(workload.queue), and needs \(gpus) GPUs."),
+            "changes": [change(nodes: nodes)], "lease": .string(length.description),
+        ])
+    }
+
+    func json(start: RequestedWrite) -> JSONValue {
+        json(with: ["justification": justification(attempt: 1), "writes": [start.json]])
+    }
+
+    /// A denied task is evaluated again only after an edit, so each attempt has its own text.
+    func justification(attempt: Int) -> JSONValue {
+        .string("It got quota in queue \(workload.queue)." + (attempt > 1 ? " This is attempt \(attempt)." : ""))
+    }
+
+    private func json(with request: JSONValue) -> JSONValue {
+        let spec: JSONValue = [
+            "agent": .string(check.agent), "objective": .string("Run workload \(workload.key) of Kueue"),
+            "context": [["name": "workload", "uri": .string(Self.scheme + workload.key.description)]],
+        ]
+        return [
             "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
             "metadata": ["name": .string(key.name), "namespace": .string(key.namespace)],
-            "spec": [
-                "agent": .string(check.agent),
-                "objective": .string("Run workload \(workload.key) of Kueue"),
-                "justification": .string("It has quota in queue \(workload.queue), and needs \(gpus) GPUs."),
-                "context": [["name": "workload", "uri": .string(Self.scheme + workload.key.description)]],
-                "changes": [change(nodes: nodes)], "lease": .string(length.description),
-            ],
+            "spec": spec.merging(patch: request),
         ]
     }
 
     func change(nodes: Int) -> JSONValue {
         [
-            "name": "nodes", "target": ["kind": .string(GPUNodePool.kind.kind), "name": .string(check.pool)],
+            "name": "nodes", "target": ["kind": .string(GPUNodePool.kind.kind), "name": .string(check.pool ?? "")],
             "spec": ["replicas": .integer(Int64(nodes))],
         ]
     }

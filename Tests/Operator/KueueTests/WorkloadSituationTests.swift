@@ -80,6 +80,7 @@ struct WorkloadSituationTests {
             ],
         ])
         task.status.phase = phase
+        task.status.observedGeneration = task.metadata.generation
         if phase == .succeeded {
             var admission = TaskAdmission()
             admission.at = now + .seconds(-3_600)
@@ -93,9 +94,11 @@ struct WorkloadSituationTests {
         _ workload: QueuedWorkload, _ task: AgentTask? = nil, _ pool: GPUNodePool? = Self.pool(),
         others: [PodSet] = []
     ) throws -> WorkloadAction {
-        WorkloadSituation(
-            workload: workload, check: try Self.check(), task: task, pool: pool, others: others, devices: .none,
-            now: Self.now
+        let holder = PoolUse.Holder(workload: workload, state: .ready, task: task)
+        let use = pool.map { PoolUse([holder], of: $0, .none) } ?? PoolUse()
+        return WorkloadSituation(
+            workload: workload, check: try Self.check(), task: task, pool: pool, others: others, use: use,
+            devices: .none, now: Self.now
         ).action
     }
 
@@ -290,7 +293,8 @@ struct WorkloadSituationTests {
     func releases() throws {
         let granted = try Self.task(.succeeded)
         #expect(try next(try Self.workload(conditions: [["type": "Finished", "status": "True"]]), granted) == .release)
-        #expect(try next(try Self.workload(nil), granted) == .release)
+        let elsewhere = try Self.workload(nil, conditions: [["type": "Admitted", "status": "True"]])
+        #expect(try next(elsewhere, granted) == .release)
         // It lost its quota four hours before.
         #expect(try next(try Self.workload(quota: false), granted) == .release)
         #expect(try next(try Self.workload(quota: false), try Self.task(.failed)) == .release)
@@ -314,12 +318,39 @@ struct WorkloadSituationTests {
         #expect(try next(try Self.workload("Ready"), ending, Self.pool(now: 4)) == .renew)
     }
 
-    @Test("a check that names no pool is not active")
+    @Test("a check of single flavors, which Kueue lists only while there is quota, keeps its task in between")
+    func singleFlavors() throws {
+        let held = try Self.workload(nil, quota: false, isActive: false, waitsFor: "people")
+        #expect(try next(held, try Self.task(.awaitingApproval)) == .rest(nil))
+        #expect(try next(held, try Self.task(.succeeded)) == .activate)
+        #expect(try next(try Self.workload(nil), try Self.task(.succeeded)) == .rest(.seconds(600)))
+    }
+
+    @Test("a requeued workload does not start on the lease of another, or on one that has ended")
+    func requeued() throws {
+        let small = try Self.task(.succeeded, nodes: 4)
+        let others = try Self.workload(pods: 2).pods
+        #expect(try next(try Self.workload(), small, Self.pool(now: 6), others: others) == .change(nodes: 6))
+        let edited = try Self.task(.succeeded, nodes: 6) { $0.metadata.generation = $0.status.observedGeneration + 1 }
+        #expect(answered(try next(try Self.workload(), edited, Self.pool(now: 6), others: others)) == .pending)
+        let ended = try Self.task(.succeeded) {
+            $0.status.lease = LeaseStatus(LeaseTerm(from: Self.now + .seconds(-3_600), until: Self.now))
+        }
+        #expect(try next(try Self.workload(), ended, Self.pool(now: 4)) == .release)
+    }
+
+    @Test("a check is active with a pool or without parameters")
     func parameters() throws {
         let broken = try Self.check {
             $0["spec"]?["parameters"] = ["apiGroup": "x", "kind": "ConfigMap", "name": "l4"]
         }
         #expect(broken.condition.status == .no)
         #expect(try Self.check().condition.status == .yes)
+        #expect(try Self.check { $0["spec"]?["parameters"] = nil }.condition.status == .yes)
+        let forgotten = try Self.check {
+            $0["spec"]?["parameters"] = nil
+            $0["metadata"]?["annotations"] = ["interlock.dev/lease": "8h"]
+        }
+        #expect(forgotten.condition.status == .no)
     }
 }

@@ -15,21 +15,47 @@ extension ContractSuite {
         private struct StandIn {
             let sandbox: Sandbox
             let kinds: KueueKinds
-            var pool = "h100"
+            var pool: String? = "h100"
             var check: String { sandbox.name("nodes") }
             var client: APIClient { sandbox.client }
 
             func addCheck() async throws {
+                var spec: JSONValue = ["controllerName": "interlock.dev/nodes"]
+                if let pool {
+                    spec["parameters"] = ["apiGroup": "interlock.dev", "kind": "GPUNodePool", "name": .string(pool)]
+                }
                 _ = try await client.create(
                     kinds.admissionCheck,
                     object: [
                         "apiVersion": .string(kinds.admissionCheck.apiVersion), "kind": "AdmissionCheck",
-                        "metadata": ["name": .string(check)],
+                        "metadata": ["name": .string(check)], "spec": spec,
+                    ])
+            }
+
+            /// A suspended Job with one such pod, and its workload.
+            func enqueueJob(_ name: String) async throws -> ObjectKey {
+                let container: JSONValue = [
+                    "name": "train", "image": "train", "resources": ["limits": ["nvidia.com/gpu": "8"]],
+                ]
+                let job = try await client.create(
+                    .job, namespace: sandbox.namespace,
+                    object: [
+                        "apiVersion": "batch/v1", "kind": "Job",
+                        "metadata": ["name": .string(name), "labels": ["kueue.x-k8s.io/queue-name": "main"]],
                         "spec": [
-                            "controllerName": "interlock.dev/nodes",
-                            "parameters": ["apiGroup": "interlock.dev", "kind": "GPUNodePool", "name": .string(pool)],
+                            "suspend": true,
+                            "template": ["spec": ["restartPolicy": "Never", "containers": [container]]],
                         ],
                     ])
+                let owner: JSONValue = [
+                    "apiVersion": "batch/v1", "kind": "Job", "name": .string(name), "controller": true,
+                    "uid": job[path: "metadata", "uid"] ?? .null,
+                ]
+                let workload = try await enqueue(name, pods: 1)
+                _ = try await client.mergePatch(
+                    kinds.workload, namespace: workload.namespace, name: name,
+                    patch: ["metadata": ["ownerReferences": [owner]]])
+                return workload
             }
 
             /// A job with pods that need a whole node each.
@@ -144,6 +170,64 @@ extension ContractSuite {
                 }
                 _ = try await sandbox.client.delete(kinds.workload, namespace: workload.namespace, name: workload.name)
                 try await sandbox.cluster.expectApplied(0, to: fixture.pool)
+            }
+        }
+
+        private func letControllerReadJobs(in sandbox: Sandbox) async throws {
+            let name: JSONValue = .string(sandbox.name("jobs"))
+            try await sandbox.server.applyManifest([
+                "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": ["name": name],
+                "rules": [["apiGroups": ["batch"], "resources": ["jobs"], "verbs": ["get", "list", "watch"]]],
+            ])
+            try await sandbox.server.applyManifest([
+                "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding", "metadata": ["name": name],
+                "roleRef": ["apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name],
+                "subjects": [["kind": "ServiceAccount", "namespace": "interlock-system", "name": "interlock"]],
+            ])
+        }
+
+        @Test("without a pool, an admitted task lets a Job start, a halt holds it, and Kueue's write completes it")
+        func withoutPool() async throws {
+            try await ControllerSandbox.open { place in
+                let sandbox = place.sandbox
+                try await place.cluster.install(ProviderDefinitions.kueue())
+                let kinds = try #require(try await KueueKinds.served(by: sandbox.client))
+                let kueue = StandIn(sandbox: sandbox, kinds: kinds, pool: nil)
+                try await letControllerReadJobs(in: sandbox)
+                try await place.cluster.apply(AgentConfig.make("kueue", in: sandbox.namespace))
+                try await place.cluster.expectReason("Delivered", of: AgentConfig.self, sandbox.key("kueue"))
+                func setPolicy(halts: Bool) async throws {
+                    try await place.cluster.apply(
+                        GuardPolicy.make(place.policyName) { spec in
+                            spec.match.namespaces = [sandbox.namespace]
+                            spec.match.kinds = [.job]
+                            spec.approvals = [.make(quorum: 1, when: "false")]
+                            spec.halt = halts
+                        })
+                }
+                try await setPolicy(halts: false)
+                let client = try await clientWithShippedRole(on: sandbox.server)
+                let running = Task {
+                    await KueueController(client: client, kinds: kinds).run()
+                    await client.shutdown()
+                }
+                defer { running.cancel() }
+                try await kueue.addCheck()
+                let workload = try await kueue.enqueueJob("train")
+                try await kueue.setQuota(true, of: workload)
+                _ = try await kueue.expect("Ready", of: workload)
+                let tasks = try await sandbox.client.listAll(AgentTask.kind, namespace: sandbox.namespace).objects
+                let task = try AgentTask(json: try #require(tasks.first))
+
+                try await setPolicy(halts: true)
+                _ = try await kueue.expect("Pending", of: workload)
+                try await setPolicy(halts: false)
+                _ = try await kueue.expect("Ready", of: workload)
+
+                _ = try await sandbox.client.mergePatch(
+                    .job, namespace: sandbox.namespace, name: "train",
+                    patch: ["spec": ["suspend": false, "template": ["metadata": ["labels": ["added-by": "kueue"]]]]])
+                try await place.cluster.expectPhase(.succeeded, of: task.key)
             }
         }
 

@@ -104,7 +104,10 @@ struct TaskReconciler: Reconciler {
         var update: Update
         do {
             update = try await nextUpdate(of: task)
-            update.status.countProblem(after: task.status, generation: task.metadata.generation, at: context.now())
+            // A queued Job asks until it fits, so the same denial is expected.
+            if task.spec.queuedJobStart == nil {
+                update.status.countProblem(after: task.status, generation: task.metadata.generation, at: context.now())
+            }
             update.settleFailure(of: task, now: context.now())
             guard case .saveStatus = update.next else { return update }
             if context.role.contains(.carryingOut) { try await cleanUp(after: task, &update) }

@@ -13,7 +13,8 @@ struct KueueCommand: AsyncParsableCommand {
         abstract: "Run the admission check controller that provisions nodes for Kueue workloads.",
         discussion: """
             Handles Kueue AdmissionChecks with the controllerName interlock.dev/nodes. A workload starts once \
-            policies, budgets and approvers allow its nodes, and it reserves no quota while approval is pending. Run \
+            policies, budgets and approvers allow its nodes, and it reserves no quota while approval is pending. A \
+            check without parameters evaluates Jobs against limits and budgets, and requests no nodes. Run \
             this command alongside the controller.
 
             See docs/guides/nodes/workloads.md for the setup.

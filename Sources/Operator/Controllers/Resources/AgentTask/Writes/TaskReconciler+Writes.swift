@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 
@@ -25,6 +26,10 @@ extension TaskReconciler {
             {
                 progress = .changed
             }
+            // Kueue also adds labels and tolerations when it starts a Job.
+            if progress == .changed, task.spec.queuedJobStart != nil, live?[path: "spec", "suspend"] == false {
+                progress = .written
+            }
             status.steps[index] = WriteMachine.next(
                 step, of: write, live: live, progress: progress, admittedAt: admission.at ?? now, now: now)
 
@@ -38,6 +43,15 @@ extension TaskReconciler {
             return Update(status: status, outcome: .done)
         }
         let open = status.steps.filter { $0.phase == .pending || $0.phase == .waiting }
+        if !open.isEmpty, let start = task.spec.queuedJobStart,
+            let objection = try await objection(toStart: start, of: task, status, now: now)
+        {
+            switch objection {
+            case .held(let reason): status.hold(in: .applying, because: reason, generation: generation, at: now)
+            case .refused(let cause): status.outdate(because: cause, generation: generation, at: now)
+            }
+            return Update(status: status, outcome: .after(.seconds(15)))
+        }
         guard open.isEmpty else {
             status.enter(
                 .applying, message: status.waitingForWrites(of: task.spec.agent, at: now), generation: generation,
