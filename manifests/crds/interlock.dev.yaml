@@ -917,6 +917,16 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      monthlyBefore:
+                        description: Monthly cost of the targets before the change. Set only if one of them runs on a schedule.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      monthlyAfter:
+                        description: Monthly cost of the targets after the change. Set only if one of them runs on a schedule.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
                       worstCase:
                         description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
                         type: string
@@ -3486,12 +3496,12 @@ spec:
                       type: string
                       maxLength: 317
                     version:
-                      description: API version in which Interlock lists existing objects, such as v1. Required by podSets.
+                      description: API version in which Interlock lists existing objects, such as v1. Required by podSets and autoscaler.
                       type: string
                       maxLength: 63
                       pattern: ^[a-z][a-z0-9]*$
                     creates:
-                      description: 'Kinds that own its pods on its behalf, such as ReplicaSet.apps. What they own is not counted a second time. Maximum: 16 entries.'
+                      description: 'Ignored, because pods are measured whatever owns them. Maximum: 16 entries.'
                       type: array
                       items:
                         type: string
@@ -3499,7 +3509,7 @@ spec:
                       maxItems: 16
                       x-kubernetes-list-type: set
                     createdLabel:
-                      description: 'Label that identifies the objects that it creates through those kinds, such as pod-template-hash. Required by creates. Maximum: 317 characters.'
+                      description: 'Ignored, because pods are measured whatever owns them. Maximum: 317 characters.'
                       type: string
                       minLength: 1
                       maxLength: 317
@@ -3569,7 +3579,7 @@ spec:
                             minLength: 1
                             maxLength: 8192
                           currentCount:
-                            description: 'CEL expression for the number of pods that run now, which counts as spent. Default: maxCount. Maximum: 8192 characters.'
+                            description: 'Ignored, because spend is measured from pods. Maximum: 8192 characters.'
                             type: string
                             minLength: 1
                             maxLength: 8192
@@ -3641,10 +3651,48 @@ spec:
                       minLength: 1
                       maxLength: 8192
                     deadline:
-                      description: 'CEL expression for the seconds after which all pods are stopped, or 0. Maximum: 8192 characters.'
+                      description: 'CEL expression for the seconds after which all pods are stopped, or 0. With a schedule, it applies to each run. Maximum: 8192 characters.'
                       type: string
                       minLength: 1
                       maxLength: 8192
+                    schedule:
+                      description: When the pod sets run, for a kind that starts them repeatedly.
+                      type: object
+                      properties:
+                        cron:
+                          description: 'CEL expression for a schedule with five fields, as in a CronJob. Maximum: 8192 characters.'
+                          type: string
+                          minLength: 1
+                          maxLength: 8192
+                        overlaps:
+                          description: 'CEL expression that is true if a run can start before the previous one has ended. Default: true. Maximum: 8192 characters.'
+                          type: string
+                          minLength: 1
+                          maxLength: 8192
+                      required:
+                      - cron
+                    autoscaler:
+                      description: What an object scales, for a kind that sets the replicas of workloads.
+                      type: object
+                      properties:
+                        target:
+                          description: 'CEL expression for a map with the apiVersion (default: apps/v1), kind (default: Deployment) and name of the workload. An empty map means none. Maximum: 8192 characters.'
+                          type: string
+                          minLength: 1
+                          maxLength: 8192
+                        minReplicas:
+                          description: 'CEL expression for the minimum number of replicas. Default: 0. Maximum: 8192 characters.'
+                          type: string
+                          minLength: 1
+                          maxLength: 8192
+                        maxReplicas:
+                          description: 'CEL expression for the maximum number of replicas. Maximum: 8192 characters.'
+                          type: string
+                          minLength: 1
+                          maxLength: 8192
+                      required:
+                      - target
+                      - maxReplicas
                     notReady:
                       description: 'Conditions under which a task still waits for the object. Default: the conditions Ready, Reconciling and Stalled decide. Maximum: 16 entries.'
                       type: array
@@ -6728,6 +6776,9 @@ spec:
                   uid:
                     description: UID of the provider's object. The pool keeps this object, even if other users change its annotations.
                     type: string
+                  nodeGroup:
+                    description: Name of a managed node group at its cloud and in the labels of its nodes, if it differs from the object's.
+                    type: string
                   replicas:
                     description: Nodes that Interlock requested.
                     type: integer
@@ -6959,6 +7010,16 @@ spec:
                         maxLength: 20
                       hourlyOverlap:
                         description: Hourly cost of old nodes while they run beside their replacements.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      monthlyBefore:
+                        description: Monthly cost of the targets before the change. Set only if one of them runs on a schedule.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      monthlyAfter:
+                        description: Monthly cost of the targets after the change. Set only if one of them runs on a schedule.
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -9852,6 +9913,16 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      monthlyBefore:
+                        description: Monthly cost of the targets before the change. Set only if one of them runs on a schedule.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      monthlyAfter:
+                        description: Monthly cost of the targets after the change. Set only if one of them runs on a schedule.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
                       worstCase:
                         description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
                         type: string
@@ -11398,7 +11469,7 @@ spec:
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
               committed:
-                description: Cost of the running nodes until the end of the period or of their lease, or until the budget closes their pool.
+                description: Cost of the running nodes and pods until the end of the period, their lease or their deadline, or until the budget closes their pool.
                 type: string
                 pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                 maxLength: 20
@@ -11445,7 +11516,7 @@ spec:
                     maxItems: 100
                     x-kubernetes-list-type: atomic
               ungoverned:
-                description: 'Only in the cluster-wide ledger: running GPU nodes that no pool governs. No other field includes them.'
+                description: 'Only in the cluster-wide ledger: running GPU nodes that no pool governs. The other fields include only the shares that pods hold.'
                 type: object
                 properties:
                   nodes:
@@ -11537,7 +11608,7 @@ spec:
                 maxItems: 200
                 x-kubernetes-list-type: atomic
               accounts:
-                description: Spend by pool, agent and task.
+                description: Spend by pool or workload, agent and task.
                 type: array
                 items:
                   type: object
@@ -11625,6 +11696,44 @@ spec:
                   - pool
                   - month
                 x-kubernetes-list-type: atomic
+              running:
+                description: 'Hourly cost of the pods that run outside of pools, the most expensive first. Maximum: 500 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace of the pods.
+                      type: string
+                    workload:
+                      description: Their top owner, as kind/name. The name * stands for several.
+                      type: string
+                    agent:
+                      description: Agent that is charged for them.
+                      type: string
+                    task:
+                      description: Task that is charged for them.
+                      type: string
+                    gpus:
+                      description: GPUs that they hold.
+                      type: integer
+                      format: int64
+                    hourly:
+                      description: Their share of the hourly cost of their nodes.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                  required:
+                  - namespace
+                  - workload
+                  - gpus
+                  - hourly
+                maxItems: 500
+                x-kubernetes-list-type: atomic
+              podsSince:
+                description: Since when pods are counted. It is after the start of the period only in the month of an upgrade from 0.3.0.
+                type: string
+                format: date-time
               prices:
                 description: 'Only in the cluster-wide ledger: the last known node prices, which apply while the PriceBooks have none. Maximum: 1024 entries.'
                 type: array
@@ -11697,7 +11806,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - uid
               workloads:
-                description: 'Only in the ledger interlock-workloads: the workloads to which tasks have added GPUs.'
+                description: 'Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.'
                 type: array
                 items:
                   type: object
@@ -11738,7 +11847,7 @@ spec:
                       - kind
                       - name
                     gpus:
-                      description: Maximum number of GPUs that it may have outside of pools.
+                      description: Maximum number of GPUs outside of pools, as admitted.
                       type: integer
                       format: int64
                     hourly:
@@ -11752,7 +11861,7 @@ spec:
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
                     running:
-                      description: Hourly cost of its current replicas. It counts as spent.
+                      description: Deprecated and always zero. status.running has the cost of its pods.
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
@@ -11785,8 +11894,17 @@ spec:
                       description: 'For a write by an agent: until when the admitted size counts, if the API server does not store it.'
                       type: string
                       format: date-time
+                    observed:
+                      description: Whether the workload has shown the admitted size. From then on, the entry reserves nothing.
+                      type: boolean
+                    created:
+                      description: Whether an admitted change created it. It then counts apart from its owner.
+                      type: boolean
+                    waiting:
+                      description: Whether it was admitted to wait in a queue of Kueue.
+                      type: boolean
                     from:
-                      description: Since when it has this cost and this owner.
+                      description: Since when this agent and this task are charged for it.
                       type: string
                       format: date-time
                     until:
@@ -11949,7 +12067,7 @@ spec:
                 maxItems: 512
                 x-kubernetes-list-type: atomic
               teams:
-                description: 'For a budget per team: the team of each namespace that has an account.'
+                description: 'For a budget per team, and in the cluster-wide ledger: the team of each namespace that has an account.'
                 type: object
                 additionalProperties:
                   type: string

@@ -24,8 +24,11 @@ struct WorkloadSurvey: Sendable {
             let change = request.changes[places[0]]
             return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
         }
-        let present = add(listed, besides: targets, in: request.namespace, context) { _ in true }
-        for change in request.changes where change.kind == .gpuNodePool && !groups.isEmpty {
+        let trees = context.ownerTrees { _ in true }
+        let present = add(listed, besides: targets, in: request.namespace, of: trees, context)
+        guard !groups.isEmpty else { return }
+        let context = context.withHoldings(in: trees, of: targets.compactMap(\.self), in: request.namespace)
+        for change in request.changes where change.kind == .gpuNodePool {
             pools.assume(DecodedChange(change).pool, for: ObjectKey(namespace: request.namespace, name: change.target))
         }
         for (index, places) in groups.enumerated() {
@@ -40,9 +43,10 @@ struct WorkloadSurvey: Sendable {
     /// Without a request: the workloads in the namespaces of one policy.
     init(for policy: CompiledPolicy, in context: GateContext) {
         pools = PoolRoom(context.commitments)
-        _ = add(context.commitments.workloads.filter { $0.endedAt == nil }, besides: [], in: "", context) {
+        let trees = context.ownerTrees {
             policy.countsPods(in: $0, labels: context.commitments.namespaceLabels[$0], context.policies.workloadKinds)
         }
+        _ = add(context.commitments.workloads.filter { $0.endedAt == nil }, besides: [], in: "", of: trees, context)
     }
 
     /// In the order of the request.
@@ -71,14 +75,9 @@ struct WorkloadSurvey: Sendable {
     ///   - targets: the workloads in `namespace` that count as changed ones.
     /// - Returns: the present state of each target.
     private mutating func add(
-        _ listed: [CountedWorkload], besides targets: [WorkloadID?], in namespace: String, _ context: GateContext,
-        where isNeeded: (String) -> Bool
+        _ listed: [CountedWorkload], besides targets: [WorkloadID?], in namespace: String, of trees: [OwnerTree],
+        _ context: GateContext
     ) -> [NamespaceSums.Workload?] {
-        let trees = context.ownerTrees(where: isNeeded)
-        var commitments = context.commitments
-        let held = trees.reduce(into: [:]) { $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +) }
-        commitments.gpusHeld = held.mapValues(Accelerators.gpus(inUnits:))
-        pools = PoolRoom(commitments)
         var sums: [String: NamespaceSums] = [:]
         for tree in trees { sums[tree.namespace] = tree.sums(&pools, prices: context.prices) }
         let present = targets.map { $0.flatMap { sums[namespace]?.workloads[$0] } }
@@ -131,24 +130,5 @@ struct WorkloadSurvey: Sendable {
 
     private func labels(_ namespace: String, _ context: GateContext) -> [String: String]? {
         ownLabels[namespace] ?? context.commitments.namespaceLabels[namespace]
-    }
-}
-
-extension GateContext {
-    /// The pods and workloads of some namespaces.
-    func ownerTrees(where isNeeded: (String) -> Bool) -> [OwnerTree] {
-        let sections = commitments.existing.sections.filter { isNeeded($0.namespace) }
-        let raised = sections.isEmpty ? [:] : commitments.raised
-        return sections.map { section in
-            let basis = WorkloadInventory.Basis(
-                prices: prices, pools: PoolRoom(commitments).basis, raised: raised[section.namespace] ?? [])
-            return section.tree(basis, pricing: PodPricing(section.workloads, commitments, prices: prices))
-        }
-    }
-
-    /// The workloads of one namespace, as if no other took room in a pool.
-    func workloads(in namespace: String) -> [WorkloadID: NamespaceSums.Workload] {
-        var pools = PoolRoom(commitments)
-        return ownerTrees { $0 == namespace }.first?.sums(&pools, prices: prices).workloads ?? [:]
     }
 }

@@ -48,23 +48,6 @@ extension PriceTable {
         return share
     }
 
-    /// The shares of all pods of a node, reduced in proportion if they add up to more than the node has.
-    ///
-    /// The scheduler prevents that for one resource. It happens when pods share a ResourceClaim, or request the same
-    /// devices under two names.
-    package func limited(_ shares: [NodeShare], to node: ClusterNode) -> [NodeShare] {
-        guard shares.count > 1 else { return shares }
-        let everything = PodDevices(resources: [AcceleratorResources.nvidia: 1 << 40])
-        let sum: Int = shares.reduce(0) { $0 + $1.gpuUnits }
-        guard let whole = share(of: everything, claims: [:], on: node), sum > whole.gpuUnits else { return shares }
-        return shares.map { share in
-            var share = share
-            share.hourly = Self.part(of: whole.hourly, Int128(share.gpuUnits), over: Int128(sum))
-            share.gpuUnits = Int(Int128(share.gpuUnits) * Int128(whole.gpuUnits) / Int128(sum))
-            return share
-        }
-    }
-
     private func uncachedShare(of devices: PodDevices, claims: ClaimRequests, on machine: NodeMachine?) -> NodeShare? {
         var names = DeviceNames(table: self)
         let hardware: NodeHardware? = machine.flatMap { NodeHardware($0.evidence, names: &names) }

@@ -82,6 +82,8 @@ struct NamespaceWorkloads: Sendable {
             // Later events must not move a time that the ledgers have already counted with.
             pod.from = old.from ?? pod.from
             pod.until = old.until ?? pod.until
+            // The annotations that request a part of a GPU can be edited, but the pod keeps what it was given.
+            if old.node != nil, !old.template.lacksClaims { pod.template = old.template }
             guard pod != old else { return false }
         } else {
             _ = delete(pod: name, at: now, lastSeen: nil)

@@ -18,6 +18,8 @@ final class OwnerTree: Sendable {
         var labels: [String: String]?
         /// Its own pods, without those of its children.
         var pods: [Pods] = []
+        /// What these pods hold on the nodes of each pool.
+        var gpuUnitsOnPools: [ObjectKey: Int] = [:]
         var unknown: UnknownAmount = UnknownAmount()
         /// The queue in which its pods wait, if all of them do.
         var queue: String?
@@ -46,7 +48,9 @@ final class OwnerTree: Sendable {
         self.raised = raised
         branches = builder.branches
         roots = builder.branches.filter { $0.value.parent == nil }.keys.sorted()
-        gpuUnitsOnPools = builder.gpuUnitsOnPools
+        gpuUnitsOnPools = builder.branches.values.reduce(into: [:]) {
+            $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +)
+        }
         dependsOnRoom =
             raised.values.contains { $0.pool != nil }
             || builder.branches.values.contains { branch in
@@ -64,10 +68,12 @@ final class OwnerTree: Sendable {
         return sums
     }
 
-    func root(of id: WorkloadID) -> WorkloadID {
-        var root = id
-        while let parent = branches[root]?.parent { root = parent }
-        return root
+    /// What the pods of a workload hold on the nodes of each pool.
+    func gpuUnitsOnPools(of id: WorkloadID) -> [ObjectKey: Int] {
+        guard let branch = branches[id] else { return [:] }
+        return branch.children.reduce(branch.gpuUnitsOnPools) {
+            $0.merging(gpuUnitsOnPools(of: $1), uniquingKeysWith: +)
+        }
     }
 }
 
@@ -77,7 +83,6 @@ private struct Builder {
     let raised: [WorkloadID: RaisedWorkload]
     var pricing: PodPricing
     var branches: [WorkloadID: OwnerTree.Branch] = [:]
-    var gpuUnitsOnPools: [ObjectKey: Int] = [:]
 
     private struct Group: Hashable {
         let branch: WorkloadID
@@ -88,6 +93,7 @@ private struct Builder {
         var pods: OwnerTree.Pods
         /// Those whose node is not known.
         var unplaced: Int = 0
+        var gpuUnitsOnPools: [ObjectKey: Int] = [:]
         var unknown: UnknownAmount = UnknownAmount()
         var queue: String?
         var labels: [String: String]
@@ -114,6 +120,7 @@ private struct Builder {
             var branch = branch(group.branch)
             branch.queue = branch.pods.isEmpty || branch.queue != nil ? sum.queue : nil
             branch.pods.append(sum.pods)
+            branch.gpuUnitsOnPools.merge(sum.gpuUnitsOnPools, uniquingKeysWith: +)
             branch.unknown.add(sum.unknown)
             branch.labels = branch.labels ?? sum.labels
             branches[group.branch] = branch
@@ -126,7 +133,7 @@ private struct Builder {
         guard let node = pod.node, pricing.knows(node: node) else { return sum.unplaced += 1 }
         guard let holding = pricing.holding(of: pod.template, on: node) else { return }
         let share = holding.share
-        if let pool = holding.pool { return gpuUnitsOnPools[pool, default: 0] += share.gpuUnits }
+        if let pool = holding.pool { return sum.gpuUnitsOnPools[pool, default: 0] += share.gpuUnits }
         sum.pods.amount += WorkloadAmount(gpuUnits: share.gpuUnits, hourly: share.hourly)
         // An upper bound is good enough for a limit.
         sum.unknown.add(UnknownAmount(gpus: share.unknownGPUs, price: share.hourly == .zero ? share.missingPrice : nil))

@@ -68,9 +68,6 @@ struct PodPlacement: Sendable, Hashable {
         return ObjectKey(namespace: namespaces.first ?? namespace, name: names[0])
     }
 
-    /// Whether the pod selects the nodes of some NodePool or node group.
-    var selectsExistingObject: Bool { ReferenceLabel.all.contains { allowed[$0] != nil } }
-
     /// The NodePool and the node groups that it names as its only one.
     var selectedSources: [NodeSource] {
         func only(_ key: String) -> String? { allowed[key].flatMap { $0.count == 1 ? $0.first : nil } }

@@ -85,6 +85,29 @@ struct PodTotalTests {
         #expect(world.spent() == .zero)
     }
 
+    @Test("pods that use the same claim hold its devices once")
+    func sharedClaim() {
+        var world = World()
+        let spec: JSONValue = ["resourceClaims": [["name": "gpu", "resourceClaimName": "one"]]]
+        let claims: ClaimRequests = ["ResourceClaim one": [["exactly": ["deviceClassName": "gpu.nvidia.com"]]]]
+        for name in ["a", "b"] {
+            var pod = PodRecord(uid: name, owner: nil, template: PodTemplate(pod: spec, claims: claims))
+            (pod.node, pod.from) = ("big", world.now)
+            world.workloads.set(pod, for: ObjectKey(namespace: "shop", name: name), at: world.now)
+        }
+        #expect(world.totals() == (1, Money(12)))
+    }
+
+    @Test("the pods of others take room in a pool, and a workload's own pods do not")
+    func room() {
+        var world = World()
+        let selector: JSONObject = ["nodeSelector": ["interlock.dev/pool": "own"]]
+        Self.deploy(6, selector, on: ["pooled"], in: &world)
+        world.run("other", World.pod(gpus: 4, selector), on: "pooled")
+        let assessment = Gate.assess(WorkloadWorld.request([Self.scale(6, 8, selector)]), in: world.context)
+        #expect(assessment.plan.changes.first?.effect?.contains("3 of 8 replicas fit") == true)
+    }
+
     @Test("suspending a CronJob frees nothing while its Job runs")
     func suspendedSchedule() {
         var world = World { $0.bounds?.maxGPUs = 4 }

@@ -77,10 +77,8 @@ struct NodeShareTests {
                 rest -= amount
                 shares.append(try #require(share([Self.gpu: amount], on: node)))
             }
-            for all in [shares, World.prices.limited(shares + shares, to: cluster(node))] {
-                let sum: Int64 = all.reduce(0) { $0 + $1.hourly.millionths }
-                #expect((79_990_000...80_000_000).contains(sum), "seed \(random.seed), \(slots) slots")
-            }
+            let sum: Int64 = shares.reduce(0) { $0 + $1.hourly.millionths }
+            #expect((79_990_000...80_000_000).contains(sum), "seed \(random.seed), \(slots) slots")
         }
         #expect(share([Self.gpu: 1 << 20], on: World.node("g6.xlarge"))?.hourly == Money(1))
     }
