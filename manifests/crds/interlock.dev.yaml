@@ -11898,7 +11898,7 @@ spec:
                       description: Whether the workload has shown the admitted size. From then on, the entry reserves nothing.
                       type: boolean
                     created:
-                      description: Whether an admitted change created it. It then counts apart from its owner.
+                      description: Whether an admitted change gave it its first GPUs. It then counts apart from its owner.
                       type: boolean
                     waiting:
                       description: Whether it was admitted to wait in a queue of Kueue.

@@ -87,7 +87,9 @@ public struct WorkloadList: Sendable, Hashable {
             entry.set(workload.most.after)
             entry.setMinimum(workload.least.after)
             entry.scaler = workload.scaler ?? workload.counted?.scaler
-            entry.isCreated = workload.change.before == nil ? true : workload.counted?.isCreated
+            // An object that was created empty or suspended got no entry then.
+            let isFirst = workload.most.before.gpus == 0 && workload.most.before.hourly == .zero
+            entry.isCreated = isFirst ? true : workload.counted?.isCreated
             entry.isWaiting = workload.isWaiting ? true : nil
             entry.from = now
             entry.raise(workload, by: request, isApproved: isApproved, at: now)

@@ -216,6 +216,19 @@ struct PodTotalTests {
         #expect(world.totals().gpus == 16)
     }
 
+    @Test("nor can it hide a workload that it created without replicas, and scales up later")
+    func forgedOwnerOfEmptyWorkload() {
+        var world = World()
+        Self.deploy(1, on: ["big"], in: &world)
+        world.autoscale(Self.chat, to: 1...3)
+        let mine = WorkloadID(World.statefulSet, "mine")
+        world.set(mine, World.replicas(0, gpus: 4), owner: Self.chat)
+        world.request(World.change(mine, from: World.replicas(0, gpus: 4), to: World.replicas(1, gpus: 4)))
+        world.set(mine, World.replicas(1, gpus: 4), owner: Self.chat)
+        world.settle()
+        #expect(world.totals().gpus == 16)
+    }
+
     @Test("owner references that form a circle lose no pod")
     func circle() {
         var world = World()

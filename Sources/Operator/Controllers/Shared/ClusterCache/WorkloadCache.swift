@@ -17,14 +17,16 @@ final class WorkloadCache: Sendable {
         var podsWatchedSince: Timestamp?
         /// The number of reasons for watching further kinds when `wanted` was computed.
         var demands: Int = 0
-
-        var kindBeingListed: TargetKind? { wanted.first { problems[$0.value] == nil }?.key }
+        var kindBeingListed: TargetKind?
+        /// Whether the listeners were told of a change that nobody has read yet.
+        var isAnnounced: Bool = false
 
         /// Derives what is wanted and what is unread.
         mutating func refresh() {
             wanted = ofPolicies
             WatchedKind.add(to: &wanted, raised: raised, of: workloads, policies)
             demands = workloads.demands
+            kindBeingListed = wanted.first { problems[$0.value] == nil }?.key
             let unread = wanted.values.sorted { $0.kind.rawValue < $1.kind.rawValue }.flatMap { watched in
                 let known = problems[watched].map { watched.isRequired ? $0 : [:] }
                 return (known ?? ["": "they have not been read yet"]).sorted { $0.key < $1.key }.map {
@@ -57,7 +59,7 @@ final class WorkloadCache: Sendable {
         state = Mutex(first)
     }
 
-    /// Calls `listener` after each change that may affect a total.
+    /// Calls `listener` after a change that may affect a total, and again only after `existing` was read.
     func onChange(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.change.append(listener) } }
 
     /// Calls `listener` with each single object that causes such a change.
@@ -75,7 +77,12 @@ final class WorkloadCache: Sendable {
 
     // MARK: Reading
 
-    var existing: WorkloadInventory { state.withLock { $0.workloads.inventory() } }
+    var existing: WorkloadInventory {
+        state.withLock { state in
+            state.isAnnounced = false
+            return state.workloads.inventory()
+        }
+    }
 
     var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
@@ -136,14 +143,17 @@ final class WorkloadCache: Sendable {
     ///   - change: returns whether a total may have changed.
     func update(_ object: (kind: TargetKind, key: ObjectKey)?, _ change: (inout ClusterWorkloads) -> Bool) {
         var hasChanged = false
+        var isNews = false
         // Under the same lock, so that no decision sees a pod whose owners are neither read nor marked as unread.
         modify { state in
             hasChanged = change(&state.workloads)
+            isNews = hasChanged && !state.isAnnounced
+            state.isAnnounced = state.isAnnounced || hasChanged
             return state.demands != state.workloads.demands
         }
         guard hasChanged else { return }
         let all = listeners.withLock { $0 }
-        for listener in all.change { listener() }
+        for listener in all.change where isNews { listener() }
         if let object { for listener in all.object { listener(object.kind, object.key) } }
     }
 

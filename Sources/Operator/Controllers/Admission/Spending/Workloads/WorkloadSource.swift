@@ -111,10 +111,10 @@ final class WorkloadSource: ObjectSource {
                 guard Self.isRefusal(error) else { throw error }
             }
         }
-        // The bookmark tells the informer that this was no failure, so that it lists again without a further delay.
+        // The informer lists again when versions go back. The first bookmark is progress, so it does that without a
+        // backoff, and neither logs nor counts a failure.
         let script: [ObjectEvent] = [
-            .bookmark(resourceVersion: "\((UInt64(resourceVersion) ?? 0) &+ 1)"),
-            .failed(Status(code: 410, reason: "Expired", message: "it is time to list \(watched.kind.rawValue) again")),
+            .bookmark(resourceVersion: "\((UInt64(resourceVersion) ?? 0) &+ 1)"), .bookmark(resourceVersion: resourceVersion),
         ]
         return Events { [clock] in
             var rest = script[...]
