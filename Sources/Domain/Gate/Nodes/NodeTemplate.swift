@@ -93,7 +93,7 @@ struct NodeTemplate: Sendable, Hashable {
 
     /// Whether Kubernetes, a cloud or feature discovery may set the label. Any other label is only on the nodes of
     /// templates that name it.
-    private static func isSetOnNodes(_ key: String) -> Bool {
+    static func isSetOnNodes(_ key: String) -> Bool {
         guard let slash = key.firstIndex(of: "/"), !ReferenceLabel.all.contains(key), !key.hasPrefix("node-role."),
             !key.contains("node-restriction.")
         else { return false }

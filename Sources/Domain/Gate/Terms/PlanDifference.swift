@@ -124,7 +124,7 @@ public enum PlanDifference {
         switch (before, after) {
         case (nil, nil): return []
         case (nil, _?): return ["its cost is now known"]
-        case (_?, nil): return ["its cost is no longer known"]
+        case (_?, nil): return ["it no longer has a cost of its own, or that is no longer known"]
         case (let before?, let after?):
             if before.currency != after.currency {
                 return ["it is priced in \(after.currency) instead of \(before.currency)"]

@@ -91,6 +91,9 @@ struct NodeSelection: Sendable, Hashable {
         tolerations = name == nil ? pod["tolerations"]?.arrayValue ?? [] : nil
     }
 
+    /// Whether it tests only labels that the platform sets, such as the instance type, and none that an admin chose.
+    var isOnlyAboutHardware: Bool { terms.joined().allSatisfy { NodeTemplate.isSetOnNodes($0.key) } }
+
     /// Whether comparing it with every node would take too long. No real workload comes near.
     var isTooLarge: Bool {
         terms.count > 64 || terms.joined().reduce(tolerations?.count ?? 0) { $0 + 1 + $1.values.count } > 1_024

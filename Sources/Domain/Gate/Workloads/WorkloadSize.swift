@@ -58,12 +58,13 @@ struct WorkloadSize: Sendable, Hashable {
             set.count = min(shape.count(of: set, bound) * copies, 1 << 20)
             if bound != .most { set.unlimited = nil }
             let key = named ?? pools.pool(selectedBy: set.placement, in: namespace)
-            add(set, on: key, isNamed: named != nil, pools, prices)
+            add(set, in: namespace, on: key, isNamed: named != nil, pools, prices)
         }
     }
 
-    private mutating func add(_ set: PodSet, on key: ObjectKey?, isNamed: Bool, _ pools: PoolRoom, _ prices: PriceTable)
-    {
+    private mutating func add(
+        _ set: PodSet, in namespace: String, on key: ObjectKey?, isNamed: Bool, _ pools: PoolRoom, _ prices: PriceTable
+    ) {
         let spec = key.flatMap(pools.spec)
         let gpuClass = spec?.onlyGPUClass ?? prices.onlyClass(for: set.placement)
         let pod = set.devices.accelerators(claims: set.claims, prices: prices, gpuClass: gpuClass)
@@ -82,6 +83,11 @@ struct WorkloadSize: Sendable, Hashable {
         } else {
             reach = pools.reach(of: set, pod, prices: prices)
             binding = reach.map(pools.pools(confining:)) ?? []
+            // Pods that only ask for hardware have not chosen the pool of another namespace, which other policies may
+            // limit. They must not escape their own limits because no other machine fits at the moment.
+            if binding.contains(where: { $0.namespace != namespace }), set.placement.selection.isOnlyAboutHardware {
+                binding = []
+            }
             if self.pools.isEmpty { self.pools = binding }
             if !binding.isEmpty, binding == self.pools { gpuUnitsOnPool += own }
         }

@@ -63,7 +63,8 @@ public struct CountedWorkload: SchemaObject {
             "observed", \.isObserved,
             "Whether the workload has shown the admitted size. From then on, the entry reserves nothing."),
         .optional(
-            "created", \.isCreated, "Whether an admitted change gave it its first GPUs. It then counts apart from its owner."),
+            "created", \.isCreated,
+            "Whether an admitted change gave it its first GPUs. It then counts apart from its owner."),
         .optional("waiting", \.isWaiting, "Whether it was admitted to wait in a queue of Kueue."),
         .optional("from", \.from, "Since when this agent and this task are charged for it."),
         .optional("until", \.until, "Deadline of the workload."),

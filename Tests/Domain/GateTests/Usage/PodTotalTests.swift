@@ -108,6 +108,30 @@ struct PodTotalTests {
         #expect(assessment.plan.changes.first?.effect?.contains("3 of 8 replicas fit") == true)
     }
 
+    @Test("pods that select only hardware are not paid by the pool of another namespace before they run")
+    func foreignPool() {
+        func cost(of selector: JSONValue, poolIn namespace: String) -> Money? {
+            var world = World()
+            let governed = Fixture.pool { spec in
+                (spec.provider, spec.instanceType, spec.gpusPerNode) = (PoolProvider(), "big", 4)
+                spec.provider.nodePool = NodePoolReference(name: "x")
+            }
+            world.pools = [Fixture.committed("own", namespace: namespace, governed)]
+            let requirement: JSONValue = [
+                "key": "node.kubernetes.io/instance-type", "operator": "In", "values": ["big"],
+            ]
+            let template: JSONValue = ["metadata": ["labels": ["fleet": "x"]], "spec": ["requirements": [requirement]]]
+            world.workloads.set(nodePool: ["metadata": ["name": "x"], "spec": ["template": template]], named: "x")
+            world.workloads.set(nil, named: "big", at: world.now)
+            let request = WorkloadWorld.request([Self.scale(1, 2, ["nodeSelector": selector])])
+            return Gate.assess(request, in: world.context).plan.cost?.hourlyDelta
+        }
+        let type: JSONValue = ["node.kubernetes.io/instance-type": "big"]
+        #expect(cost(of: type, poolIn: "shop") == nil)
+        #expect(cost(of: ["fleet": "x"], poolIn: "platform") == nil)
+        #expect(cost(of: type, poolIn: "platform") == Money(48))
+    }
+
     @Test("suspending a CronJob frees nothing while its Job runs")
     func suspendedSchedule() {
         var world = World { $0.bounds?.maxGPUs = 4 }

@@ -37,6 +37,8 @@ extension ControllerServices {
     /// Services with a fixed time and without proofs for approvals.
     static func fixture(on cluster: ClusterCache, _ access: any ClusterClient, at now: Timestamp) -> ControllerServices
     {
+        // Nothing watches pods here, and the cluster has none.
+        for kind in cluster.workloads.wanted { cluster.workloads.report([:], of: kind, at: now) }
         let context = ControllerContext(
             client: access, cluster: cluster, now: { now },
             events: EventRecorder(sink: NoEvents(), controller: "test", instance: "test"),

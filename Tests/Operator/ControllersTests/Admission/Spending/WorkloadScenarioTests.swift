@@ -189,7 +189,14 @@ struct WorkloadScenarioTests {
         ]
         _ = try await create(.node, "gpu-1", ["metadata": ["labels": labels]])
         let chat = try #require(try await objects.read(ObjectScenario.deployment, "chat"))
-        let set = try await create(replicaSet, "chat-1", owner: chat, ["spec": chat["spec"] ?? [:]])
+        let set = try await create(
+            replicaSet, "chat-1", owner: chat,
+            [
+                "spec": [
+                    "selector": chat[path: "spec", "selector"] ?? [:],
+                    "template": chat[path: "spec", "template"] ?? [:],
+                ]
+            ])
         let spec = (chat[path: "spec", "template", "spec"] ?? [:]).merging(patch: ["nodeName": "gpu-1"])
         _ = try await create(.pod, "chat-1-a", owner: set, ["spec": spec])
     }

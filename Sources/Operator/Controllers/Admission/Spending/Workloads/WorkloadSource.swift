@@ -114,7 +114,8 @@ final class WorkloadSource: ObjectSource {
         // The informer lists again when versions go back. The first bookmark is progress, so it does that without a
         // backoff, and neither logs nor counts a failure.
         let script: [ObjectEvent] = [
-            .bookmark(resourceVersion: "\((UInt64(resourceVersion) ?? 0) &+ 1)"), .bookmark(resourceVersion: resourceVersion),
+            .bookmark(resourceVersion: "\((UInt64(resourceVersion) ?? 0) &+ 1)"),
+            .bookmark(resourceVersion: resourceVersion),
         ]
         return Events { [clock] in
             var rest = script[...]
