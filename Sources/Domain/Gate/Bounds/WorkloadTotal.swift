@@ -18,12 +18,12 @@ struct WorkloadTotal {
         of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, _ survey: WorkloadSurvey,
         request: ChangeRequest?, in context: GateContext
     ) {
-        var sum = WorkloadSum(in: context)
+        var sum = WorkloadSum(for: policy, scope, in: context)
         survey.forEachOther(of: policy, for: scope, in: context) { namespace, traits, amount, unknown in
             guard scope.counts(namespace: namespace, agent: traits.agent, task: traits.task) else { return }
             sum.add(
                 amount.value(of: measure), gpus: amount.value(of: .count(.gpus)), traits.time, queue: traits.queue,
-                isWaiting: traits.isWaiting, in: namespace)
+                isWaiting: traits.isWaiting, isRequested: traits.agent != nil || traits.task != nil, in: namespace)
             if let reason = unknown.reason(for: measure) { problems.append(reason) }
         }
         for unread in survey.unread(by: policy, in: context) {
@@ -60,12 +60,13 @@ struct WorkloadTotal {
         if wasOwn {
             sums.before.add(
                 values.before, gpus: gpus.before, workload.timeBefore, queue: workload.queue,
-                isWaiting: workload.isWaiting, in: request.namespace)
+                isWaiting: workload.isWaiting, isRequested: workload.counted != nil, in: request.namespace)
         }
         if isOwn {
             sums.after.add(
                 values.after, gpus: gpus.after, workload.timeAfter, queue: workload.queue,
-                isWaiting: workload.isWaiting, in: request.namespace)
+                isWaiting: workload.isWaiting, isRequested: workload.counted != nil || workload.raises,
+                in: request.namespace)
         }
         if measure == .cost || workload.after.unknownOutside != nil {
             unknownIncrease = unknownIncrease ?? workload.problem.map { ChangeProblem($0, of: workload.change) }

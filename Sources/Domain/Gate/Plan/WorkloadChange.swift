@@ -28,7 +28,9 @@ final class WorkloadChange: Sendable {
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
     /// Whether it is deleted without its pods.
-    private let isOrphaning: Bool
+    let isOrphaning: Bool
+    /// Whether it has waited in a queue, and starts or moves to another one.
+    let isLeavingQueue: Bool
     /// How long it may run, before and after the change; nil for what lasts.
     let durationBefore: DurationString?
     let duration: DurationString?
@@ -69,7 +71,8 @@ final class WorkloadChange: Sendable {
         isOrphaning = change.direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true
         if isRestored || isOrphaning { new = old }
         // No limit holds waiting work in full, so leaving its queue adds all of it.
-        if old?.isWaiting == true, let new, !new.isWaiting || new.queue != old?.queue { old = WorkloadShape() }
+        isLeavingQueue = old.map { $0.isWaiting && new?.leavesQueue(of: $0) == true } ?? false
+        if isLeavingQueue { old = WorkloadShape() }
         // Other selectors can move the pods to dearer nodes without raising the estimate, which is an upper bound.
         let isMoved = present?.hasPods == true && old?.podSets.map(\.placement) != new?.podSets.map(\.placement)
         let paid: Money? = isMoved && mayGrow ? present?.whole.hourly : nil
@@ -105,7 +108,7 @@ final class WorkloadChange: Sendable {
         isScheduled = old?.isScheduled == true
         queue = (new ?? old)?.queue
         isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
-        self.present = present
+        self.present = isLeavingQueue && present?.hasPods == false ? nil : present
         dutyBefore = old?.duty
         duty = new?.duty
         let before: WorkloadSize = (isAboutLeast ? least : most).before

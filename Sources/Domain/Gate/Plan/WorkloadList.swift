@@ -78,6 +78,7 @@ public struct WorkloadList: Sendable, Hashable {
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed
+        for workload in changed where workload.isOrphaning { passOn(workload.counted, in: context) }
         // A Job uses capacity on its pool even if it adds no cost.
         guard changed.contains(where: \.grows) else { return hold }
         let now = context.now.withoutFraction
@@ -105,6 +106,23 @@ public struct WorkloadList: Sendable, Hashable {
             hold.entries.append((workload.counted, entry))
         }
         return hold
+    }
+
+    /// Makes the payer of a workload pay for its dependents, which are about to lose their owner.
+    private mutating func passOn(_ entry: CountedWorkload?, in context: GateContext) {
+        guard let entry, let workloads = context.commitments.existing[entry.namespace]?.workloads else { return }
+        let known = Set(entries.filter { $0.endedAt == nil && $0.namespace == entry.namespace }.map(\.id))
+        let room = max(0, CountedWorkload.maximumKept - entries.count { $0.endedAt == nil })
+        for id in workloads.dependents(of: entry.id).filter({ !known.contains($0) }).prefix(room) {
+            var heir = CountedWorkload()
+            heir.namespace = entry.namespace
+            heir.kind = id.kind
+            heir.name = id.name
+            heir.agent = entry.agent
+            heir.task = entry.task
+            heir.from = entry.from
+            entries.append(heir.observed)
+        }
     }
 
     /// Takes back what the admission of a write added, because the API server did not store the write.
@@ -242,7 +260,8 @@ extension CountedWorkload {
     fileprivate mutating func raise(
         _ workload: WorkloadChange, by request: ChangeRequest, isApproved: Bool, at now: Timestamp
     ) {
-        agent = request.agent?.name
+        // Starting a queued workload carries out the request of whoever queued it.
+        agent = (workload.isLeavingQueue ? workload.counted?.agent : nil) ?? request.agent?.name
         task = request.taskName
         taskUID = request.uid
         change = workload.change.stepName

@@ -113,13 +113,13 @@ struct NamespaceSums: Sendable {
         _ shape: WorkloadShape, of id: WorkloadID, _ branch: OwnerTree.Branch, in tree: OwnerTree, _ own: inout Subtree,
         _ pools: inout PoolRoom, _ prices: PriceTable
     ) {
-        func size(of shape: WorkloadShape) -> WorkloadSize {
+        func size(of shape: WorkloadShape, _ pools: PoolRoom) -> WorkloadSize {
             WorkloadSize(of: shape, in: tree.namespace, on: tree.raised[id]?.pool, pools, prices: prices)
         }
         // A workload without a maximum grows whatever agents do, so it holds back no other change. Its pods count.
         var bounded = shape
         for index in bounded.podSets.indices { bounded.podSets[index].unlimited = nil }
-        let all = size(of: bounded)
+        let all = size(of: bounded, pools)
         own.workload.estimate = WorkloadAmount(all)
         own.workload.pool = all.pool
         // A pool's size limits the pods that can run only there, so they take no room from the others.
@@ -131,7 +131,11 @@ struct NamespaceSums: Sendable {
             own.workload.whole = own.workload.whole.atLeast(WorkloadAmount(all))
         } else {
             let (rest, present) = bounded.split(by: own.pods)
-            own.workload.whole = own.workload.whole.atLeast(present + WorkloadAmount(size(of: rest)))
+            // The room that its pods hold in a pool is not there for those still to come.
+            var others = pools
+            let held = all.pool.flatMap { tree.gpuUnitsOnPools(of: id)[$0] } ?? 0
+            others.take(Accelerators.gpus(inUnits: held), of: all.pool?.description)
+            own.workload.whole = own.workload.whole.atLeast(present + WorkloadAmount(size(of: rest, others)))
         }
         if all.isUnbound { pools.take(all) }
         own.kinds.insert(id.kind)

@@ -30,6 +30,13 @@ struct NamespaceWorkloads: Sendable {
         id.kind == .pod ? pods[id.name]?.owner ?? objects[id]?.owner : objects[id]?.owner
     }
 
+    /// The objects and unfinished pods that an object owns directly and that may cost, sorted.
+    func dependents(of id: WorkloadID) -> [WorkloadID] {
+        let owned = objects.filter { $0.value.owner == id && ($0.value.shape != nil || owners.contains($0.key)) }
+        let running = pods.filter { $0.value.owner == id && $0.value.until == nil }
+        return (owned.keys + running.keys.map { WorkloadID(.pod, $0) }).sorted()
+    }
+
     /// The object, followed by its owners up to the top one. It has no owners if their chain does not end.
     ///
     /// - Parameter isTop: whether an object counts by itself, whatever owns it.

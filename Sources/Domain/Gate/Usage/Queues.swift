@@ -28,8 +28,12 @@ package struct Queues: Sendable, Hashable {
         specs[Self.localQueue]?[ObjectKey(namespace: namespace, name: name)]?["clusterQueue"]?.stringValue ?? ""
     }
 
+    func exists(_ name: String) -> Bool { specs[Self.clusterQueue]?[ObjectKey(name: name)] != nil }
+
     /// The GPUs that can start from a ClusterQueue without being judged again; nil if nothing is known to limit them.
-    func quota(of name: String, prices: PriceTable) -> Int? {
+    ///
+    /// - Parameter isJudgedLater: whether the limit in question applies to the requests of Interlock's admission check.
+    func quota(of name: String, isJudgedLater: Bool, prices: PriceTable) -> Int? {
         guard isKnown else { return nil }
         // Kueue starts nothing from a queue that does not exist.
         guard let spec = specs[Self.clusterQueue]?[ObjectKey(name: name)] else { return 0 }
@@ -42,7 +46,7 @@ package struct Queues: Sendable, Hashable {
                 let one = PodDevices(resources: [name: 1]).accelerators(claims: [:], prices: prices, gpuClass: nil)
                 if one.isNothing { continue }
                 gpuUnits = gpuUnits ?? 0
-                if isChecked(flavor: flavor["name"] ?? .null, of: spec) { continue }
+                if isJudgedLater, isChecked(flavor: flavor["name"] ?? .null, of: spec) { continue }
                 guard one.unknown == nil, let borrowed = canBorrow ? resource["borrowingLimit"] : 0 else { return nil }
                 let amount = PodDevices.amount(resource["nominalQuota"] ?? 0) + PodDevices.amount(borrowed)
                 gpuUnits = gpuUnits.map { $0 + amount * one.total }

@@ -11,28 +11,40 @@ struct WorkloadSum {
     }
 
     private let context: GateContext
+    private let isJudgedLater: Bool
     private var unqueued: HourlyCost = .nothing
     /// By the name of the ClusterQueue.
     private var queued: [String: [Queued]] = [:]
 
-    init(in context: GateContext) { self.context = context }
+    init(for policy: CompiledPolicy, _ scope: SpendScope, in context: GateContext) {
+        self.context = context
+        // The admission check requests as its own agent, so it meets no limit that is about another requester.
+        isJudgedLater = !policy.content.match.isAboutRequesters && ![.agent, .task].contains(scope.per)
+    }
 
     /// - Parameters:
     ///   - value: GPUs, or millionths per hour.
     ///   - queue: the name of its LocalQueue.
+    ///   - isRequested: whether an agent or a task has asked for it.
     mutating func add(
-        _ value: Int128, gpus: Int128, _ time: WorkloadTime, queue: String?, isWaiting: Bool, in namespace: String
+        _ value: Int128, gpus: Int128, _ time: WorkloadTime, queue: String?, isWaiting: Bool, isRequested: Bool,
+        in namespace: String
     ) {
         guard value > 0 else { return }
-        guard let queue, gpus > 0 else { return unqueued.add(time.cost(of: value, at: context.now)) }
-        queued[context.commitments.existing.queues.clusterQueue(of: queue, in: namespace), default: []].append(
-            Queued(value: value, gpus: gpus, time: time, isWaiting: isWaiting))
+        let queues = context.commitments.existing.queues
+        // A missing queue starts nothing, but creating it later would start an agent's work without any verdict.
+        guard let name = queue.map({ queues.clusterQueue(of: $0, in: namespace) }), gpus > 0,
+            queues.exists(name) || !isRequested
+        else { return unqueued.add(time.cost(of: value, at: context.now)) }
+        queued[name, default: []].append(Queued(value: value, gpus: gpus, time: time, isWaiting: isWaiting))
     }
 
     var total: HourlyCost {
         var total = unqueued
         for (name, all) in queued {
-            total.add(sum(of: all, quota: context.commitments.existing.queues.quota(of: name, prices: context.prices)))
+            let quota = context.commitments.existing.queues.quota(
+                of: name, isJudgedLater: isJudgedLater, prices: context.prices)
+            total.add(sum(of: all, quota: quota))
         }
         return total
     }

@@ -213,6 +213,87 @@ struct PodTotalTests {
                 == .deny)
     }
 
+    private static let checked: JSONObject = ["admissionChecksStrategy": ["admissionChecks": [["name": "nodes"]]]]
+
+    @Test("a Job that the admission check starts counts once, for the agent that queued it")
+    func checkedStart() {
+        var world = World { $0.bounds?.maxGPUs = 4 }
+        world.setQuota(8, Self.checked)
+        let (id, waiting) = (WorkloadID(.job, "j"), World.job(gpus: 4, isSuspended: true))
+        #expect(world.request(World.change(id, from: nil, to: waiting, queue: "main")) == .allow)
+        world.set(id, waiting, queue: "main")
+        world.settle()
+        var start = WorkloadWorld.request(
+            [World.change(id, from: waiting, to: World.job(gpus: 4), queue: "main")], task: "two")
+        start.agent?.name = "kueue"
+        let context = world.context
+        #expect(Gate.assess(start, in: context).verdict.decision == .allow)
+        world.list.admit(start, isApproved: false, jobs: [:], in: context)
+        world.settle()
+        #expect(world.totals().gpus == 4)
+        #expect(world.list.entries.map(\.agent) == ["devops"])
+    }
+
+    @Test("neither a checked nor a missing queue lifts the limits of an agent")
+    func queueAsDetour() {
+        let job = World.change(
+            WorkloadID(.job, "j"), from: nil, to: World.job(gpus: 4, isSuspended: true), queue: "main")
+        let edits: [(inout GuardPolicySpec) -> Void] = [
+            { ($0.match.users, $0.bounds!.maxGPUs) = (["agent-user"], 3) }, { $0.bounds?.maxGPUsPerAgent = 3 },
+        ]
+        for edit in edits {
+            var world = World(edit)
+            world.setQuota(8, Self.checked)
+            #expect(world.request(job) == .deny)
+        }
+        var (world, none) = (World { $0.bounds?.maxGPUs = 3 }, Queues())
+        none.isKnown = true
+        world.workloads.set(none)
+        world.set(WorkloadID(.job, "of-a-person"), World.job(gpus: 4, isSuspended: true), queue: "main")
+        #expect(world.totals().gpus == 0)
+        #expect(world.request(job) == .deny)
+    }
+
+    @Test("a pool that does not bind its pods covers its GPUs once")
+    func unboundPool() {
+        var world = World()
+        world.pools = [Fixture.committed("own", Fixture.pool { ($0.replicas, $0.gpusPerNode) = (1, 4) })]
+        let node: JSONValue = [
+            "metadata": [
+                "name": "own-1",
+                "labels": [
+                    "interlock.dev/pool": "own", "interlock.dev/pool-namespace": "shop",
+                    "node.kubernetes.io/instance-type": "big",
+                ],
+            ],
+            "status": ["capacity": ["nvidia.com/gpu": 4]],
+        ]
+        world.workloads.set(ClusterNode(PackedJSON(node)), named: "own-1", at: world.now)
+        Self.deploy(3, ["nodeSelector": ["interlock.dev/pool": "own"]], on: ["own-1"], in: &world)
+        #expect(world.totals().gpus == 8)
+    }
+
+    @Test("an agent keeps paying for the pods that it orphans")
+    func orphans() {
+        var world = World { $0.bounds?.maxGPUsPerAgent = 4 }
+        world.request(World.change(Self.chat, from: nil, to: World.replicas(1, gpus: 4)))
+        Self.deploy(1, on: ["big"], in: &world)
+        world.settle()
+        let object: JSONValue = [
+            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": ["name": "chat", "namespace": "shop"],
+            "spec": World.replicas(1, gpus: 4),
+        ]
+        let deletion = ObjectWrite(deleting: object, options: ["propagationPolicy": "Orphan"]).change(named: "write")
+        let (request, context) = (WorkloadWorld.request([deletion]), world.context)
+        #expect((Gate.assess(request, in: context).plan.cost?.hourlyDelta ?? .zero) == .zero)
+        world.list.admit(request, isApproved: true, jobs: [:], in: context)
+        world.workloads.set(nil, for: Self.chat, in: "shop")
+        world.set(WorkloadID(World.replicaSet, "chat-1"))
+        world.settle()
+        let other = World.change(WorkloadID(World.deployment, "other"), from: nil, to: World.replicas(1, gpus: 1))
+        #expect(world.request(other) == .deny)
+    }
+
     @Test("an admitted change reserves its size until its workload shows it, and then counts once")
     func reservation() {
         var world = World { $0.bounds?.maxGPUs = 12 }

@@ -87,10 +87,12 @@ package struct PlanPreviewer: Sendable {
             less headroom than shown
             """
         }
-        let kinds = unread.map(\.rawValue).sorted().joined(separator: ", ")
+        let kinds = unread.filter { $0 != .node }.map(\.rawValue).sorted().joined(separator: ", ")
         let workloads =
             "you are not allowed to list all objects of \(kinds), so limits that count them may have less headroom than shown"
-        let parts = [shared, unread.isEmpty ? nil : workloads].compactMap(\.self)
+        let nodes =
+            "you are not allowed to list nodes, so pods are priced from the PriceBooks alone, and may cost less than shown"
+        let parts = [shared, kinds.isEmpty ? nil : workloads, unread.contains(.node) ? nodes : nil].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 

@@ -76,7 +76,7 @@ final class WorkloadSource: ObjectSource {
             next.isOfSingleNamespaces = true
         }
         let denial = "the controller needs permission to list and watch \(resource.qualifiedPlural)"
-        guard resource.isNamespaced, watched.isRequired else {
+        guard resource.isNamespaced, watched.isRequired || watched.role == .owners else {
             next.problems[""] = denial
             return only
         }

@@ -112,6 +112,7 @@ struct WorkloadWatcher: Sendable {
             if watched.isRequired, !state.problems.isEmpty || (state.isOfSingleNamespaces && tried != matched) {
                 incomplete.append(watched.kind)
             }
+            if watched.role == .nodes, limitsPods, !state.problems.isEmpty { incomplete.append(.node) }
             cache.report(watched.isRequired ? [:] : state.problems, of: watched, at: context.now())
         }
         return incomplete
@@ -126,7 +127,8 @@ struct WorkloadWatcher: Sendable {
     /// The namespaces in which a policy counts a kind.
     private func namespaces(of watched: WatchedKind) -> [String] {
         let all = context.cluster.policySetNow
-        let policies = watched.role == .pods ? all.policiesLimitingPods : all.countedKinds[watched.kind] ?? []
+        let policies =
+            [.pods, .owners].contains(watched.role) ? all.policiesLimitingPods : all.countedKinds[watched.kind] ?? []
         return context.cluster.namespaces.store.objects.filter { namespace in
             policies.contains { $0.covers(namespace: namespace.key.name, labels: namespace.namespaceLabels) }
         }.map(\.key.name).sorted()
