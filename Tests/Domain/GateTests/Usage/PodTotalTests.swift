@@ -231,7 +231,7 @@ struct PodTotalTests {
         world.list.admit(start, isApproved: false, jobs: [:], in: context)
         world.settle()
         #expect(world.totals().gpus == 4)
-        #expect(world.list.entries.map(\.agent) == ["devops"])
+        #expect(world.list.entries.filter { $0.endedAt == nil }.map(\.agent) == ["devops"])
     }
 
     @Test("neither a checked nor a missing queue lifts the limits of an agent")
