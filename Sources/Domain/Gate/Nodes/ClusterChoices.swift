@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 import Machines
 import Synchronization
 
@@ -14,6 +15,19 @@ struct PodReach: Sendable {
     var offers: [PriceTable.Offer] = []
     /// Why a machine may cost more than `offers`, as a clause. The price list then applies, too.
     var doubt: String?
+    let confinement: Confinement = Confinement()
+
+    /// Remembers the pools that confine the pods. Thousands of workloads can share a reach over thousands of pools.
+    final class Confinement: Sendable {
+        private let known: Mutex<(revision: PoolIndex.Revision, pools: [ObjectKey])?> = Mutex(nil)
+
+        func pools(at revision: PoolIndex.Revision, compute: () -> [ObjectKey]) -> [ObjectKey] {
+            if let known = known.withLock({ $0 }), known.revision === revision { return known.pools }
+            let pools: [ObjectKey] = compute()
+            known.withLock { $0 = (revision, pools) }
+            return pools
+        }
+    }
 }
 
 /// The accelerator machines that a cluster has or can launch, according to one price table.

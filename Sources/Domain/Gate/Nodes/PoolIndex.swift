@@ -4,7 +4,8 @@ import KubeCore
 
 /// Finds pools by the objects that make their nodes. A lookup does not depend on the number of pools.
 struct PoolIndex: Sendable {
-    /// Stands for one state of the pools' specs and nodes.
+    /// Stands for one state of the pools, as far as it decides which pool pays for a node or confines a pod. It outlasts
+    /// changes of size, because the sums of all workloads are computed again for each new one.
     final class Revision: Sendable {}
 
     private var bySource: TreeDictionary<NodeSource, [ObjectKey]> = [:]
@@ -19,10 +20,7 @@ struct PoolIndex: Sendable {
     func pools(labeled name: String) -> [ObjectKey] { byLabel[name] ?? [] }
 
     mutating func replace(_ old: Commitments.Pool?, by new: Commitments.Pool?, at key: ObjectKey) {
-        let isSame: Bool =
-            old?.admitted == new?.admitted && old?.reserved == new?.reserved && old?.machines == new?.machines
-            && old?.nameOnNodes == new?.nameOnNodes
-        guard !isSame else { return }
+        guard old?.governance != new?.governance else { return }
         revision = Revision()
         Self.move(key, from: old?.source, to: new?.source, in: &bySource)
         Self.move(key, from: old?.ownersLabel, to: new?.ownersLabel, in: &byLabel)
@@ -50,6 +48,30 @@ struct PoolIndex: Sendable {
 }
 
 extension Commitments.Pool {
+    fileprivate struct Governance: Equatable {
+        /// Without their sizes.
+        let specs: [GPUNodePoolSpec?]
+        let nameOnNodes: String?
+        let hasSurplus: Bool
+    }
+
+    fileprivate var governance: Governance {
+        let specs: [GPUNodePoolSpec?] = [admitted, admitted == nil ? reserved : nil].map { spec in
+            var spec = spec
+            spec?.replicas = nil
+            return spec
+        }
+        // Interlock's own NodePools confine their pods at any size.
+        let hasSurplus = (admitted ?? reserved).map { $0.provider.karpenter == nil && hasMoreNodes(than: $0) } ?? false
+        return Governance(specs: specs, nameOnNodes: nameOnNodes, hasSurplus: hasSurplus)
+    }
+
+    /// Nodes that drain do not count.
+    func hasMoreNodes(than spec: GPUNodePoolSpec) -> Bool {
+        machines.filter { !$0.isDraining }.reduce(Int128(0)) { $0 + Int128(spec.size(of: $1)) }
+            > Int128(spec.desiredReplicas)
+    }
+
     /// The existing object that the pool governs, or will.
     var source: NodeSource? {
         (admitted ?? reserved).flatMap { NodeSource($0.provider, in: key.namespace, nameOnNodes: nameOnNodes) }

@@ -89,8 +89,12 @@ struct PoolRoom: Sendable {
     /// The pools that govern every machine on which the pods can run, in order; empty if some machine has none.
     func pools(confining reach: PodReach) -> [ObjectKey] {
         guard reach.isComplete else { return [] }
+        return reach.confinement.pools(at: basis.pools) { pools(governingAll: reach.origins) }
+    }
+
+    private func pools(governingAll origins: Set<NodeOrigin>) -> [ObjectKey] {
         var keys: Set<ObjectKey> = []
-        for origin in reach.origins {
+        for origin in origins {
             var key: ObjectKey? = commitments.pool(governing: origin)
             // The request may create the pool, or an admitted task may be about to.
             if case .nodePool(let name)? = origin.source { key = pool(of: .nodePool(name)) ?? key }
@@ -108,8 +112,7 @@ struct PoolRoom: Sendable {
         guard let source = source(of: key),
             spec.provider.nodePool != nil || commitments.machines.sources.contains(source)
         else { return false }
-        let staying = (commitments[key]?.machines ?? []).filter { !$0.isDraining }
-        return staying.reduce(Int128(0)) { $0 + Int128(spec.size(of: $1)) } <= Int128(spec.desiredReplicas)
+        return commitments[key]?.hasMoreNodes(than: spec) != true
     }
 
     // MARK: Room

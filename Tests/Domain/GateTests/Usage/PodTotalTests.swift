@@ -1,8 +1,9 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import Testing
+
+@testable import Gate
 
 @Suite("Pods in limits and budgets")
 struct PodTotalTests {
@@ -83,6 +84,17 @@ struct PodTotalTests {
         #expect(world.totals() == (0, .zero))
         world.count(after: 3_600)
         #expect(world.spent() == .zero)
+    }
+
+    @Test("the sums of workloads outlast a pool's change of size, but not one of its provider")
+    func rememberedSums() {
+        var commitments = Commitments(pools: World().pools)
+        let (key, first) = (ObjectKey(namespace: "shop", name: "own"), PoolRoom(commitments).basis)
+        commitments[key]?.admitted?.replicas = 7
+        commitments[key]?.machines = [MachineGroup(nodes: 9, like: Fixture.pool())]
+        #expect(PoolRoom(commitments).basis.isSame(as: first))
+        commitments[key]?.admitted = Fixture.pool()
+        #expect(!PoolRoom(commitments).basis.isSame(as: first))
     }
 
     @Test("pods that use the same claim hold its devices once")
