@@ -96,6 +96,9 @@ extension CheckJudge {
     /// Replaces what counts for a workload.
     private mutating func count(_ workload: TargetChange, in namespace: String) {
         let labels = labels(ofNamespace: namespace)
+        // Files have objects of any kind. As in a cluster, only the kinds that a policy names are estimated.
+        let naming = policies.countedKinds[workload.kind] ?? []
+        guard naming.contains(where: { $0.covers(namespace: namespace, labels: labels) }) else { return }
         let record = WorkloadRecord(workload, selectedBy: policies.selectedLabels, policies.workloadKinds)
         updateCommitments { commitments in
             commitments.namespaceLabels[namespace] = labels
