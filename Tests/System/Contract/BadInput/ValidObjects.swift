@@ -158,6 +158,8 @@ enum ValidObjects {
             unknown: [{when: "false", message: it has no size}]
             notReady: [{when: "false", message: it is starting}]
             scaleFields: [/spec/size]
+            schedule: {cron: object.spec.schedule}
+            autoscaler: {target: object.spec.target, minReplicas: "1", maxReplicas: "2"}
           idleness: {retireAfter: 2h, query: avg(up), below: "0.1"}
           shadowChanges: PutBack
           rules:
