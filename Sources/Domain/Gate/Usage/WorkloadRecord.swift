@@ -14,7 +14,8 @@ package struct WorkloadID: Sendable, Hashable, Comparable {
 
     /// Nil for an owner that is not a workload: a task owns its Jobs, and a node its static pods.
     package init?(owner kind: TargetKind, _ name: String) {
-        guard !kind.isOwn, kind != .node, kind != .configMap, !ProtectedKinds.hasSecrets(kind) else { return nil }
+        guard kind.group != InterlockGroup.name, kind != .node, kind != .configMap, !ProtectedKinds.hasSecrets(kind)
+        else { return nil }
         self.init(kind, name)
     }
 
