@@ -149,7 +149,7 @@ let package = Package(
                 "AWS", "ClusterAccess", "Cryptography", "Evidence", "Findings", "Gate", "HTTP", "HTTPServer",
                 "InterlockAPI",
                 "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Previews",
-                "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", lifecycle, log, metrics,
+                "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", "YAML", lifecycle, log, metrics,
             ], settings: quickly),
         Layer.operator.library(
             "Kueue",

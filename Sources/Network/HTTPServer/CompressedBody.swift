@@ -16,12 +16,16 @@ extension HTTPServer.Request {
         let encoding = (headers["Content-Encoding"] ?? "").lowercased()
         switch encoding {
         case "", "identity": return body
-        case "gzip", "x-gzip", "deflate": return try Self.inflated(body, limit: limit)
+        case "gzip", "x-gzip", "deflate": return try Gzip.inflated(body, limit: limit)
         default: throw .unknownEncoding(encoding)
         }
     }
 
-    private static func inflated(_ bytes: [UInt8], limit: Int) throws(CompressionError) -> [UInt8] {
+    }
+
+/// Reads the formats gzip and deflate.
+package enum Gzip {
+    package static func inflated(_ bytes: [UInt8], limit: Int) throws(CompressionError) -> [UInt8] {
         var stream = z_stream()
         guard interlock_inflate_init(&stream) == Z_OK else { throw .damaged }
         defer { inflateEnd(&stream) }

@@ -72,6 +72,9 @@ package struct Allowances: Sendable {
         entries.append(Entry(allowance: allowance, field: field))
     }
 
+    /// Whether an entry of `spec.allow` opens the kind.
+    func names(_ kind: TargetKind) -> Bool { !isImplicit && openKinds.contains(kind) }
+
     var hasActions: Bool { entries.contains { !$0.allowance.actions.isEmpty } }
 }
 

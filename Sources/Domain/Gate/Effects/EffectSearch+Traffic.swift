@@ -93,6 +93,7 @@ extension DecodedChange {
     /// The access that the fields give which no allowance covers. Fields that are not named here are unknown, which needs
     /// a person just the same.
     var gainedAccess: [PlannedEffect] {
+        if ProtectedKinds.isOpenable(change.kind), change.direct != nil { return accessThroughProtectedKind }
         guard case .object = content, change.through == nil, !unlisted.isEmpty,
             ProtectedKinds.reason(change.kind) == nil
         else { return [] }
@@ -101,6 +102,29 @@ extension DecodedChange {
         let paths = Set(unlisted)
         let texts: [String] = differences.filter { paths.contains($0.path) }.compactMap(access(through:))
         return texts.withoutRepetition.prefix(4).map { PlannedEffect(.accessGained, $0) }
+    }
+
+    /// Pods that use a service account are no agents, so the webhook does not see what they do with its rights.
+    private var accessThroughProtectedKind: [PlannedEffect] {
+        guard change.operation != .delete, !unlisted.isEmpty else { return [] }
+        func values(_ field: String) -> String {
+            EffectSearch.list(
+                differences.filter { FieldPath($0.path).steps.contains(field) }.compactMap { $0.to?.stringValue }
+                    .map { $0 == "*" ? "any" : $0.replacing("/", with: ".") })
+        }
+        let roots = Set(differences.compactMap { FieldPath($0.path).steps.first })
+        if change.kind == ProtectedKinds.role, roots.contains("rules") {
+            let (verbs, resources) = (values("verbs"), values("resources"))
+            let rights: String = change.before == nil && !verbs.isEmpty ? "\(verbs) on \(resources)" : "other rights"
+            return [PlannedEffect(.accessGained, "grants \(rights), whose use Interlock does not guard")]
+        }
+        if change.kind == ProtectedKinds.roleBinding, !roots.isDisjoint(with: ["subjects", "roleRef"]) {
+            let role: String? = differences.first { $0.path == "/roleRef/name" }?.to?.stringValue
+            let name: String = role.flatMap { $0.isPlainName ? "the role \($0)" : nil } ?? "a role"
+            return [PlannedEffect(.accessGained, "hands out \(name), whose use Interlock does not guard")]
+        }
+        let isOverwritten: Bool = change.kind == .secret && differences.contains { $0.path == "/spec/values" }
+        return isOverwritten ? [PlannedEffect(.dataLost, "overwrites values of the Secret")] : []
     }
 
     private func access(through field: FieldDifference) -> String? {

@@ -43,6 +43,8 @@ enum OpenFields {
     /// - Parameter path: the steps below `spec` or `data`.
     static func contain(_ path: some Sequence<String>, of kind: TargetKind) -> Bool {
         guard kind != .configMap else { return false }
+        // `WrittenContent` has only the names of its keys there.
+        if kind == .secret { return true }
         for step in path where !isElement(step) {
             if subtrees.contains(step) { return true }
             guard steps.contains(step) else { return false }
@@ -73,7 +75,9 @@ enum OpenFields {
         case ("metadata", "labels"), ("metadata", "finalizers"), ("metadata", "ownerReferences"), ("deleteOptions", _),
             ("exec", "container"), ("attach", "container"), ("portforward", "ports"), ("proxy", "port"):
             true
-        default: false
+        case ("metadata", _): false
+        // An approver has to see which rights a role grants, and to whom.
+        default: ProtectedKinds.isOpenable(kind)
         }
     }
 

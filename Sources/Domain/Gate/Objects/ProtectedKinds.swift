@@ -25,6 +25,15 @@ public enum ProtectedKinds {
     /// Users write these labels, to say which model or index an object serves.
     private static let usersLabels: Set<String> = ["interlock.dev/model", "interlock.dev/index"]
 
+    static let role: TargetKind = TargetKind(group: "rbac.authorization.k8s.io", name: "Role")
+    static let roleBinding: TargetKind = TargetKind(group: "rbac.authorization.k8s.io", name: "RoleBinding")
+
+    /// Whether an entry of `spec.allow` can open this protected kind to direct writes. Most Helm charts contain such
+    /// objects. They reach no further than their namespace, and the controller itself still never writes them.
+    package static func isOpenable(_ kind: TargetKind) -> Bool {
+        [.secret, TargetKind(group: "", name: "ServiceAccount"), role, roleBinding].contains(kind)
+    }
+
     /// Whether objects of this kind are nodes or provision nodes.
     static func providesNodes(_ kind: TargetKind) -> Bool {
         kind == .gpuNodePool || providers.contains(where: kind.group.contains)
@@ -33,7 +42,7 @@ public enum ProtectedKinds {
 
     /// Whether the content of this kind is a credential.
     static func hasSecrets(_ kind: TargetKind) -> Bool {
-        kind == TargetKind(group: "", name: "Secret") || kind.group == "authentication.k8s.io"
+        kind == .secret || kind.group == "authentication.k8s.io"
     }
 
     /// Whether an agent's runtime may mount an object of this name: the pointer of an agent, or a revision.
@@ -65,7 +74,13 @@ public enum ProtectedKinds {
         _ kind: TargetKind, labels: [String: String], namespace: String, controllerNamespace: String
     ) -> String? {
         if kind.isOwn { return nil }
-        if let reason = reason(kind) { return reason }
+        return reason(kind) ?? reason(toProtect: kind, labels: labels, in: namespace, controllerNamespace)
+    }
+
+    /// The same for one object, whatever its kind.
+    static func reason(
+        toProtect kind: TargetKind, labels: [String: String], in namespace: String, _ controllerNamespace: String
+    ) -> String? {
         if namespace == controllerNamespace {
             return "tasks can change only pools and agents in \(namespace), the controller's namespace"
         }

@@ -1,5 +1,6 @@
 import Findings
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// Tasks can change kinds other than Interlock's own only if an enforced policy opens the kind.
@@ -13,7 +14,7 @@ enum OpenKinds {
             guard !kind.isOwn, !input.context.policies.audits(change.change, of: input.request) else { return [] }
             let place = VerdictPlace(change: change.change.stepName)
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
-            if let finding = problem(with: change, input) { return [denial("kind", .closedTarget, finding, at: place)] }
+            if let finding = problem(with: change, input, matching) { return [denial("kind", .closedTarget, finding, at: place)] }
             var policy: String? { input.context.policies.placeForAllowance(of: kind, for: input.request) }
             guard matching.contains(where: { $0.policy.allowances.openKinds.contains(kind) }) else {
                 if input.request.isManifest { return [] }
@@ -53,8 +54,11 @@ enum OpenKinds {
         ]
     }
 
-    private static func problem(with change: DecodedChange, _ input: GateInput) -> Finding? {
+    private static func problem(with change: DecodedChange, _ input: GateInput, _ scopes: [PolicyScope]) -> Finding? {
         let target = change.change
+        if ProtectedKinds.isOpenable(target.kind), target.direct != nil, target.through == nil {
+            return problem(withProtected: change, input, scopes)
+        }
         if target.kind == .node, target.direct?.verb == .update {
             return change.onlyAction == .cordon || change.onlyAction == .uncordon
                 ? nil : .nodeChangeNotAllowed(target: change.title)
@@ -73,6 +77,22 @@ enum OpenKinds {
             target.kind, labels: target.labels, namespace: input.request.namespace,
             controllerNamespace: input.context.signers.namespace
         ).map { .targetProtected(cause: "\(change.title): \($0)") }
+    }
+
+    /// Only an entry of `spec.allow` opens such a kind. A policy that merely matches it, as released ones can, does not.
+    private static func problem(withProtected change: DecodedChange, _ input: GateInput, _ scopes: [PolicyScope])
+        -> Finding?
+    {
+        let (target, kind) = (change.change, change.change.kind)
+        var reason: String? = ProtectedKinds.reason(
+            toProtect: kind, labels: target.labels, in: input.request.namespace, input.context.signers.namespace)
+        if !scopes.contains(where: { $0.policy.allowances.names(kind) }) {
+            reason =
+                "\(kind.rawValue) is a protected kind; a human must make this change, unless an administrator lists the kind in spec.allow of a GuardPolicy"
+        } else if change.differences.contains(where: { $0.to == "kubernetes.io/service-account-token" }) {
+            reason = "Kubernetes would fill it with the token of a service account; a human must make this change"
+        }
+        return reason.map { .targetProtected(cause: "\(change.title): \($0)") }
     }
 
     private static func denial(_ rule: String, _ kind: RuleKind, _ finding: Finding, at place: VerdictPlace)
@@ -103,6 +123,11 @@ extension PolicySet {
                 && $0.answer(for: change, of: request) == .surely
         }.map(\.allowances)
         return opening.contains { !$0.isImplicit }
+    }
+
+    /// Whether any policy opens a protected kind, so that its objects may be read for a plan.
+    package func opens(protected kind: TargetKind) -> Bool {
+        ProtectedKinds.isOpenable(kind) && policies.contains { $0.isEnforced && $0.allowances.names(kind) }
     }
 
     func isOpen(_ kind: TargetKind, for request: ChangeRequest) -> Bool {

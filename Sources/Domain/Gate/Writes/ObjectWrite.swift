@@ -42,6 +42,9 @@ package struct ObjectWrite: Sendable, Hashable {
         if let time = WrittenContent.restartTime(of: after), time != restarted {
             after = WrittenContent.setting(restartTime: restarted == "(now)" ? "(again)" : "(now)", in: after)
         }
+        if target.kind == .secret, old["data"] ?? [:] != new["data"] ?? [:] {
+            after["spec"]?["values"] = .string(HiddenValues.placeholder)
+        }
         self.init(.update, target, stored: old, after: after)
     }
 
@@ -68,7 +71,7 @@ package struct ObjectWrite: Sendable, Hashable {
     init(_ verb: WriteVerb, _ target: ChangeTarget, stored: JSONValue?, after: JSONValue?) {
         (self.verb, self.target, self.stored) = (verb, target, stored)
         let before = stored.map { WrittenContent.of($0, kind: target.kind) }
-        guard ProtectedKinds.hasSecrets(target.kind) else {
+        guard ProtectedKinds.hasSecrets(target.kind), target.kind != .secret else {
             (self.before, self.after) = (before, after)
             return
         }

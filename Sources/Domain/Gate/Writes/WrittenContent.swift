@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// The part of an object that a write is judged by.
 ///
@@ -32,6 +33,11 @@ package enum WrittenContent {
         for field in ["apiVersion", "kind", "status"] { content[field] = nil }
         content["metadata"] = .object(metadata)
         if kind == .configMap, content["data"] == nil { content["data"] = [:] }
+        // Neither the values of a Secret nor their digests may reach a status, a message or the journal.
+        if kind == .secret {
+            content["spec"] = ["keys": (content["data"]?.objectValue?.keys ?? []).sorted().json]
+            (content["data"], content["stringData"]) = (nil, nil)
+        }
         // Only some versions of Kubernetes write it.
         content["spec"]?["template"]?["metadata"]?["creationTimestamp"] = nil
         return .object(content)
@@ -47,13 +53,18 @@ package enum WrittenContent {
                 for key in [name, "batch.kubernetes.io/" + name] { object["metadata"]?["labels"]?[key] = nil }
             }
         }
+        // Charts put the digest of a random password there, to restart the pods when it changes.
+        for (key, _) in object[path: "spec", "template", "metadata", "annotations"]?.objectValue ?? [:]
+        where key.hasPrefix("checksum/") {
+            object["spec"]?["template"]?["metadata"]?["annotations"]?[key] = "(any)"
+        }
         return of(object, kind: kind)
     }
 
     /// The spec of a new object, without the values that would differ in each dry run.
     package static func withoutInventedValues(_ spec: JSONValue, of kind: TargetKind) -> JSONValue {
         if kind == .pod { return withPlainTokenVolume(spec) }
-        guard kind == TargetKind(group: "", name: "Service") else { return spec }
+        guard kind == .service else { return spec }
         var spec = spec
         for field in ["clusterIP", "clusterIPs", "healthCheckNodePort"] { spec[field] = nil }
         spec["ports"] = spec["ports"]?.arrayValue.map { .array($0.map { $0.merging(patch: ["nodePort": .null]) }) }

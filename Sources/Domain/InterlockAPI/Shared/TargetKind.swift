@@ -20,6 +20,7 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
     public static let configMap = TargetKind(group: "", name: "ConfigMap")
     package static let pod: TargetKind = TargetKind(group: "", name: "Pod")
     package static let node: TargetKind = TargetKind(group: "", name: "Node")
+    package static let secret: TargetKind = TargetKind(group: "", name: "Secret")
     public static let job = TargetKind(group: "batch", name: "Job")
     package static let horizontalPodAutoscaler: TargetKind = TargetKind(
         group: "autoscaling", name: "HorizontalPodAutoscaler")
@@ -80,8 +81,8 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
 
     /// Those with a namespace, and Node, which agents can cordon.
     private static let coreKinds = [
-        "ConfigMap", "Endpoints", "Node", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController",
-        "Service",
+        "ConfigMap", "Endpoints", "Node", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "Secret",
+"Service", "ServiceAccount",
     ]
 }
 

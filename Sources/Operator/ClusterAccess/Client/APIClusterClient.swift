@@ -66,6 +66,15 @@ public struct APIClusterClient: ClusterClient {
         }
     }
 
+    public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue {
+        do {
+            return try await client.update(
+                reference.kind, namespace: reference.key.namespace, name: reference.key.name, object: object, dryRun: true)
+        } catch {
+            throw Self.statusOrError(error)
+        }
+    }
+
     /// The manifest with the annotations that name its author; nil if it needs none.
     private func stamped(_ manifest: JSONValue, for reference: ResourceReference) async throws -> JSONValue? {
         let stored = try await get(reference)

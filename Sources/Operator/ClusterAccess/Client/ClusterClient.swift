@@ -22,6 +22,9 @@ public protocol ClusterClient: Sendable {
     func apply(_ reference: ResourceReference, _ manifest: JSONValue, as manager: String, mode: ApplyMode) async throws
         -> JSONValue
 
+    /// What the API server would store if the object were replaced, with its defaults. Nothing is written.
+    func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue
+
     /// Patches the object or its status. Returns the resulting object.
     func merge(_ reference: ResourceReference, _ patch: JSONValue, into part: PatchedPart) async throws -> JSONValue
 
@@ -56,6 +59,9 @@ extension ClusterClient {
         throw Status(
             code: 405, reason: "MethodNotAllowed", message: "this client does not read lists of \(kind.plural)")
     }
+
+    /// For clients that replace nothing: no default is known.
+    public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue { object }
 
     public func pods(onNode node: String) async throws -> [JSONValue] {
         try await list(.pod, in: "", labelled: nil).filter { $0[path: "spec", "nodeName"]?.stringValue == node }

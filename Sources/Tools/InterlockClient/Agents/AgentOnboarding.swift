@@ -172,12 +172,18 @@ package struct AgentOnboarding: Sendable {
     private var helm: [String] {
         grant(
             "helm",
-            "For Helm. The agent can read all Secrets of the namespace, but Interlock lets it write only those with Helm's release history.",
+            "For Helm. The agent can read all Secrets of the namespace. It writes Helm's release history freely, and these kinds with approval.",
             rules: """
-                - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update, patch, delete]}
-                - {apiGroups: [""], resources: [serviceaccounts], verbs: [patch]}
-                - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get, patch]}
+                - {apiGroups: [""], resources: [secrets, serviceaccounts], \(Self.verbs)}
+                - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], \(Self.verbs)}
                 """)
+            + grant(
+                "releases", "The controller reads the previous release and these objects, to plan a Helm command as a whole.",
+                also: controller,
+                rules: """
+                    - {apiGroups: [""], resources: [secrets, serviceaccounts], verbs: [get]}
+                    - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get]}
+                    """)
             + grant(
                 "charts", "Other kinds that most charts contain.", also: controller,
                 rules: """
@@ -225,6 +231,14 @@ package struct AgentOnboarding: Sendable {
             ["Ingress.networking.k8s.io"]
             + (usesHelm
                 ? ["NetworkPolicy.networking.k8s.io", "PodDisruptionBudget.policy", "PersistentVolumeClaim"] : [])
+        let charts: String =
+            usesHelm
+            ? """
+
+              # Charts bring their own Secrets, service accounts and roles. Each use of a service account requires approval.
+              - {kinds: [Secret, ServiceAccount, Role.rbac.authorization.k8s.io, RoleBinding.rbac.authorization.k8s.io]}
+              - {kinds: [Deployment.apps, StatefulSet.apps, DaemonSet.apps, Job.batch, CronJob.batch], serviceAccounts: ["*"]}
+            """ : ""
         let cordoning: String =
             cordons ? "\n  - {actions: [Cordon], maxPerHour: 1}\n  - {actions: [Revert], kinds: [Node]}" : ""
         return """
@@ -250,7 +264,7 @@ package struct AgentOnboarding: Sendable {
               - {actions: [Suspend]}
               - {actions: [Exec], commands: [ps, ps aux, df ..., ls ...]}\(cordoning)
               # Every change to these kinds requires approval. Writes to kinds that no entry applies to are denied.
-              - {kinds: [\(others.joined(separator: ", "))]}
+              - {kinds: [\(others.joined(separator: ", "))]}\(charts)
             """
     }
 }

@@ -20,19 +20,14 @@ extension ClusterSession {
             progress("checking \(manifest.objectTitle)")
             let (kind, key) = try await place(of: manifest)
             let live = try await find(kind, namespace: key.namespace, name: key.name)
-            let earlier = previous.objects.first(where: manifest.isSameObject) ?? live?.lastApplied
-            var result = try await client.apply(
-                kind, namespace: key.namespace, name: key.name, object: Self.asPreview(manifest), fieldManager: manager,
-                force: true, dryRun: true)
-            if live != nil,
-                let pruned = earlier.map({
-                    result.removingFields(of: $0.withoutIdentity, missingIn: manifest.withAnnotations)
-                }),
-                pruned != result
-            {
-                // The API server sets the defaults of the removed fields again.
-                result = try await client.update(
-                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview(pruned), dryRun: true)
+            let earlier = live.flatMap { previous.objects.first(where: manifest.isSameObject) ?? $0.lastApplied }
+            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: earlier) {
+                try await client.apply(
+                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), fieldManager: manager,
+                    force: true, dryRun: true)
+            } replace: {
+                try await client.update(
+                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), dryRun: true)
             }
             writes.append(ObjectWrite(from: live, to: result))
         }
@@ -93,12 +88,5 @@ extension ClusterSession {
             )
         }
         return (kind, ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: key.name))
-    }
-}
-
-extension JSONValue {
-    /// A manifest without the fields that name its object, which no apply removes.
-    fileprivate var withoutIdentity: JSONValue {
-        merging(patch: ["status": .null, "metadata": ["name": .null, "namespace": .null, "creationTimestamp": .null]])
     }
 }

@@ -15,9 +15,11 @@ struct AgentWrite: Sendable {
     let agent: AgentEligibility?
     /// Stored only if the write needs approval. Rules see it as `task`, so that the write and its task get the same
     /// verdict. It has placeholders for the values that can be secret.
-    let task: AgentTask
+    private(set) var task: AgentTask
+    /// The writes of that task: this one, or those that a release record announces.
+    private(set) var parts: [ObjectWrite]
     /// With the change as the review shows it.
-    let request: ChangeRequest
+    var request: ChangeRequest
     /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.
     var policies: PolicyListing?
 
@@ -29,25 +31,44 @@ struct AgentWrite: Sendable {
         self.review = review
         self.write = write
         agent = sender.agent
-        task = Self.task(for: write, of: review, agent: sender.agentName, in: sender.namespace)
+        parts = [write]
+        task = Self.task(for: [write], titled: nil, of: review, agent: sender.agentName, in: sender.namespace)
         request = cluster.planner(in: sender.namespace).request(
             for: .write(uid: review.uid, as: task), by: sender.requester, changes: [write.change(named: Self.name)])
     }
 
-    private static func task(for write: ObjectWrite, of review: WriteReview, agent: String, in namespace: String)
-        -> AgentTask
-    {
+    /// This write as the request for the writes that it announces.
+    func standing(for writes: [ObjectWrite], titled title: String, in cluster: ClusterCache) -> AgentWrite {
+        var whole = self
+        whole.parts = writes
+        whole.task = Self.task(for: writes, titled: title, of: review, agent: task.spec.agent, in: namespace)
+        whole.request = cluster.planner(in: namespace).request(
+            for: .write(uid: review.uid, as: whole.task),
+            by: Planner.Requester(user: review.user, groups: review.groups, agent: request.agent), changes: [])
+        return whole
+    }
+
+    /// - Parameter title: the command of a tool; nil for a single write.
+    private static func task(
+        for writes: [ObjectWrite], titled title: String?, of review: WriteReview, agent: String, in namespace: String
+    ) -> AgentTask {
         var spec = AgentTaskSpec()
         spec.agent = agent
-        let requested = write.requested(named: name)
-        spec.objective = requested.title
+        let requested: [RequestedWrite] = writes.enumerated().map { index, write in
+            write.requested(named: title == nil ? name : "\(write.target.kind.name.lowercased().prefix(50))-\(index + 1)")
+        }
+        spec.objective = title ?? requested[0].title
         spec.justification = AgentTaskSpec.noJustification
-        spec.writes = [requested.masked]
+        spec.writes = requested.map(\.masked)
         spec.deadline = .hours(24)
         // With the UID, so that the name does not confirm a guess at a hidden value.
-        let salt: [JSONValue] = requested.hasSecretValues ? [write.stored?[path: "metadata", "uid"] ?? .null] : []
-        let digest = ContentDigest.sha256(.array([.string(review.user), [requested].json] + salt)).suffix(8)
-        let stem = "\(write.verb.rawValue.lowercased())-\(write.target.name.prefix(32))"
+        let salt: [JSONValue] = zip(writes, requested).filter { $1.hasSecretValues }.map {
+            $0.0.stored?[path: "metadata", "uid"] ?? .null
+        }
+        let digest = ContentDigest.sha256(.array([.string(review.user), requested.json] + salt)).suffix(8)
+        let stem: String =
+            title.map { String($0.replacing(" ", with: "-").prefix(40)) }
+            ?? "\(writes[0].verb.rawValue.lowercased())-\(writes[0].target.name.prefix(32))"
         var metadata = ObjectMeta(name: ObjectName.derived(from: stem, suffix: digest), namespace: namespace)
         metadata.annotations = [
             InterlockKey.requestedBy: review.user,
@@ -83,9 +104,9 @@ struct AgentWrite: Sendable {
         return isRequester(of: other) && (isFirst || other.spec.writes.contains { $0.name == joiningName })
     }
 
-    /// Nil for a connection, which is a command of its own.
+    /// Nil for a connection and for a release record, which are commands of their own.
     var command: RecentRequests.Command? {
-        guard write.verb != .connect, !review.isDryRun else { return nil }
+        guard write.verb != .connect, !review.isDryRun, !review.isOfHelmHistory else { return nil }
         return RecentRequests.Command(
             user: review.user, namespace: namespace, isDeletion: write.verb == .delete,
             fieldManager: review.options?["fieldManager"]?.stringValue)

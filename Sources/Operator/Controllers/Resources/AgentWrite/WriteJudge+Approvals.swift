@@ -13,7 +13,7 @@ extension WriteJudge {
     /// How long a user's denial also applies to repetitions of the same write.
     private static let denialTime: Duration = .seconds(3_600)
 
-    private func openTasks(of write: AgentWrite) -> [AgentTask] {
+    func openTasks(of write: AgentWrite) -> [AgentTask] {
         context.cluster.openTasks(of: ObjectKey(namespace: write.namespace, name: write.task.spec.agent))
             .filter { $0.namespace == write.namespace }
             .compactMap { context.cluster.tasks.store[$0]?.value }
@@ -197,15 +197,16 @@ extension WriteJudge {
 
     /// The task with the whole write, for those who may read its target.
     private func sealedTask(for write: AgentWrite) async throws -> AgentTask {
-        var (task, requested) = (write.task, write.write.requested(named: AgentWrite.name))
-        if requested.hasSecretValues {
-            let key = ObjectKey(namespace: write.namespace, name: RequestedWrite.keyHolderOfCreations)
-            var holder: JSONValue? = write.write.stored
+        var task: AgentTask = write.task
+        let key = ObjectKey(namespace: write.namespace, name: RequestedWrite.keyHolderOfCreations)
+        for (index, part) in write.parts.enumerated() {
+            let requested: RequestedWrite = part.requested(named: task.spec.writes[index].name)
+            guard requested.hasSecretValues else { continue }
+            var holder: JSONValue? = part.stored
             if holder == nil { holder = try await context.client.get(ResourceReference(kind: .configMap, key: key)) }
             // Only a server for tests, which has no controller manager, lacks that ConfigMap.
-            requested = holder.map(requested.sealed) ?? requested
+            task.spec.writes[index] = holder.map(requested.sealed) ?? requested
         }
-        task.spec.writes = [requested]
         return task
     }
 

@@ -38,8 +38,10 @@ struct WriteJudge: Sendable {
         var verdict: WriteVerdict
         if let stop = stop(of: write, by: policies) {
             verdict = stop
-        } else if let history = self.verdict(onHistory: write) {
-            verdict = history
+        } else if review.isOfHelmHistory {
+            do { verdict = try await self.verdict(onHistory: write) } catch {
+                verdict = WriteVerdict(.undecided, because: Self.cause(error))
+            }
         } else if let label = write.unplannedChange(amongLabels: policies.selectedLabels) {
             verdict = WriteVerdict(
                 .denied, because: "a GuardPolicy selects objects by the label \(label), so only a human can change it")
@@ -108,6 +110,14 @@ struct WriteJudge: Sendable {
         if let policy = policies.halting(write.request) {
             return WriteVerdict(.denied, because: "GuardPolicy \(policy.name) has halted agents", advice: advice)
         }
+        if write.write.verb == .delete,
+            let reason = context.recentRequests.reason(
+                toStopDeleting: write.write.target, by: write.review.user, in: write.namespace, at: write.arrivedAt)
+        {
+            var verdict = WriteVerdict(.denied, because: "helm uninstall was refused as a whole: \(reason)")
+            verdict.isCounted = false
+            return verdict
+        }
         guard case .denied(let message)? = write.agent else { return nil }
         return WriteVerdict(.denied, because: message, advice: advice)
     }
@@ -131,13 +141,8 @@ struct WriteJudge: Sendable {
 
     private func decide(_ write: AgentWrite, isAudited: Bool) async throws -> WriteVerdict {
         if let problem = problem(withAgentOf: write) { return problem }
-        let access = TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil)
         var request = write.request
-        request.changes = try await access.planning {
-            try $0.changes(
-                of: write.write, named: AgentWrite.name, isForApproval: false,
-                neighbors: write.review.subresource == "eviction" ? .ofEviction : Neighbors())
-        }
+        request.changes = try await changes(of: write.write, named: AgentWrite.name, in: write)
         if write.write.verb == .create {
             request.changes[0].state.newUID = write.review.object?[path: "metadata", "uid"]?.stringValue
         }
@@ -168,6 +173,27 @@ struct WriteJudge: Sendable {
         // Helm sends several writes at once, and they must find each other's task.
         return try await context.recentRequests.inTurn(of: write.command) { [verdict] in
             try await askForApproval(of: write, verdict, existing: earlier)
+        }
+    }
+
+    /// The change of one write, with what it depends on in the cluster.
+    func changes(of part: ObjectWrite, named name: String, in write: AgentWrite) async throws -> [TargetChange] {
+        try await TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil).planning {
+            try $0.changes(
+                of: part, named: name, isForApproval: false,
+                neighbors: write.review.subresource == "eviction" ? .ofEviction : Neighbors())
+        }
+    }
+
+    /// The verdict on a request that holds and records nothing.
+    func preview(_ write: AgentWrite) -> WriteVerdict {
+        let plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
+        let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: write.request, plan: plan)
+        // More users can read the journal, which gets the summary, than the targets.
+        switch pipeline.judge(request, isStored: true, at: context.now()) {
+        case .success: return WriteVerdict(.allowed)
+        case .failure(.refused(let result)): return WriteVerdict(result, of: write)
+        case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
         }
     }
 

@@ -20,6 +20,8 @@ struct WriteVerdict: Sendable {
     var isAudited: Bool = false
     /// Whether the statistics of a policy count it. The journal records it in any case.
     var isCounted: Bool = true
+    /// Whether the refusal is also sent as warnings, for a client that drops the error.
+    var repeatsAsWarnings: Bool = false
     /// The approval that the write needs or used.
     var task: String?
     /// What the ledger holds for the write until its outcome is known.
@@ -84,7 +86,10 @@ struct WriteVerdict: Sendable {
             write.review.isDryRun
             ? "Interlock would deny this write; a dry run records nothing."
             : "Interlock \(state), and nothing was changed."
-        return .refused(([first, "Change: \(headline)", "Reason: \(reason)"] + advice).joined(separator: "\n"))
+        let lines: [String] = [first, "Change: \(headline)", "Reason: \(reason)"] + advice
+        var answer = WriteAnswer.refused(lines.joined(separator: "\n"))
+        if repeatsAsWarnings { answer.warnings = lines }
+        return answer
     }
 
     /// A tool that somebody runs, such as Helm, can be the very client of this write, so only sync tools are reported.

@@ -38,6 +38,10 @@ struct ReadingClient: Sendable {
         try await client.apply(reference, manifest, as: manager, mode: ApplyMode(isForced: isForced, isDryRun: true))
     }
 
+    func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue {
+        try await client.dryRun(replacing: reference, with: object)
+    }
+
     /// Asks a SubjectAccessReview.
     func review(_ question: JSONValue) async throws -> JSONValue {
         try await client.create(.subjectAccessReview, in: "", question)

@@ -10,6 +10,8 @@ final class RecentRequests: Sendable {
     /// Between the answer to one write and the arrival of the next.
     static let longestPause: Duration = .milliseconds(500)
 
+    private static let longestStop: Duration = .seconds(30)
+
     /// What the writes of one command have in common.
     struct Command: Sendable, Hashable {
         let user: String
@@ -20,6 +22,23 @@ final class RecentRequests: Sendable {
 
     private let entries: Mutex<[Command: (task: AgentTask, at: Timestamp)]> = Mutex([:])
     private let turns: Mutex<[Command: Task<Void, Never>]> = Mutex([:])
+
+    private let stops: Mutex<[[String]: (targets: [ChangeTarget], reason: String, at: Timestamp)]> = Mutex([:])
+
+    /// Refuses the deletions that follow at once, because their command goes on although it was refused as a whole.
+    func stop(deletionsOf targets: [ChangeTarget], by user: String, in namespace: String, because reason: String, at now: Timestamp) {
+        stops.withLock { stops in
+            stops = stops.filter { now - $0.value.at < Self.longestStop }
+            stops[[user, namespace]] = (targets, reason, now)
+        }
+    }
+
+    func forgetStop(of user: String, in namespace: String) { stops.withLock { $0[[user, namespace]] = nil } }
+
+    func reason(toStopDeleting target: ChangeTarget, by user: String, in namespace: String, at now: Timestamp) -> String? {
+        guard let stop = stops.withLock({ $0[[user, namespace]] }), now - stop.at < Self.longestStop else { return nil }
+        return stop.targets.contains { $0.kind == target.kind && $0.name == target.name } ? stop.reason : nil
+    }
 
     /// Runs `body` after the earlier calls for the same command have ended.
     func inTurn<Value: Sendable>(of command: Command?, _ body: @escaping @Sendable () async throws -> Value)
