@@ -96,6 +96,14 @@ package enum Finding: Sendable, Hashable {
     case taskTotalUnlimited(limit: Money, cause: String)
     case taskLimitNotCheckable(cause: String)
 
+    // MARK: Leases of workloads, and grants
+
+    case leaseNotPossible(target: String, cause: String)
+    /// `resource` is a plural, such as `GPUs`. `found` includes the grant's other workloads.
+    case grantCeilingExceeded(grant: String, resource: String, found: Int, limit: Int)
+    case grantSpent(grant: String, limit: Money, currency: String, until: Timestamp)
+    case grantNotApplicable(cause: String)
+
     // MARK: The requester
 
     case agentDisabled(agent: String)

@@ -145,6 +145,12 @@ package struct FindingSentence: Sendable {
             "\(target) specifies GPUNodePool \(pool), but its pods request \(request); remove one of the two"
         case .jobMissesPool(let target, let pool, let label):
             "\(target) specifies GPUNodePool \(pool), but its pods do not select its nodes; add \(label) with the name of the node group to their nodeSelector"
+        case .leaseNotPossible(let target, let cause): "\(target) cannot have a lease: \(cause)"
+        case .grantCeilingExceeded(let grant, let resource, let found, let limit):
+            "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); wait until some have finished, or delete some"
+        case .grantSpent(let grant, let limit, let currency, let until):
+            "the \(limit.text) \(currency) of grant \(grant) are spent, so you can start no more GPUs until \(until); request a new grant"
+        case .grantNotApplicable(let cause): "a grant does not cover this request: \(cause)"
         case .tooManyWorkloads(let found, let limit):
             "Interlock tracks \(found) GPU workloads and cannot track more than \(limit); delete some, or run them on pools"
         case .nodesNotLimitable(let target, let gpuClass):

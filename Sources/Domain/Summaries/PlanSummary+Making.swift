@@ -122,7 +122,7 @@ extension PlanSummary.Term {
                 $0.operation != .run && $0.kind != .sandboxClaim && $0.impact != .none
             }
             let hasPassing = plan.changes.contains { $0.operation == .run || $0.kind == .sandboxClaim }
-            self = hasPassing && !hasLasting ? .jobs : .permanent
+            self = hasPassing && !hasLasting && plan.cost?.unnoticed == nil ? .jobs : .permanent
         }
     }
 }
@@ -133,6 +133,8 @@ extension PlanSummary.Undo {
         if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {
             let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
             self.init(kind: .impossible, text: worst + more)
+        } else if let lease = explanation.lease, plan.changes.contains(where: { $0.lease != nil || $0.kind == .grant }) {
+            self.init(kind: .automatic, text: "Interlock ends what it starts or adds, after \(lease) at the latest")
         } else if let lease = explanation.lease {
             let isChosenByProvider = plan.changes.contains { $0.evictions?.isChosenByProvider == true }
             let nodes = isChosenByProvider ? "the provider removes nodes of its choice" : "the added nodes are removed"

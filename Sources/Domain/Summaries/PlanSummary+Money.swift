@@ -18,6 +18,7 @@ extension PlanSummary.Cost {
             let monthly = cost.monthly.delta - (explanation.hourlyOfJobs ?? .zero) * Money.hoursPerMonth
             monthlyDelta = monthly
             text += ", \(monthly.signedText) per month"
+            if hasJobs, cost.unnoticed != nil { text += ", with no limit on the total" }
         }
         if let jobs = explanation.hourlyOfJobs, !term.isLimited {
             notes.append("\(jobs.text) \(currency) per hour ends with the Jobs and is not included in the monthly cost")
@@ -30,6 +31,10 @@ extension PlanSummary.Cost {
                 "old nodes cost up to \(overlap.text) \(currency) per hour while they run alongside their replacements")
         }
         notes += plan.changes.compactMap { change in change.sum.map { "cumulative for \(change.target): \($0)" } }
+        guard cost.unnoticed == nil else {
+            notes += ["nothing ends it, so there is no limit on the total"] + [cost.note].compactMap(\.self)
+            return
+        }
         notes += worstCaseNotes(assuming: cost.note, isTotal: term.isLimited)
     }
 

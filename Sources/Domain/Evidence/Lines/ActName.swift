@@ -20,6 +20,9 @@ package enum ActName {
     package static let writePassed = "WritePassed"
     package static let writeRefused = "WriteRefused"
 
+    /// Of a workload whose lease or grant is over.
+    package static let leaseEnded: String = "LeaseEnded"
+
     // Of other objects, and of agents.
     package static let policyChanged = "PolicyChanged"
     package static let pricesChanged = "PricesChanged"

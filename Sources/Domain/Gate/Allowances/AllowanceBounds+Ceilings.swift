@@ -44,7 +44,8 @@ extension AllowanceBounds {
 
     private var footprints: (before: Footprint, after: Footprint) {
         if case .pool(let before, let after) = change.content { return (Footprint(before), Footprint(after)) }
-        let (before, after) = context.policies.workloadKinds.shapes(of: change.change, withAllRequests: true)
+        let judged: TargetChange = change.change.state.lease?.judged(change.change) ?? change.change
+        let (before, after) = context.policies.workloadKinds.shapes(of: judged, withAllRequests: true)
         let (most, sizes) = (change.change.mostReplicas, change.workload?.most)
         return (
             Footprint(before?.scaled(least: nil, most: most), sizes?.before),
@@ -60,6 +61,22 @@ extension DecodedChange {
         guard size.pods > 0, size.pods.isFinite, !size.isUnlimited else { return nil }
         func whole(_ amount: Double) -> String { max(1, amount.rounded(.up)).factorText }
         return "pods: \(whole(size.pods)), cpus: \"\(whole(size.cpus))\", memory: \(whole(size.memoryGiB))Gi"
+    }
+}
+
+extension LeasedSize {
+    /// After a change; nil if the workload can have any number of pods or GPUs.
+    init?(of decoded: DecodedChange, _ kinds: WorkloadKinds) {
+        let shape: WorkloadShape? = kinds.shapes(of: decoded.change, withAllRequests: true).after
+        let most: WorkloadShape? = shape?.scaled(least: nil, most: decoded.change.mostReplicas)
+        let size = Footprint(most, decoded.workload?.most.after)
+        guard !size.isUnlimited, [size.gpus, size.pods].allSatisfy(\.isFinite) else { return nil }
+        func whole(_ amount: Double) -> Int { Int(min(amount, 1e15).rounded()) }
+        self.init()
+        gpus = whole(size.gpus)
+        milliCPUs = whole(size.cpus * 1_000)
+        memoryMiB = whole(size.memoryGiB * 1_024)
+        pods = whole(size.pods)
     }
 }
 

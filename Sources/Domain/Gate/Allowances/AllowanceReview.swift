@@ -32,7 +32,17 @@ struct AllowanceReview: Sendable {
     private(set) var hasCeiling: Bool = false
     private var listed: Set<AllowedAction> = []
 
+    /// Whether a grant covers the change instead.
+    private(set) var isGranted: Bool = false
+
     init() {}
+
+    static var granted: AllowanceReview {
+        var review = AllowanceReview()
+        (review.isGranted, review.hasCeiling) = (true, true)
+        return review
+    }
+
 
     /// - Parameter estimate: of the whole request, with the requester's recent changes.
     init(_ decoded: DecodedChange, of request: ChangeRequest, costing estimate: CostEstimate, in context: GateContext) {
@@ -43,11 +53,12 @@ struct AllowanceReview: Sendable {
                     Offer(policy: policy, entry: $0)
                 }
             }
-        guard !offers.isEmpty || !decoded.actions.isEmpty else { return }
+        let isRenewal: Bool = change.state.lease?.start == .renewed && change.through == nil
+        guard !offers.isEmpty || !decoded.actions.isEmpty || isRenewal else { return }
         let bounds = AllowanceBounds(change: decoded, request: request, estimate: estimate, context: context)
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         let reverting: [Offer] = offers.listing(.revert)
-        if !reverting.isEmpty, decoded.hasChanges, own.isReversal,
+        if !reverting.isEmpty, decoded.hasChanges, !isRenewal, own.isReversal,
             reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })
         {
             review(.revert, decoded.differences, reverting, bounds)
@@ -62,6 +73,7 @@ struct AllowanceReview: Sendable {
             review(action, fields, offers.listing(action), bounds)
         }
         if change.through != nil { reviewScaled(offers.listing(.scale).filter(\.entry.isWritten), bounds) }
+        if isRenewal { reviewRenewal(offers, bounds) }
         reviewValues(offers.listing(.setValue), bounds)
         reviewAny(offers.listing(.any), bounds)
         excess = excess.withoutRepetition
@@ -69,7 +81,7 @@ struct AllowanceReview: Sendable {
 
     func lists(_ action: AllowedAction) -> Bool { listed.contains(action) }
 
-    var allowsDeletion: Bool { !listed.isDisjoint(with: [.deletePod, .cleanup, .revert]) }
+    var allowsDeletion: Bool { isGranted || !listed.isDisjoint(with: [.deletePod, .cleanup, .revert]) }
 
     private mutating func review(
         _ action: AllowedAction, _ fields: [FieldDifference], _ offers: [Offer], _ bounds: AllowanceBounds
@@ -86,6 +98,15 @@ struct AllowanceReview: Sendable {
         let joint: [Offer] = offers.filter(\.entry.isJoint)
         let choices: [[Offer]] = (joint.isEmpty ? [] : [joint]) + offers.filter { !$0.entry.isJoint }.map { [$0] }
         choose(among: choices, for: action, fields, bounds)
+    }
+
+    /// More time for a workload passes if starting it now would. The cost of an autoscaler's time is not estimated.
+    private mutating func reviewRenewal(_ offers: [Offer], _ bounds: AllowanceBounds) {
+        let change: TargetChange = bounds.change.change
+        let action: AllowedAction = change.state.lease?.ending.isCreated == true ? .create : .scale
+        let listing: [Offer] = change.kind == .horizontalPodAutoscaler ? [] : offers.listing(action)
+        guard !listing.isEmpty else { return excess.append("extends a lease") }
+        choose(among: listing.map { [$0] }, for: action, [], bounds)
     }
 
     /// An autoscaler may do to its target what the requester could do itself.

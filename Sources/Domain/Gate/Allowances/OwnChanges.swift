@@ -14,22 +14,35 @@ struct OwnChanges {
 
     /// Whether the change stops an object that the requester created, or sets back exactly the fields of one of its changes.
     var isReversal: Bool {
-        guard let uid = change.targetUID, change.through == nil, change.direct?.verb != .connect else { return false }
-        let author: History.Step = step("")
-        let own: [History.Step] = context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
-            .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }
-            .steps
+        guard change.targetUID != nil, change.through == nil, change.direct?.verb != .connect else { return false }
+        let own: [History.Step] = steps(of: .revert)
         guard change.operation == .delete || decoded.differences.allSatisfy(\.stopsOrShrinks) else {
             return own.contains { $0.name == key(of: decoded.differences) }
         }
         // With unusual options, a deletion leaves pods behind or does not wait for them.
         if change.operation == .delete, change.direct?.otherFields.isEmpty == false { return false }
-        return own.contains { step in
+        return isCreation || own.contains { $0.name == key(of: decoded.differences) }
+    }
+
+    /// Whether the requester created the target.
+    var isCreation: Bool {
+        steps(of: .revert).contains { step in
             let isPlanned =
                 step.name == plannedName
                 && step.at.map { $0 <= change.state.createdAt ?? Timestamp(seconds: 0) } == true
-            return isPlanned || step.name == "created \(uid)" || step.name == key(of: decoded.differences)
+            return isPlanned || step.name == change.targetUID.map { "created \($0)" }
         }
+    }
+
+    /// The fewest replicas from which the requester has scaled the target without approval.
+    var earlierReplicas: Int? {
+        steps(of: .scale).filter { $0.name == "\(change.kind.rawValue)/\(change.target)/spec/replicas" }.map(\.lowest).min()
+    }
+
+    private func steps(of action: AllowedAction) -> [History.Step] {
+        let author = History.Step(.operation(action), by: request, at: context.now)
+        return context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
+            .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }.steps
     }
 
     /// What to remember about the change; nil if nothing can revert it.

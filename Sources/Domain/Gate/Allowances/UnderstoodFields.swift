@@ -52,7 +52,7 @@ enum UnderstoodFields {
             : !ofControllers.contains(key)
     }
 
-    private static func isOwnMetadata(_ field: FieldDifference, isNew: Bool, _ policies: PolicySet) -> Bool {
+    static func isOwnMetadata(_ field: FieldDifference, isNew: Bool, _ policies: PolicySet) -> Bool {
         let steps: [String] = FieldPath(field.path).steps
         guard steps.count == 3, steps[0] == "metadata", ["labels", "annotations"].contains(steps[1]) else {
             return false
@@ -86,7 +86,7 @@ enum UnderstoodFields {
     // MARK: Tables
 
     /// Where the spec of a kind has its PodSpec.
-    private static let podPlaces: [TargetKind: String] = [
+    static let podPlaces: [TargetKind: String] = [
         .deployment: "template/spec", .statefulSet: "template/spec", .daemonSet: "template/spec", .job: "template/spec",
         .cronJob: "jobTemplate/spec/template/spec", .pod: "",
     ]

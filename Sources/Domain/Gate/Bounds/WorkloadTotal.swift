@@ -19,12 +19,14 @@ struct WorkloadTotal {
         request: ChangeRequest?, in context: GateContext
     ) {
         var sum = WorkloadSum(for: policy, scope, in: context)
+        var granted = GrantSums(of: policy, measure, for: scope, survey, in: context)
         survey.forEachOther(of: policy, for: scope, in: context) { namespace, traits, amount, unknown in
             guard scope.counts(namespace: namespace, agent: traits.agent, task: traits.task) else { return }
+            if let reason = unknown.reason(for: measure) { problems.append(reason) }
+            if granted.add(amount.value(of: measure), of: traits.task, in: namespace, to: [.before, .after]) { return }
             sum.add(
                 amount.value(of: measure), gpus: amount.value(of: .count(.gpus)), traits.time, queue: traits.queue,
                 isWaiting: traits.isWaiting, isRequested: traits.agent != nil || traits.task != nil, in: namespace)
-            if let reason = unknown.reason(for: measure) { problems.append(reason) }
         }
         for unread in survey.unread(by: policy, in: context) {
             // Unreadable objects could be in any namespace, so they count toward this one. No agent or task owns them.
@@ -35,18 +37,25 @@ struct WorkloadTotal {
         var sums = (before: sum, after: sum)
         if let request {
             for workload in survey.changed where policy.counts(workload.change, of: request) {
-                add(workload, measure, for: scope, of: request, to: &sums)
+                add(workload, measure, for: scope, of: request, to: &sums, &granted)
             }
         }
         before = sums.before.total
         after = survey.changes.isEmpty ? before : sums.after.total
+        before.add(granted.total(.before))
+        after.add(granted.total(.after))
+        if measure == .count(.gpus), let grant = survey.grant, granted.countsRequested {
+            // Its workloads count with their own GPUs later. A grant that could never use its GPUs would promise too much.
+            after.add(HourlyCost(mostOf: [(amount: Int128(grant.addedGPUs), until: grant.reserve.until)]))
+            increase += Int128(grant.addedGPUs)
+        }
     }
 
     var isNothing: Bool { before.isNothing && after.isNothing }
 
     private mutating func add(
         _ workload: WorkloadChange, _ measure: Measure, for scope: SpendScope, of request: ChangeRequest,
-        to sums: inout (before: WorkloadSum, after: WorkloadSum)
+        to sums: inout (before: WorkloadSum, after: WorkloadSum), _ granted: inout GrantSums
     ) {
         let values = workload.counts(measure)
         let gpus = workload.counts(.count(.gpus))
@@ -57,12 +66,13 @@ struct WorkloadTotal {
         let isOwn =
             workload.raises
             ? scope.counts(namespace: request.namespace, agent: request.agent?.name, task: request.taskName) : wasOwn
-        if wasOwn {
+        let payer: String? = workload.raises ? request.taskName : workload.counted?.task
+        if wasOwn, !granted.add(values.before, of: workload.counted?.task, in: request.namespace, to: [.before]) {
             sums.before.add(
                 values.before, gpus: gpus.before, workload.timeBefore, queue: workload.queue,
                 isWaiting: workload.isWaiting, isRequested: workload.counted != nil, in: request.namespace)
         }
-        if isOwn {
+        if isOwn, !granted.add(values.after, of: payer, in: request.namespace, to: [.after]) {
             sums.after.add(
                 values.after, gpus: gpus.after, workload.timeAfter, queue: workload.queue,
                 isWaiting: workload.isWaiting, isRequested: workload.counted != nil || workload.raises,

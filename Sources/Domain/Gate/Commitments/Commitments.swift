@@ -37,6 +37,10 @@ public struct Commitments: Sendable {
     public var workloads: [CountedWorkload] = []
     /// The pods and workloads that exist, whoever created them.
     package var existing: WorkloadInventory = .empty
+    /// The workloads that Interlock will end.
+    package var leases: [WorkloadLease] = []
+    /// What the running grants can still spend.
+    package var grants: [GrantReserve] = []
     /// The recent increases without approval.
     package var increases: [RecentIncrease] = []
     /// The routine operations without approval.

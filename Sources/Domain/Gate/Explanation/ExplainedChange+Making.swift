@@ -11,6 +11,11 @@ extension ExplainedChange {
         action = "\(verb) \(change.kind.noun) \(change.target)"
         let harms: [String] = decoded.harms.filter { $0.type != .unknown }.map(\.text)
         self.detail = detail + (harms.isEmpty ? "" : "; this \(harms.inWords)")
+        if let lease = change.state.lease, change.through == nil, !change.state.isGranted {
+            let time: String = lease.start == .continued ? "when its lease ends" : "after \(lease.length)"
+            self.detail += "; \(time), Interlock \(lease.ending.words())"
+        }
+        if let grant = decoded.grant { (action, self.detail) = ("Grant agent \(change.target) \(grant.amountText)", grant.accessText) }
         loss = decoded.loss
     }
 
@@ -57,6 +62,9 @@ extension DecodedChange {
             return (after == nil ? "Delete" : before == nil ? "Create" : "Change", "")
         }
         let gpus = workload?.summary.map { ", \($0)" } ?? ""
+        if differences.map(\.path) == [PlannedLease.annotationPath] || differences.isEmpty, let lease = change.state.lease {
+            return (lease.start == .renewed ? "Extend the lease of" : "Set a lease on", gpus)
+        }
         let operation: RoutineOperation? = onlyAction?.operation
         let others = change.direct?.otherFields.map(\.path) ?? []
         if operation == .deletePod, let owner = change.state.owner {
@@ -108,7 +116,7 @@ extension DecodedChange {
 
     /// The changed fields, except those that the summary already mentions; empty if there are none.
     func fields(after separator: String, but said: Set<String> = []) -> String {
-        let rest = differences.filter { !said.contains($0.path) }
+        let rest = differences.filter { !said.contains($0.path) && $0.path != PlannedLease.annotationPath }
         let harmful = change.kind == .gpuNodePool ? Self.poolFieldsByHarm : unlisted
         return FieldTopic.list(rest, of: change.kind, first: harmful).map { separator + $0 } ?? ""
     }

@@ -27,7 +27,8 @@ extension Gate {
         }
         explanation.changes = input.changes.map(ExplainedChange.init)
         if let pool = request.warmPool { explanation.changes.append(ExplainedChange(sandboxOf: pool)) }
-        explanation.lease = request.lease
+        let leases: [DurationString] = input.changes.compactMap { $0.change.state.lease?.length }
+        explanation.lease = request.lease ?? (input.estimate.endless == nil ? leases.max() : nil)
         explanation.onFailure = request.task.map { task in
             task[path: "spec", "onFailure"]?.stringValue.flatMap(OnFailure.init) ?? .hold
         }

@@ -28,6 +28,7 @@ extension DecodedChange {
     fileprivate func words(for reason: ImpactReason) -> String {
         switch reason {
         case .beyondAllowance: return allowances.excess.inWords
+        case .grant: return "lets the agent work without further approvals"
         case .harm(let text): return text
         case .unlisted:
             if change.direct?.verb == .connect {
@@ -77,6 +78,7 @@ extension DecodedChange {
             guard change.operation != .run else { return "runs 4 or more pods on GPU nodes outside of pools" }
             return "at least doubles the GPUs outside of pools, or adds 4 or more pods with such GPUs"
         case .harmless:
+            if allowances.isGranted { return "is within the requester's grant" }
             if allowances.lists(.revert) { return "reverts the requester's own recent change" }
             if let action = onlyAction, allowances.lists(action) {
                 return "is the allowed action \(action.rawValue)"

@@ -18,7 +18,7 @@ public struct LeasedChange: Sendable, Hashable {
         else {
             throw Refusal(
                 message:
-                    "change \"\(change.name)\": a task with a lease may only set replicas of GPUNodePools; remove everything else from it, or remove spec.lease"
+                    "change \"\(change.name)\": a task that leases nodes may only set replicas of GPUNodePools; remove everything else from it, or remove spec.lease"
             )
         }
         self.replicas = replicas

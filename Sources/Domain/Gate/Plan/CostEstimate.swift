@@ -15,6 +15,10 @@ struct CostEstimate: Sendable {
     /// What Jobs cost per hour, and until their deadlines.
     private var jobs: (hourly: Int128, total: ExactAmount) = (0, .zero)
     private var scheduled: ScheduledCost = ScheduledCost()
+    /// The same for workloads with a lease, and for a grant.
+    private var leased: (hourly: Int128, total: ExactAmount) = (0, .zero)
+    /// The first workload whose cost rises, and that nothing ends.
+    private(set) var endless: String?
     private var assumption: String?
     /// One phrase for each assumption behind a pool's cost.
     private var remarks: [String] = []
@@ -42,6 +46,7 @@ struct CostEstimate: Sendable {
         }
         let hasIncrease = changes.contains { $0.workload?.raises == true || Self.delta(of: $0, at: prices) > 0 }
         for workload in changes.compactMap(\.workload) { add(workload, isSum: isSum, besideIncrease: hasIncrease) }
+        for grant in changes.compactMap(\.grant) { add(grant) }
         for change in changes {
             guard case .pool(let before, let after) = change.content else { continue }
             hasCosts = true
@@ -78,7 +83,14 @@ struct CostEstimate: Sendable {
         let after = Int128(sizes.after.hourly.millionths)
         millionthsBefore += before
         millionthsAfter += after
-        if let duration = workload.duration, workload.raises {
+        if workload.raises, after > before, workload.duration == nil, workload.lease == nil {
+            endless = endless ?? workload.title
+        }
+        if let lease = workload.lease, workload.raises, workload.duration.map({ $0 > lease.length }) ?? true {
+            let total = ExactAmount(rate: max(0, after - before), seconds: lease.length.milliseconds / 1_000)
+            leased.hourly += after - before
+            leased.total += lease.mostTotal.map { min(total, ExactAmount(Balance($0))) } ?? total
+        } else if let duration = workload.duration, workload.raises {
             jobs.hourly += after - before
             jobs.total += ExactAmount(rate: after, seconds: duration.milliseconds / 1_000)
         } else if workload.duty != nil || workload.dutyBefore != nil {
@@ -86,6 +98,17 @@ struct CostEstimate: Sendable {
         } else {
             for index in deltas.indices { deltas[index].delta += after - before }
         }
+    }
+
+    /// A grant counts as its largest change: all of its GPUs at once.
+    private mutating func add(_ grant: RequestedGrant) {
+        if let problem = grant.problem { problems.append(ChangeProblem(problem)) }
+        guard grant.terms.gpus > 0 else { return }
+        hasCosts = true
+        assumption = assumption ?? grant.assumption
+        millionthsAfter += Int128(grant.hourly.millionths)
+        leased.hourly += Int128(grant.hourly.millionths)
+        leased.total += ExactAmount(Balance(grant.terms.budget ?? .zero))
     }
 
     private static func delta(of change: DecodedChange, at prices: PriceTable) -> Int128 {
@@ -139,12 +162,15 @@ struct CostEstimate: Sendable {
     var unknown: String? { problems.first?.message ?? unproven.first?.message ?? uncountable.first }
 
     /// Why the worst case has no limit; nil if it has one.
-    var unlimited: String? { removal.unlimited }
+    var unlimited: String? { removal.unlimited ?? endless.map { "nothing ends \($0)" } }
 
     /// The cost of the increase over `window`, including nodes that are removed late; nil if it is unlimited.
     func worstCase(over window: DurationString) -> Money? {
-        guard unlimited == nil else { return nil }
-        return increase(over: window) + (removal.afterLease + jobs.total + scheduled.increase(over: window)).money
+        unlimited == nil ? cost(over: window) : nil
+    }
+
+    private func cost(over window: DurationString) -> Money {
+        increase(over: window) + (removal.afterLease + jobs.total + leased.total + scheduled.increase(over: window)).money
     }
 
     /// The cost of the increase over `window`. A decrease counts as zero, and old nodes are assumed to run alongside
@@ -152,7 +178,7 @@ struct CostEstimate: Sendable {
     private func increase(over window: DurationString) -> Money {
         let end = now + window.duration
         guard deltas.dropFirst().contains(where: { now < $0.from && $0.from < end }) else {
-            let constant = Int128(hourlyDelta.millionths) - jobs.hourly - scheduled.hourlyDelta
+            let constant = Int128(hourlyDelta.millionths) - jobs.hourly - leased.hourly - scheduled.hourlyDelta
             let rate = Money(clamping: constant + removal.overlap)
             return max(.zero, rate).scaled(by: window.milliseconds, over: 3_600_000)
         }
@@ -169,7 +195,7 @@ struct CostEstimate: Sendable {
     private func peak(within window: DurationString) -> (from: Timestamp, delta: Money)? {
         let later = deltas.dropFirst().filter { now < $0.from && $0.from < now + window.duration }
         guard let highest = later.max(by: { $0.delta < $1.delta }) else { return nil }
-        let delta = Money(clamping: highest.delta + jobs.hourly + scheduled.hourlyDelta)
+        let delta = Money(clamping: highest.delta + jobs.hourly + leased.hourly + scheduled.hourlyDelta)
         return delta > max(.zero, hourlyDelta) ? (highest.from, delta) : nil
     }
 
@@ -183,6 +209,7 @@ struct CostEstimate: Sendable {
         cost.hourlyDelta = hourlyDelta
         cost.hourlyOverlap = removal.overlap > 0 ? Money(clamping: removal.overlap) : nil
         cost.worstCase = worstCase(over: window)
+        if endless != nil, removal.unlimited == nil { cost.unnoticed = self.cost(over: window) }
         scheduled.setMonths(of: &cost)
         var notes = [removal.note ?? assumption].compactMap(\.self) + (remarks + scheduled.remarks).prefix(3)
         if let peak = peak(within: window) {

@@ -25,6 +25,10 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var job: JobEstimate?
     /// For an object that may have pods.
     private(set) var workload: WorkloadChange?
+    /// For the plan of a grant.
+    private(set) var grant: RequestedGrant?
+    /// Why the request's grant does not cover the change; nil if it does, or there is none.
+    private(set) var outsideOfGrant: String?
     /// The pods that the requester has recently added to other workloads without approval.
     var earlierPods: Int = 0
     /// For a pool that is mixed before or after the change.
@@ -74,7 +78,8 @@ final class DecodedChange: @unchecked Sendable {
         if !request.isManifest { owners = change.owners }
         workload = workloads.changes[place]
         // An autoscaler's minimum raises a workload without changing any of its fields.
-        if workload?.raises == true { hasChanges = true }
+        if workload?.raises == true || change.state.lease?.start == .renewed { hasChanges = true }
+        if change.kind == .grant { grant = workloads.grant }
         if change.operation == .run, let workload {
             job = JobEstimate(
                 change, size: workload.after, duration: workload.duration, in: request.namespace, workloads.pools,
@@ -84,7 +89,9 @@ final class DecodedChange: @unchecked Sendable {
             machines = MachineChange(from: before, to: after, prices: context.prices)
         }
         unlisted = ImpactTable.unlisted(in: self, of: request, context)
-        if case .object = content, hasChanges { recognize(in: request, context) }
+        if case .object = content, hasChanges, change.kind != .grant { recognize(in: request, context) }
+        // An end takes nothing from anybody. `AllowanceReview` judges a later one.
+        if change.isLeasable(context.policies.workloadKinds) { unlisted.removeAll { $0 == PlannedLease.annotationPath } }
         if let sum = StepSum(self, of: request, in: context) { sums = [sum] }
         extent = ChangeExtent(of: self, at: context.now)
     }
@@ -106,6 +113,13 @@ final class DecodedChange: @unchecked Sendable {
         allowances = review
         unlisted.removeAll(where: review.covered.contains)
         harms = found.filter { !($0.isOwnWork && review.lists(.revert)) }.map(\.effect) + gainedAccess
+    }
+
+    /// Instead of the allowances of policies, for a write under a grant.
+    func apply(_ grant: ActiveGrant, in context: GateContext) {
+        outsideOfGrant = GrantReview(decoded: self, effects: found, grant: grant, policies: context.policies, now: context.now).reasonAgainst
+        guard outsideOfGrant == nil else { return apply(AllowanceReview()) }
+        (allowances, unlisted) = (.granted, [])
     }
 
     var sum: StepSum? { sums.first }

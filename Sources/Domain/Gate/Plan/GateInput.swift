@@ -22,13 +22,15 @@ final class GateInput: Sendable {
 
     /// - Parameter hasTotals: false if no total is checked, which saves adding up all workloads.
     init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true) {
+        let request: ChangeRequest = request.withLeases(in: context)
         self.request = request
         self.context = context
         let workloads = WorkloadSurvey(of: request, in: context, hasTotals: hasTotals)
         self.workloads = workloads
         let changes = request.changes.indices.map { DecodedChange(at: $0, of: request, workloads, in: context) }
         self.changes = changes
-        let requesterSum = RequesterSum(of: request, changes, in: context)
+        // A grant has its own amount, so what the requester did before does not add to it.
+        let requesterSum = request.grant == nil ? RequesterSum(of: request, changes, in: context) : nil
         self.requesterSum = requesterSum
         for change in changes { change.earlierPods = requesterSum?.pods ?? 0 }
         let isLease = request.lease != nil
@@ -40,7 +42,13 @@ final class GateInput: Sendable {
             : estimate
         summed.earlier = requesterSum?.hourly ?? .zero
         summedEstimate = summed
-        for change in changes { change.apply(AllowanceReview(change, of: request, costing: summed, in: context)) }
+        for change in changes where change.grant == nil {
+            if let grant = request.grant {
+                change.apply(grant, in: context)
+            } else {
+                change.apply(AllowanceReview(change, of: request, costing: summed, in: context))
+            }
+        }
         impacts = changes.map(ImpactTable.impact)
         // Cloud resources are excluded, because a Terraform plan lists every resource.
         changesMany = changes.count { $0.change.kind != .cloudResource && $0.hasChanges } >= Self.manyObjects

@@ -55,6 +55,9 @@ final class WorkloadChange: Sendable {
     let scaler: WorkloadScaler?
     /// Set if the pools of its pods are too small for the change.
     let shortage: PoolShortage?
+    let lease: PlannedLease?
+    /// Thousandths of its cost that remain when its lease has ended; nil without a lease.
+    let lastingShare: Int?
 
     var before: WorkloadSize { isAboutLeast ? least.before : most.before }
     var after: WorkloadSize { isAboutLeast ? least.after : most.after }
@@ -65,6 +68,8 @@ final class WorkloadChange: Sendable {
         of request: ChangeRequest, _ pools: PoolRoom, in context: GateContext
     ) {
         let change = changes[0]
+        let lease: PlannedLease? = change.state.lease
+        let changes: [TargetChange] = changes.map { lease?.judged($0) ?? $0 }
         var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
         let mayGrow = Self.mayGrow(from: old, to: new, changes)
         isRestored = !mayGrow && change.state.owner != nil && old != new
@@ -103,12 +108,19 @@ final class WorkloadChange: Sendable {
         let declared = WorkloadTime(deadline: old?.deadline, duty: old?.duty)
         let observed =
             counted?.isObserved == true || counted == nil ? present?.time : counted?.until.map(WorkloadTime.until)
-        timeBefore = old?.deadline == nil ? declared : observed ?? declared
-        timeAfter = raises || new?.duty != nil ? WorkloadTime(deadline: new?.deadline, duty: new?.duty) : timeBefore
+        let running: WorkloadTime? = lease?.start != .renewed && present?.time.leaseEnd != nil ? present?.time : nil
+        timeBefore = running ?? (old?.deadline == nil ? declared : observed ?? declared)
+        let unleased = raises || new?.duty != nil ? WorkloadTime(deadline: new?.deadline, duty: new?.duty) : timeBefore
+        self.lease = lease
+        let share: Int? = lease.map { $0.lastingShare(of: change, most) }
+        lastingShare = share
+        let leaseEnd: Timestamp? = lease.map { ($0.start == .continued ? present?.time.leaseEnd : nil) ?? context.now + $0.length.duration }
+        timeAfter = unleased.leased(until: leaseEnd, lastingShare: share)
         isScheduled = old?.isScheduled == true
         queue = (new ?? old)?.queue
         isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
-        self.present = isLeavingQueue && present?.hasPods == false ? nil : present
+        let isCountedAnew: Bool = lease?.start == .renewed && change.through == nil
+        self.present = isCountedAnew || (isLeavingQueue && present?.hasPods == false) ? nil : present
         dutyBefore = old?.duty
         duty = new?.duty
         let before: WorkloadSize = (isAboutLeast ? least : most).before
@@ -221,6 +233,17 @@ final class WorkloadChange: Sendable {
         History.Step(
             subject: isAboutLeast ? .minimumSize : .size, at: now, lowest: before.pods, gpusBefore: before.gpusOutside,
             hourlyBefore: before.hourly)
+    }
+}
+
+extension PlannedLease {
+    fileprivate func lastingShare(of change: TargetChange, _ most: WorkloadChange.Sizes) -> Int {
+        guard ending.isCreated != true else { return 0 }
+        let (before, after) = (Int128(most.before.hourly.millionths), Int128(most.after.hourly.millionths))
+        guard change.through == nil, let kept = ending.patch["replicas"]?.integerValue,
+            let all = change.after?["replicas"]?.integerValue, all > 0
+        else { return after > 0 ? Int(min(1_000, (before * 1_000 + after - 1) / after)) : 1_000 }
+        return Int(min(1_000, (Int128(kept) * 1_000 + Int128(all) - 1) / Int128(all)))
     }
 }
 

@@ -8,15 +8,18 @@ public struct WorkloadList: Sendable, Hashable {
     public private(set) var entries: [CountedWorkload]
     package private(set) var increases: [RecentIncrease] = []
     package private(set) var operations: [RecentOperation] = []
+    package var leases: [WorkloadLease] = []
 
     public init(_ entries: [CountedWorkload]) { self.entries = entries }
 
     package init(_ ledger: SpendLedgerStatus) {
         (entries, increases, operations) = (ledger.workloads, ledger.increases, ledger.operations)
+        leases = ledger.leases
     }
 
     package init(_ commitments: Commitments) {
         (entries, increases, operations) = (commitments.workloads, commitments.increases, commitments.operations)
+        leases = commitments.leases
     }
 
     /// How long the API server can take to store a write after its admission. It gives up after 34 seconds.
@@ -74,14 +77,19 @@ public struct WorkloadList: Sendable, Hashable {
         var hold = Hold()
         guard Self.mayRecord(request, under: context.policies) else { return hold }
         let input = GateInput(request, in: context)
-        hold.increases = increases.history.recordIncreases(of: input, isApproved: isApproved, jobs: jobs)
+        // The lease of an approved write starts when its requester makes it.
+        if request.isWriteWithoutTask || request.changes.allSatisfy({ $0.direct == nil }) { admitLeases(input, names: jobs) }
         let isAudited = context.policies.audits(request)
-        // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
-        let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
-        hold.operations = judged.changes.flatMap { $0.allowances.records }
-        operations.history.record(hold.operations, isApproved: isApproved, keeping: AllowanceReview.window)
-        // An agent can also stop what it has started with an approval.
-        if isApproved { operations.history.record(hold.operations.filter(\.isOwnCreation)) }
+        // A grant has its own limits. Its writes neither add to the requester's sums, nor reset them as an approval does.
+        if request.grant == nil {
+            hold.increases = increases.history.recordIncreases(of: input, isApproved: isApproved, jobs: jobs)
+            // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
+            let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
+            hold.operations = judged.changes.flatMap { $0.allowances.records }
+            operations.history.record(hold.operations, isApproved: isApproved, keeping: AllowanceReview.window)
+            // An agent can also stop what it has started with an approval.
+            if isApproved { operations.history.record(hold.operations.filter(\.isOwnCreation)) }
+        }
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed
@@ -100,8 +108,9 @@ public struct WorkloadList: Sendable, Hashable {
             entry.isCreated = isFirst ? true : workload.counted?.isCreated
             entry.isWaiting = workload.isWaiting ? true : nil
             entry.from = now
-            entry.raise(workload, by: request, isApproved: isApproved, at: now)
-            if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime) }
+            entry.raise(workload, by: request, isApproved: isApproved || request.grant != nil, at: now)
+            entry.ending = workload.ending(context.policies.workloadKinds)
+            if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime, under: request.grant) }
             // If two writes race for one object, either can win, so the larger size is reserved.
             if let other = workload.counted, other.isReserved(at: now),
                 other.gpus > entry.gpus || other.hourly > entry.hourly
@@ -113,6 +122,27 @@ public struct WorkloadList: Sendable, Hashable {
             hold.entries.append((workload.counted, entry))
         }
         return hold
+    }
+
+    /// Records the lease of a write that passes as a step of its admitted task.
+    package mutating func admitLeases(of request: ChangeRequest, names: [String: String], in context: GateContext) {
+        admitLeases(GateInput(request, in: context, hasTotals: false), names: names)
+    }
+
+    private mutating func admitLeases(_ input: GateInput, names: [String: String]) {
+        leases.admit(input, names: names)
+        for change in input.request.changes where change.through == nil && change.operation != .delete {
+            for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
+                entries[index].ending?.note(change.after)
+            }
+        }
+    }
+
+    /// Keeps an exhausted budget from ending a workload a second time, or after a takeover.
+    package mutating func forgetEnding(of lease: WorkloadLease) {
+        for index in entries.indices where entries[index].namespace == lease.namespace && entries[index].id == lease.id {
+            entries[index].ending = nil
+        }
     }
 
     /// Makes the payer of a workload pay for its dependents, which are about to lose their owner.
@@ -236,14 +266,25 @@ public struct WorkloadList: Sendable, Hashable {
 }
 
 extension WorkloadChange {
+    /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
+    fileprivate func ending(_ kinds: WorkloadKinds) -> WorkloadEnding? {
+        var earlier: WorkloadEnding? = counted?.ending
+        earlier?.note(change.after)
+        let added: WorkloadEnding?
+        do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch { return nil }
+        guard var both = earlier.flatMap({ added?.following($0) }) ?? added else { return earlier }
+        if both.patch != earlier?.patch { both.note(change.after, isFirst: true) }
+        return both
+    }
+
     /// Whether it needs more outside of pools, or more room on a pool that its pods are not bound to.
     fileprivate var grows: Bool { raises || (most.after.isUnbound && most.after.gpusOnPool > most.before.gpusOnPool) }
 }
 
 extension CountedWorkload {
     /// Reserves the size until `end`, because a direct write has no task to keep it reserved.
-    fileprivate mutating func reserve(until end: Timestamp) {
-        (task, taskUID, change, reservedUntil) = (nil, nil, nil, end)
+    fileprivate mutating func reserve(until end: Timestamp, under grant: ActiveGrant?) {
+        (task, taskUID, change, reservedUntil) = (grant?.task, nil, nil, end)
     }
 
     fileprivate func isShown(by seen: NamespaceSums.Workload?) -> Bool {
@@ -272,7 +313,8 @@ extension CountedWorkload {
         task = request.taskName
         taskUID = request.uid
         change = workload.change.stepName
-        until = workload.duration.map { now + $0.duration }
+        let lease: DurationString? = workload.lastingShare == 0 ? workload.lease?.length : nil
+        until = [workload.duration, lease].compactMap(\.self).min().map { now + $0.duration }
         guard workload.change.operation != .run else { return }
         unapproved = workload.counted?.unapproved ?? []
         unapproved.history.record([workload.step(at: now)], isApproved: isApproved)

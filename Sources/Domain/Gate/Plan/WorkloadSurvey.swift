@@ -8,6 +8,8 @@ struct WorkloadSurvey: Sendable {
     /// The workloads that the request leaves as they are, by namespace.
     private var others: [String: [WorkloadShare]] = [:]
     private(set) var pools: PoolRoom
+    /// The grant that the request asks for.
+    private(set) var grant: RequestedGrant?
     /// Those of the request's namespace, which may be newer than those of the commitments.
     private var ownLabels: [String: [String: String]] = [:]
 
@@ -15,6 +17,7 @@ struct WorkloadSurvey: Sendable {
     init(of request: ChangeRequest, in context: GateContext, hasTotals: Bool = true) {
         pools = PoolRoom(context.commitments)
         ownLabels[request.namespace] = request.namespaceLabels
+        grant = request.changes.first { $0.kind == .grant }.map { RequestedGrant($0, of: request, pools, in: context) }
         let groups = Self.groups(in: request, context.policies.workloadKinds)
         guard !groups.isEmpty || hasTotals && context.policies.limitsPods else { return }
         var listed = context.commitments.workloads.filter { $0.endedAt == nil }
@@ -129,7 +132,7 @@ struct WorkloadSurvey: Sendable {
         }
     }
 
-    private func labels(_ namespace: String, _ context: GateContext) -> [String: String]? {
+    func labels(_ namespace: String, _ context: GateContext) -> [String: String]? {
         ownLabels[namespace] ?? context.commitments.namespaceLabels[namespace]
     }
 }

@@ -32,7 +32,12 @@ extension PolicyMatch {
     }
 
     func answer(for change: TargetChange) -> MatchAnswer {
-        min(
+        // A grant stands for any change of the kinds that it covers, with any labels.
+        guard change.kind != .grant else {
+            let covers: Bool = kinds.isEmpty || kinds.contains { GrantedFields.kinds.contains($0) || $0 == .daemonSet }
+            return min(MatchAnswer(covers), objectSelector == nil ? .surely : .possibly)
+        }
+        return min(
             MatchAnswer(kinds.isEmpty || kinds.contains(change.kind)),
             MatchAnswer(operations.isEmpty || operations.contains(change.operation)),
             Self.answer(objectSelector, change.labels, unknown: change.unprovenLabels))

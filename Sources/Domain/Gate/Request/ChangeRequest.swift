@@ -37,6 +37,8 @@ public struct ChangeRequest: Sendable, Hashable {
     package var isWriteWithoutTask: Bool = false
     /// Whether it was admitted already. The earlier increases of its requester then do not add to its cost again.
     var isAdmitted: Bool = false
+    /// For a direct write: the requester's grant in the namespace, if it covers the write.
+    package var grant: ActiveGrant?
     /// The commit of a direct edit. Only people read it.
     package var source: ChangeSource?
     /// By the names of pools in the namespace, including those that the request does not change.
@@ -63,8 +65,8 @@ public struct ChangeRequest: Sendable, Hashable {
 }
 
 extension ChangeRequest {
-    /// Nil for a direct edit.
-    var taskName: String? { task?[path: "metadata", "name"]?.stringValue }
+    /// The task that is charged; nil for a direct edit.
+    var taskName: String? { grant?.task ?? task?[path: "metadata", "name"]?.stringValue }
 
     /// Where the task wants a sandbox from; nil if it wants none.
     var warmPool: String? { task?[path: "spec", "sandbox", "warmPool"]?.stringValue }

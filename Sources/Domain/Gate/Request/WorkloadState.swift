@@ -29,6 +29,17 @@ package struct WorkloadState: Sendable, Hashable {
 
     package var managers: ObjectManagers = ObjectManagers()
 
+    var resourceVersion: String?
+    /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
+    package var plannedLease: DurationString?
+    /// The gate sets these two.
+    var lease: PlannedLease?
+    var leaseProblem: String?
+    /// Whether the target was created under the request's grant, or is about to be.
+    package var isGranted: Bool = false
+    /// Under that grant: the UIDs of its objects.
+    package var grantedUIDs: Set<String>?
+
     /// The labels of an object before and after a change.
     package struct Relabeling: Sendable, Hashable {
         let before: [String: String]
@@ -50,6 +61,7 @@ package struct WorkloadState: Sendable, Hashable {
             annotations[key] = value.stringValue
         }
         status = object["status"]
+        resourceVersion = object[path: "metadata", "resourceVersion"]?.stringValue
         createdAt = object[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
         managers = ObjectManagers(of: object)
         let controller = Self.controller(in: object[path: "metadata", "ownerReferences"])

@@ -33,7 +33,8 @@ package enum TaskRemoval: Sendable, Hashable {
             self = .kept(reason)
             return
         }
-        let later = [status.lease?.endedAt] + status.breakGlass.map(\.reviewed?.at)
+        // A spent grant blocks its agent until its time is over.
+        let later = [status.lease?.endedAt, status.grant?.endReason == .exhausted ? status.grant?.until : nil] + status.breakGlass.map(\.reviewed?.at)
         let due = later.compactMap(\.self).reduce(ended, max) + time.duration
         self = .due(Self.uses(of: task).reduce(due, max))
     }
@@ -41,6 +42,7 @@ package enum TaskRemoval: Sendable, Hashable {
     private static func reason(toKeep task: AgentTask) -> Reason? {
         let status = task.status
         if let lease = status.lease, lease.endedAt == nil { return .lease }
+        if let grant = status.grant, grant.endedAt == nil { return .lease }
         if !status.endingJobs.isEmpty || status.sandbox.map({ $0.endedAt == nil }) == true { return .cleanUp }
         if status.breakGlass.contains(where: { $0.reviewed == nil }) { return .breakGlassReview }
         if status.phase == .failed, status.rollback != nil { return .unfinishedRollback }

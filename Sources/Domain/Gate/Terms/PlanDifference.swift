@@ -129,7 +129,7 @@ public enum PlanDifference {
             if before.currency != after.currency {
                 return ["it is priced in \(after.currency) instead of \(before.currency)"]
             }
-            if (before.worstCase == nil) != (after.worstCase == nil) {
+            if ((before.worstCase ?? before.unnoticed) == nil) != ((after.worstCase ?? after.unnoticed) == nil) {
                 return [after.worstCase == nil ? "its cost is no longer limited" : "its cost is now limited"]
             }
             let amounts = [

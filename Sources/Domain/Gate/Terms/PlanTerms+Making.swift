@@ -17,7 +17,8 @@ extension PlanTerms {
             hourlyAfter = cost.hourlyAfter
             hourlyIncrease = max(.zero, cost.peakHourlyDelta ?? cost.hourlyDelta)
             hourlyOverlap = cost.hourlyOverlap
-            isUnlimited = cost.worstCase == nil ? true : nil
+            // Whether a workload has an end is part of the intent.
+            isUnlimited = cost.worstCase == nil && cost.unnoticed == nil ? true : nil
         }
         isCostUnknown = plan.unknownCost == nil ? nil : true
         losses =

@@ -90,6 +90,7 @@ struct NamespaceSums: Sendable {
         if id.kind == .pod, !branch.pods.isEmpty { own.workload.estimate = own.workload.pods }
         own.workload.hasPods = !own.pods.isEmpty
         own.workload.isWaiting = own.queue != nil && !own.isActive
+        own.time = own.time?.leased(until: tree.raised[id]?.leaseEnd, lastingShare: tree.raised[id]?.lastingShare)
         own.workload.time = own.time ?? .lasting
         workloads[id] = own.workload
         return own

@@ -27,10 +27,11 @@ struct PodCosts: Sendable {
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
-        _ commitments: Commitments, prices: PriceTable
+        _ commitments: Commitments, prices: PriceTable, includesPools: Bool = false
     ) {
         self.start = start
         var meter = Meter(section, since: start, raised: raised, commitments, prices: prices)
+        meter.includesPools = includesPools
         for (name, pod) in section.workloads.pods { meter.add(pod, named: name, to: &runs) }
         for (name, pod) in section.workloads.deletedPods { meter.add(pod, named: name, to: &runs) }
     }
@@ -52,6 +53,8 @@ private struct Meter {
     /// One for each period with its own prices, in order.
     private var periods: [(from: Timestamp, pricing: PodPricing)]
     private var lineages: [WorkloadID: Lineage] = [:]
+    /// Whether pods on the nodes of pools cost their share, too, although the pool pays for the whole node.
+    var includesPools: Bool = false
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
@@ -110,7 +113,7 @@ private struct Meter {
             run.missingPrice = size.unknownPrice
             return size.gpusOutside > 0 ? (run, WorkloadAmount(size)) : nil
         }
-        guard let holding = periods[period].pricing.holding(of: pod.template, on: node), holding.pool == nil,
+        guard let holding = periods[period].pricing.holding(of: pod.template, on: node), holding.pool == nil || includesPools,
             holding.share.gpuUnits > 0
         else { return nil }
         if let end = holding.nodeDeletedAt { run.until = min(run.until ?? end, end) }

@@ -106,8 +106,11 @@ struct RaisedWorkload: Sendable, Hashable {
     let isCreated: Bool
     /// The pool that the task of a Job names.
     let pool: ObjectKey?
+    private(set) var leaseEnd: Timestamp?
+    private(set) var lastingShare: Int?
 
-    init(_ entry: CountedWorkload) {
+    init(_ entry: CountedWorkload, lease: WorkloadLease? = nil) {
+        (leaseEnd, lastingShare) = (lease?.until, lease?.lastingShare)
         id = entry.id
         agent = entry.agent
         task = entry.task
@@ -121,7 +124,12 @@ struct RaisedWorkload: Sendable, Hashable {
 extension Commitments {
     /// By namespace.
     var raised: [String: [RaisedWorkload]] {
-        Dictionary(grouping: workloads, by: \.namespace).mapValues { $0.map(RaisedWorkload.init) }
+        let running = Dictionary(grouping: leases.filter { $0.endedAt == nil && $0.policy == nil }, by: \.name)
+        return Dictionary(grouping: workloads, by: \.namespace).mapValues { entries in
+            entries.map { entry in
+                RaisedWorkload(entry, lease: running[entry.name]?.first { $0.namespace == entry.namespace && $0.kind == entry.kind })
+            }
+        }
     }
 
     /// For checks of files: makes a workload exist as the record describes it.

@@ -53,6 +53,22 @@ enum WorkloadTime: Sendable, Hashable {
     /// It has not started yet.
     case limited(DurationString)
     case scheduled(Duty)
+    /// Only some thousandths of it last beyond the end of its lease.
+    case leased(until: Timestamp, lastingShare: Int)
+
+    /// The same time within a lease, if there is one.
+    func leased(until end: Timestamp?, lastingShare: Int?) -> WorkloadTime {
+        guard let end, let lastingShare else { return self }
+        switch self {
+        case .lasting, .leased: return .leased(until: end, lastingShare: lastingShare)
+        case .until(let own): return own <= end ? self : .leased(until: end, lastingShare: lastingShare)
+        // Both are upper bounds, and the workload's own is usually the lower one.
+        case .limited, .scheduled: return self
+        }
+    }
+
+    var leaseEnd: Timestamp? { if case .leased(let end, _) = self { end } else { nil } }
+
 
     init(deadline: DurationString?, duty: Duty?, startedAt: Timestamp? = nil) {
         if let duty {
@@ -68,6 +84,7 @@ enum WorkloadTime: Sendable, Hashable {
     func end(from now: Timestamp) -> Timestamp? {
         switch self {
         case .lasting, .scheduled: nil
+        case .leased(let end, let share): share == 0 && end > now ? end : nil
         case .until(let end): end
         case .limited(let deadline): now + deadline.duration
         }
@@ -84,6 +101,10 @@ enum WorkloadTime: Sendable, Hashable {
 
     func cost(of amount: Int128, at now: Timestamp) -> HourlyCost {
         if case .scheduled(let duty) = self { return HourlyCost(amount, duty: duty) }
+        // After its end, a halt or an error keeps the workload running for an unknown time.
+        if case .leased(let end, let share) = self, end > now {
+            return HourlyCost(mostOf: [(amount: amount * Int128(share) / 1_000, until: nil), (amount: amount, until: end)])
+        }
         return HourlyCost(mostOf: [(amount: amount, until: end(from: now))])
     }
 }

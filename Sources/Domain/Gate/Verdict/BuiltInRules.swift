@@ -20,6 +20,8 @@ enum BuiltInRules {
         all += verdicts(of: "content", contentProblems(input) + misplacedJobs(input) + misplacedAgents(input))
         all += verdicts(of: "available", uncappedPools(input) + tooManyWorkloads(input), at: provider)
         all += verdicts(of: "price", kind: .price, unpriced(input.estimate.problems), at: price)
+        all += verdicts(of: "lease", leaseProblems(input), at: VerdictPlace(taskField: "spec.lease"))
+        all += verdicts(of: "grant", input.grantFindings.map { ($0, nil) })
         all += taskBounds(input, worstCase: worstCase).map { rule, finding in
             RuleVerdict(
                 policy: RuleName.task, rule: rule, kind: .request, decision: .deny, finding: finding,
@@ -66,6 +68,30 @@ enum BuiltInRules {
             policy: RuleName.baseline, rule: ApprovalRequirement.builtInName.rule, kind: .highImpact,
             decision: .requireApproval, finding: finding)
         return (verdict, ApprovalRequirement(rule: verdict.name.description))
+    }
+
+    private static func leaseProblems(_ input: GateInput) -> [Placed] {
+        let direct: [DecodedChange] = input.changes.filter { $0.change.through == nil && $0.grant == nil }
+        var problems: [Placed] = direct.compactMap { change in
+            var cause: String? = change.change.state.leaseProblem
+            let isKept: Bool = change.change.state.lease == nil && change.hasChanges && !change.change.kind.isOwn
+            // A new Service or ConfigMap costs nothing, and often belongs to the leased workload.
+            if input.request.lease != nil, isKept, change.change.before != nil {
+                cause = cause ?? "a lease takes back only new workloads and more replicas; request this change without one"
+            }
+            return cause.map { (.leaseNotPossible(target: change.title, cause: $0), change.change.stepName) }
+        }
+        let new: Int = direct.count { $0.change.state.lease?.start == .new }
+        if problems.isEmpty, input.request.lease != nil, let first = direct.first,
+            direct.allSatisfy({ $0.change.state.lease == nil && !$0.change.kind.isOwn })
+        {
+            problems.append((.leaseNotPossible(target: first.title, cause: "the request starts or enlarges no workload"), nil))
+        }
+        let running: Int = new > 0 ? input.context.commitments.leases.count { $0.endedAt == nil } : 0
+        if new > 0, running + new > WorkloadLease.maximumKept {
+            problems.append((.tooManyWorkloads(found: running, limit: WorkloadLease.maximumKept), nil))
+        }
+        return problems
     }
 
     private static func agentProblems(_ request: ChangeRequest) -> [Finding] {

@@ -32,6 +32,12 @@ public enum Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
+        if let grant = request.grant, input.changes.allSatisfy(\.allowances.isGranted) {
+            // Its approvers have met these rules in advance.
+            let met: Set<String> = Set(findings.contents.filter { grant.hasMet($0.key, $0.value) }.keys)
+            rules.removeAll { $0.decision == .requireApproval && met.contains($0.name.description) }
+            requirements.removeAll { met.contains($0.rule) }
+        }
         if requirements.isEmpty, let (verdict, requirement) = BuiltInRules.renewal(in: input, findings.enforced) {
             rules.append(verdict)
             requirements.append(requirement)
@@ -110,6 +116,7 @@ public enum Gate {
         planned.impact = impact
         planned.effect = change.effect
         planned.effects = change.harms
+        if change.change.through == nil { planned.lease = change.change.state.lease?.length }
         planned.routine = change.actions.compactMap(\.action.operation)
         planned.verb = change.change.direct?.verb
         if change.change.direct != nil { planned.hourlyIncrease = input.hourlyIncrease(of: change) }

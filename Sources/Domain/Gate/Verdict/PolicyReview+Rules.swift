@@ -8,7 +8,10 @@ extension PolicyReview {
         guard let evaluator = scope.evaluator else { return }
         for validation in policy.rules.validations {
             for (index, change) in scope.placed where change.hasChanges {
-                for (subject, answer) in answers(of: validation, toChange: index, by: evaluator) {
+                // A grant can meet approvals in advance. All else is checked on each of its writes.
+                if change.grant != nil, validation.rule.decision != .requireApproval { continue }
+                for (subject, answer) in answers(of: validation, toChange: index, by: evaluator)
+                where change.grant == nil || answer == .isFalse {
                     review(validation, of: change, answer) {
                         $0.finding(of: validation, for: change, subject, by: evaluator)
                     }
@@ -96,6 +99,10 @@ extension PolicyReview {
             guard let finding else { continue }
             add(.expression(approval.rule.name), .requireApproval, finding)
             require(requirement, content: approval.content)
+            if let limit = approval.rule.maxGrant, let grant = input.workloads.grant, grant.terms.duration > limit {
+                let cause = "rule \(approval.rule.name) of policy \(policy.name) allows grants of at most \(limit) (maxGrant)"
+                deny(.expression(approval.rule.name), .grantNotApplicable(cause: cause))
+            }
         }
     }
 

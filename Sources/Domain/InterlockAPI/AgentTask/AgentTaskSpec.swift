@@ -18,6 +18,7 @@ public struct AgentTaskSpec: SchemaObject {
     package var writes: [RequestedWrite] = []
     public var bounds: TaskBounds?
     public var lease: DurationString?
+    package var grant: Grant?
     public var sandbox: SandboxRequest?
     public var verify: [Verification] = []
     public var onFailure = OnFailure.hold
@@ -55,8 +56,10 @@ public struct AgentTaskSpec: SchemaObject {
         .optional("bounds", \.bounds, "Limits for this task. They apply in addition to all policies."),
         .optional(
             "lease", \.lease,
-            "How long the change lasts. The pool then reverts to its own spec, which the task never changes."
+            "How long the change lasts. A pool then reverts to its own spec. A workload returns to its earlier size, or stops if the task created it."
         ),
+        .optional(
+            "grant", \.grant, "Instead of changes: a time and an amount within which the requester works on its own objects without approvals."),
         .optional(
             "sandbox", \.sandbox, "Sandbox in which the agent works on the task. It exists until the task has ended."),
         .collection(
@@ -82,6 +85,9 @@ public struct AgentTaskSpec: SchemaObject {
         SchemaRule(
             "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')",
             message: "a task with writes has no changes, lease, sandbox, checks or rollback"),
+        SchemaRule(
+            "!has(self.grant) || !(has(self.changes) || has(self.writes) || has(self.lease) || has(self.sandbox) || has(self.verify))",
+            message: "a task with a grant has no changes, writes, lease, sandbox or checks"),
     ]
 }
 

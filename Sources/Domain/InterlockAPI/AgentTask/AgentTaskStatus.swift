@@ -23,6 +23,8 @@ public struct AgentTaskStatus: SchemaObject {
     public var failure: String?
     public var endingJobs: [String] = []
     public var lease: LeaseStatus?
+    package var approverTerms: ApproverTerms?
+    package var grant: GrantStatus?
     public var steps: [StepStatus] = []
     public var checks: [CheckStatus] = []
     public var rollback: RollbackStatus?
@@ -69,6 +71,8 @@ public struct AgentTaskStatus: SchemaObject {
             "Jobs that the task no longer waits for, until they and their pods are deleted.",
             .atomicItems),
         .optional("lease", \.lease, "Start and end of the task's lease."),
+        .optional("approverTerms", \.approverTerms, "Lease or grant that an approver has added to the plan."),
+        .optional("grant", \.grant, "The admitted grant. It continues while an edit of the task is pending."),
         .collection("steps", \.steps, "Progress of each change.", .itemsByKey(["name"])),
         .collection("checks", \.checks, "Progress of each check.", .itemsByKey(["name"])),
         .optional("rollback", \.rollback, "Rollback of the changes."),

@@ -38,6 +38,7 @@ package struct Allowance: SchemaObject {
     package var actions: [AllowedAction] = []
     package var kinds: [TargetKind] = []
     package var upTo: Ceilings?
+    package var lease: DurationString?
     package var maxPerHour: Int?
     package var maxFactor: FixedDecimal?
     package var minReplicas: Int?
@@ -62,6 +63,9 @@ package struct Allowance: SchemaObject {
             "Kinds that the entry applies to, and that agents can therefore change. Default: match.kinds, or else the built-in kinds that have these actions.",
             .setItems, .maximumItems(64), .eachItem([.rule(TargetKind.isKnown)])),
         .optional("upTo", \.upTo, "Ceilings. A change that exceeds one requires approval."),
+        .optional(
+            "lease", \.lease,
+            "Lease of the workloads to which these actions add GPUs, unless they ask for a shorter one. A longer lease, or none, requires approval."),
         .optional(
             "maxPerHour", \.maxPerHour,
             "How often one agent or user may perform these actions per hour, on these kinds and in the policy's namespaces.",
@@ -99,7 +103,7 @@ package struct Allowance: SchemaObject {
     /// Fields that only some actions read. An entry that has one without such an action would not limit what it seems to.
     package static let settings: [(field: String, actions: [AllowedAction])] = [
         ("maxFactor", [.scale, .setResources]), ("minReplicas", [.scale]), ("maxReplicas", [.scale]),
-        ("repositories", [.setImage]), ("values", [.setValue]), ("commands", [.exec]),
+        ("lease", [.create, .scale, .resume, .any]), ("repositories", [.setImage]), ("values", [.setValue]), ("commands", [.exec]),
     ]
 
     package static let rules: [SchemaRule] =

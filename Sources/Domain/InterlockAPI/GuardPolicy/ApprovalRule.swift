@@ -13,6 +13,7 @@ public struct ApprovalRule: SchemaObject {
     public var secondFactor = SecondFactor.none
     public var requireJustification = false
     public var validFor = DurationString.hours(4)
+    package var maxGrant: DurationString?
 
     public init() {}
 
@@ -48,6 +49,8 @@ public struct ApprovalRule: SchemaObject {
         .defaulted(
             "validFor", \.validFor, to: .hours(4),
             "How long an approval is valid after Interlock first saw it, or after the approver signed it."),
+        .optional(
+            "maxGrant", \.maxGrant, "Longest grant that can meet this rule in advance. With 0s, each change needs its own approval."),
     ]
 
     public static let rules: [SchemaRule] = [

@@ -10,7 +10,8 @@ public struct Budget: SchemaObject {
     /// The field `per`.
     public var division: BudgetDivision = .policy
     package var teamLabel: String?
-    public var onExhausted = OnExhausted.block
+    /// The field `onExhausted`.
+    package var exhaustion: Exhaustion = .block
     /// Nil stands for `admitted`.
     public var charge: BudgetCharge?
 
@@ -20,6 +21,12 @@ public struct Budget: SchemaObject {
     public var per: BudgetScope {
         get { BudgetScope(rawValue: division.rawValue) ?? .namespace }
         set { division = BudgetDivision(rawValue: newValue.rawValue) ?? .policy }
+    }
+
+    /// `exhaustion` without its case for workloads, which reads as `scaleToFloor`.
+    public var onExhausted: OnExhausted {
+        get { OnExhausted(rawValue: exhaustion.rawValue) ?? .scaleToFloor }
+        set { exhaustion = Exhaustion(rawValue: newValue.rawValue) ?? .block }
     }
 
     public init() {}
@@ -61,10 +68,11 @@ public struct Budget: SchemaObject {
             """,
             .minimumLength(1), .maximumLength(317)),
         .defaulted(
-            "onExhausted", \.onExhausted, to: .block,
+            "onExhausted", \.exhaustion, to: .block,
             """
             Action when a daily or monthly budget is exhausted. Block blocks changes that add cost. ScaleToFloor \
-            also scales the matching pools down to their floor.
+            also scales the matching pools down to their floor. EndWorkloads does both, and ends what agents have added to \
+            workloads.
             """
         ),
         .optional(
@@ -102,6 +110,13 @@ public enum BudgetScope: String, SchemaEnum {
 }
 
 /// The reaction to a budget that is used up.
+package enum Exhaustion: String, SchemaEnum {
+    case block = "Block"
+    case scaleToFloor = "ScaleToFloor"
+    case endWorkloads = "EndWorkloads"
+}
+
+/// `Exhaustion` as it was released, for programs that use the library.
 public enum OnExhausted: String, SchemaEnum {
     case block = "Block"
     case scaleToFloor = "ScaleToFloor"

@@ -46,7 +46,7 @@ public enum EventReason {
     public static let reopened: String = "Reopened"
     /// Normal on a pool: a node will be drained. Each pod that would lose its work gets this event as a warning, when its notice starts.
     public static let nodeLeaving = "NodeLeaving"
-    /// Normal on a pool: an announced drain does not take place. The pods that got its notice get this event, too.
+    /// Normal on a pool or workload: an announced drain or end does not take place. The pods that got the notice of a drain get this event, too.
     package static let drainCanceled: String = "DrainCanceled"
     /// Normal on a pool: a pending request to keep a node pauses its drain. The node's pods get this event, too.
     package static let drainPaused: String = "DrainPaused"
@@ -56,8 +56,16 @@ public enum EventReason {
     public static let nodesRemoved = "NodesRemoved"
     /// Normal on a pool: a task's lease adds nodes for a limited time.
     public static let leased = "Leased"
-    /// Warning on a pool or task: a lease ends soon.
+    /// Warning on a pool, task or workload: a lease ends soon.
     public static let leaseEnding = "LeaseEnding"
-    /// Normal on a pool or task: a lease ended, and its nodes are no longer admitted.
+    /// Normal on a pool, task or workload: a lease ended. Its nodes are no longer admitted, or its workload has shrunk or stopped.
     public static let leaseEnded = "LeaseEnded"
+    /// Warning on a workload: somebody has taken it over, so Interlock leaves it running after its lease or grant.
+    package static let leaseTakenOver: String = "LeaseTakenOver"
+    /// Warning on a workload: its lease is over, but Interlock cannot end it now. The message says why.
+    package static let leaseBlocked: String = "LeaseBlocked"
+    /// Warning on a task: the time or the money of its grant ends soon.
+    package static let grantEnding: String = "GrantEnding"
+    /// Normal on a task: its grant allows no more writes, and Interlock ends its workloads.
+    package static let grantStopped: String = "GrantStopped"
 }

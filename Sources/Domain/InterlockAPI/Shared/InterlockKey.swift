@@ -29,6 +29,10 @@ public enum InterlockKey {
     public static let task = "interlock.dev/task"
     /// On a target that a task changed: the digest of the admitted plan.
     public static let plan = "interlock.dev/plan"
+    /// On a workload: how long an agent's increase of it lasts, such as `4h`, or `none` to ask for no end.
+    package static let lease: String = "interlock.dev/lease"
+    /// On a workload: a person has taken it over, so no lease, grant or budget ends it.
+    package static let keep: String = "interlock.dev/keep"
     /// On a GuardPolicy: why it was halted. Only for people: nothing proves it, and no decision depends on it.
     public static let haltReason = "interlock.dev/halt-reason"
     /// On a GuardPolicy: who halted it, as this person wrote it.

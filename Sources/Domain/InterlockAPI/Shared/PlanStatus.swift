@@ -13,6 +13,7 @@ public struct PlanCost: SchemaObject {
     package var monthlyBefore: Money?
     package var monthlyAfter: Money?
     public var worstCase: Money?
+    package var unnoticed: Money?
     public var note: String?
 
     public init() {}
@@ -46,7 +47,9 @@ public struct PlanCost: SchemaObject {
             "Monthly cost of the targets after the change. Set only if one of them runs on a schedule."),
         .optional(
             "worstCase", \.worstCase,
-            "Highest cost that the change can cause before a human can react. Empty if nothing limits it."),
+            "Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it."),
+        .optional(
+            "unnoticed", \.unnoticed, "Instead of worstCase, for a workload that nothing ends: its cost before a human can react."),
         .optional("note", \.note, "What the worst case assumes, or why there is none."),
     ]
 }

@@ -1,4 +1,5 @@
 import JSON
+import KubeCore
 
 /// One field that a change moves.
 public struct FieldDifference: SchemaObject {
@@ -90,13 +91,14 @@ public struct PlannedChange: SchemaObject {
     package var isAutoscaled: Bool?
     package var hourlyIncrease: Money?
     package var effects: [PlannedEffect] = []
+    package var lease: DurationString?
     package var routine: [RoutineOperation] = []
     package var verb: WriteVerb?
     package var owners: [FieldOwner] = []
 
     /// Whether the target is a Kubernetes object that the controller does not watch, and that readers of the task may
     /// not be allowed to read.
-    package var hasForeignTarget: Bool { !kind.isOwn && kind != .cloudResource && kind != .sandboxClaim }
+    package var hasForeignTarget: Bool { !kind.isOwn && kind != .cloudResource && kind != .sandboxClaim && kind != .grant }
 
     public init() {}
 
@@ -142,6 +144,7 @@ public struct PlannedChange: SchemaObject {
         .optional(
             "hourlyIncrease", \.hourlyIncrease, "What a direct write adds per hour. It does not pass at a higher price."
         ),
+        .optional("lease", \.lease, "For a workload: the time after which Interlock ends what the change adds."),
         .collection("effects", \.effects, "Data, work and access that the change would lose or gain.", .atomicItems),
         .collection(
             "routine", \.routine, "Routine operations that the change consists of, such as Restart.", .atomicItems),

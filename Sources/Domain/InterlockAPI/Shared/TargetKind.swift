@@ -24,6 +24,8 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
     public static let job = TargetKind(group: "batch", name: "Job")
     package static let horizontalPodAutoscaler: TargetKind = TargetKind(
         group: "autoscaling", name: "HorizontalPodAutoscaler")
+    /// Stands for a grant in its plan. The API server has no such kind.
+    package static let grant: TargetKind = TargetKind(group: InterlockGroup.name, name: "Grant")
     public static let sandboxClaim = TargetKind(group: "extensions.agents.x-k8s.io", name: "SandboxClaim")
 
     /// Interlock's own kinds.

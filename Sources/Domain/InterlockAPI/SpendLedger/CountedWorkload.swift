@@ -34,6 +34,7 @@ public struct CountedWorkload: SchemaObject {
     public var until: Timestamp?
     public var endedAt: Timestamp?
     public var unapproved: [WorkloadStep] = []
+    package var ending: WorkloadEnding?
 
     public init() {}
 
@@ -69,6 +70,7 @@ public struct CountedWorkload: SchemaObject {
         .optional("from", \.from, "Since when this agent and this task are charged for it."),
         .optional("until", \.until, "Deadline of the workload."),
         .optional("endedAt", \.endedAt, "When that ended. The entry stays until every ledger has counted it."),
+        .optional("ending", \.ending, "How a budget with onExhausted: EndWorkloads takes back what agents have added."),
         .collection(
             "unapproved", \.unapproved, "Sizes before the increases since the last approval, latest first.",
             .maximumItems(WorkloadStep.maximumKept), .atomicItems),

@@ -21,6 +21,7 @@ public struct SpendLedgerStatus: SchemaObject {
     public var prices: [KnownPrice] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
+    package var leases: [WorkloadLease] = []
     package var increases: [RecentIncrease] = []
     package var operations: [RecentOperation] = []
     package var teams: [String: String] = [:]
@@ -70,6 +71,9 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection(
             "workloads", \.workloads,
             "Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.",
+            .atomicItems),
+        .collection(
+            "leases", \.leases, "Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.",
             .atomicItems),
         .collection(
             "increases", \.increases,

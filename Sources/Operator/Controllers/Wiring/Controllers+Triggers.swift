@@ -16,6 +16,7 @@ extension Controllers {
         connectRules(cluster)
         connectLedgers(cluster)
         connectDeletedPolicies(cluster)
+        connectWorkloadLeases(cluster)
         fieldManagers.watch(cluster.agents) { change in
             guard case .added(let agent) = change else { return [] }
             return [FieldManagerReconciler.key(for: agent)].compactMap(\.self)
@@ -26,6 +27,19 @@ extension Controllers {
                 ObjectKey(namespace: change.key.namespace, name: $0.name)
             }
         }
+    }
+
+    private func connectWorkloadLeases(_ cluster: ClusterCache) {
+        workloadLeases.watch(cluster.ledgers) {
+            $0.key.name == SpendLedger.workloadsName ? WorkloadLeaseReconciler.keys(in: cluster) : []
+        }
+        workloadLeases.watch(cluster.tasks) { change in
+            let status: PackedJSON? = change.object.document["status"]
+            let isConcerned: Bool = status?["grant"] != nil || status?["plan"]?["explanation"]?["lease"] != nil
+            return isConcerned ? [ObjectKey(name: change.key.namespace)] : []
+        }
+        // The end of a halt resumes the ends that it has paused.
+        workloadLeases.watch(cluster.policies) { $0.changesSpec ? WorkloadLeaseReconciler.keys(in: cluster) : [] }
     }
 
     /// Resumes the changes that a deleted policy held, once its settling time has passed.

@@ -18,6 +18,8 @@ struct Controllers: Sendable {
     let schedules: Controller
     /// Scales down pools whose GPUs are idle.
     let idleness: Controller
+    /// Measures grants, and ends the leases of workloads.
+    let workloadLeases: Controller
     /// Deletes ended tasks.
     let retention: Controller
     /// Report provider objects that no pool manages, one controller for each kind.
@@ -139,6 +141,10 @@ struct Controllers: Sendable {
             IdlenessReconciler(
                 context: services.context, admission: services.admission, cache: services.capacity,
                 queryErrors: services.queryErrors, usage: usage, memory: memory)
+        }
+        workloadLeases = register("workloadlease", objects: { WorkloadLeaseReconciler.keys(in: cluster) }, lowersLimits: true) {
+            [memory = WorkloadLeaseReconciler.Memory()] services in
+            WorkloadLeaseReconciler(pipeline: services.pipeline, memory: memory)
         }
         retention = register("retention", objects: { cluster.tasksForRetention() }) { services in
             RetentionReconciler(

@@ -9,6 +9,8 @@ extension AgentRollouts: ObjectOwner {}
 extension PoolProvisioner: ObjectOwner {}
 // The managed fields that ended tasks have left on their targets.
 extension FieldManagerReconciler: ObjectOwner {}
+// The end of a workload's lease, which was admitted with the lease.
+extension WorkloadEnder: ObjectOwner {}
 // The tasks that ask for the approval of direct writes.
 extension WriteJudge: ObjectOwner {}
 

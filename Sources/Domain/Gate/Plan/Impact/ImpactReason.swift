@@ -15,6 +15,7 @@ enum ImpactReason: Sendable, Hashable {
     case drain
     /// An action exceeds the bounds of every allowance that lists it.
     case beyondAllowance
+    case grant
     /// An effect in the cluster, as a verb phrase.
     case harm(String)
     case replacement, release, hardware, eviction, term

@@ -17,6 +17,7 @@ enum ImpactTable {
     /// The lines that apply.
     static func ratings(of change: DecodedChange) -> [Rating] {
         guard change.hasChanges else { return [] }
+        if change.grant != nil { return [(.high, .grant)] }
         let excess: [Rating] = change.allowances.excess.isEmpty ? [] : [(.high, .beyondAllowance)]
         let harms: [Rating] = change.harms.map { ($0.type == .dataLost ? .destructive : .high, .harm($0.text)) }
         return harms + (change.unlisted.isEmpty ? ratings(ofListed: change) : [(.high, .unlisted)]) + excess
@@ -69,6 +70,7 @@ enum ImpactTable {
         case .agent(nil, let after?) where request.agent != nil && after.routing?.httpRoute != nil:
             // The controller would write the weights of that route.
             return ["/spec/routing/httpRoute"]
+        case .object where change.change.kind == .grant: return []
         case .object(_, _?) where change.change.operation == .run:
             let pool = change.change.pool.flatMap {
                 context.commitments[ObjectKey(namespace: request.namespace, name: $0)]

@@ -44,7 +44,7 @@ package struct WorkloadKinds: Sendable {
     /// Whether objects of the kind run pods, or may. That includes every kind without a definition.
     package func mayRunPods(_ kind: TargetKind) -> Bool {
         !kind.isOwn && kind != .configMap && kind != .node && !ProtectedKinds.hasSecrets(kind)
-            && !ProtectedKinds.isOpenable(kind) && self[kind]?.isFree != true
+            && !ProtectedKinds.isOpenable(kind) && kind != .grant && self[kind]?.isFree != true
     }
 
     /// Why nothing is known about the pods of a kind, and what to do; nil if it has a usable definition.

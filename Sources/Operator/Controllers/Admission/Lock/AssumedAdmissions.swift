@@ -10,19 +10,20 @@ final class AssumedAdmissions: Sendable {
     /// One admission. The entry is obsolete once the cache has a version of the object other than `version`.
     enum Entry: Sendable {
         case task(ObjectKey, uid: String, version: String, targets: [AdmittedTarget])
+        case grant(ObjectKey, uid: String, version: String, GrantReserve?)
         case pool(ObjectKey, uid: String, version: String, status: GPUNodePoolStatus)
         /// It is unknown whether the status was written, so the earlier and the new status both count.
         case uncertainPool(ObjectKey, uid: String, version: String, status: GPUNodePoolStatus)
 
         fileprivate var holder: String {
             switch self {
-            case .task(_, let uid, _, _), .pool(_, let uid, _, _), .uncertainPool(_, let uid, _, _): uid
+            case .task(_, let uid, _, _), .grant(_, let uid, _, _), .pool(_, let uid, _, _), .uncertainPool(_, let uid, _, _): uid
             }
         }
 
         fileprivate var version: String {
             switch self {
-            case .task(_, _, let version, _), .pool(_, _, let version, _), .uncertainPool(_, _, let version, _): version
+            case .task(_, _, let version, _), .grant(_, _, let version, _), .pool(_, _, let version, _), .uncertainPool(_, _, let version, _): version
             }
         }
 
@@ -91,12 +92,20 @@ final class AssumedAdmissions: Sendable {
             .first { $0.uid != task.metadata.uid }?.key
     }
 
+    /// The tasks whose grants the cache may not show yet.
+    func grants(in namespace: String) -> [ObjectKey] {
+        currentEntries().compactMap { entry in
+            guard case .grant(let key, _, _, _) = entry, key.namespace == namespace else { return nil }
+            return key
+        }
+    }
+
     /// Whether the cache lacks the admission of any pool.
     var hasPools: Bool {
         currentEntries().contains { entry in
             switch entry {
             case .pool, .uncertainPool: true
-            case .task: false
+            case .task, .grant: false
             }
         }
     }
@@ -128,7 +137,10 @@ final class AssumedAdmissions: Sendable {
                 commitments[key]?.allow(for: status)
             case .task(let key, let holder, _, let targets) where holder != uid:
                 for claim in claims(targets, of: key, at: now) { reserve(claim, in: &commitments) }
-            case .task, .uncertainPool: break
+            case .grant(let key, let holder, _, let reserve?) where holder != uid:
+                commitments.grants = commitments.grants.filter { !reserve.isSame(as: $0) } + [reserve]
+                commitments.namespaceLabels[key.namespace] = cluster.labels(ofNamespace: key.namespace)
+            case .task, .grant, .uncertainPool: break
             }
         }
         return commitments
@@ -139,7 +151,7 @@ final class AssumedAdmissions: Sendable {
         entries.withLock { entries in
             entries.removeAll { entry in
                 switch entry {
-                case .task(let key, let uid, let version, _):
+                case .task(let key, let uid, let version, _), .grant(let key, let uid, let version, _):
                     let cached = cluster.tasks.store[key]
                     guard cached?.uid != uid || cached?.resourceVersion != version else { return false }
                     // The store can be newer than the totals derived from it, so update them first.

@@ -115,6 +115,9 @@ struct AdmissionPipeline: Sendable {
         }
         let (status, entry) = try record(result)
         var passed = Passed(status: status, result: result)
+        if plan == nil, request.subject == .write {
+            try await ledgers.recordLeases(of: request.change, names: request.createdNames, at: now)
+        }
         guard let plan, let assessment = result?.assessment else { return .admit(.success(passed), entry) }
         let isApproved = assessment.verdict.decision == .requireApproval
         if workloads == nil {

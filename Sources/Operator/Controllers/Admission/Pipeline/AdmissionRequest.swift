@@ -49,6 +49,8 @@ struct AdmissionRequest: Sendable {
     let metadata: ObjectMeta
     let change: ChangeRequest
     let basis: Basis
+    /// For a direct write that passes as a step of its task: the name of the object that it creates, by its change.
+    var createdNames: [String: String] = [:]
 
     init(_ subject: AdmissionSubject, of resource: some CustomResource, change: ChangeRequest, basis: Basis) {
         self.subject = subject

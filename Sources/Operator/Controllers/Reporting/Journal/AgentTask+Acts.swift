@@ -30,7 +30,8 @@ extension AgentTask {
             acts.add(
                 ActName.admitted, key: admission.digest, occurrence: [session, admission.at?.microTime],
                 at: admission.at,
-                message: "a plan with \(spec.targets.count.counted(one: "change", many: "changes"))",
+                message: status.admittedGrant.map { "a grant until \($0.until)" }
+                    ?? "a plan with \(spec.targets.count.counted(one: "change", many: "changes"))",
                 digest: admission.digest, details: ["hourlyDelta": admission.hourlyDelta.json])
         }
         acts.addEmergencies(status.breakGlass)

@@ -54,7 +54,10 @@ enum TaskEvents {
         }
         if after.lease?.endedAt != nil, before.lease?.endedAt == nil {
             events.append(
-                ResourceEvent(EventReason.leaseEnded, "the lease ended, and its nodes are no longer admitted"))
+                ResourceEvent(
+                    EventReason.leaseEnded,
+                    after.plan?.changes.contains { $0.lease != nil } == true
+                        ? "the lease of its workloads ended" : "the lease ended, and its nodes are no longer admitted"))
         }
         return events
     }

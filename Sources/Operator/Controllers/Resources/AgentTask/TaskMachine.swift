@@ -57,7 +57,7 @@ enum TaskMachine {
     /// When the task fails if it has not ended. It counts from the start of the session, so an edited task has the full
     /// time again.
     static func deadline(spec: AgentTaskSpec, status: AgentTaskStatus) -> Timestamp? {
-        guard status.failure == nil, status.restoredAt == nil, let length = spec.deadline,
+        guard status.failure == nil, status.restoredAt == nil, status.admittedGrant == nil, let length = spec.deadline,
             let start = status.session?.startedAt
         else {
             return nil
@@ -71,7 +71,7 @@ enum TaskMachine {
     /// - break-glass records, which still need a review
     /// - the last problem, to find out whether it comes again
     /// - the sandbox
-    /// - the lease, which lasts until its end or until a new admission
+    /// - the lease or the grant, which lasts until its end or until a new admission
     /// - the reported calls, which were paid for
     /// - for whom the task counts, so that it keeps its place among the open tasks
     /// - of a run that had not ended, the values from before it; and its Jobs, unless `changes` is another digest
@@ -103,6 +103,7 @@ enum TaskMachine {
         next.problem = status.problem
         next.sandbox = status.sandbox?.endedAt == nil ? status.sandbox : nil
         next.lease = status.lease
+        next.grant = status.grant
         next.conditions = status.conditions
         next.conditions.remove(ConditionType.reverted)
         var session = Session()

@@ -177,6 +177,8 @@ struct TaskReconciler: Reconciler {
             return Update(status: status)
         case .plan:
             return try await plan(task, status, now: now).requeued(at: deadline, now: now)
+        case .apply where status.admittedGrant != nil:
+            return follow(status.admittedGrant ?? GrantStatus(), of: task, status, now: now)
         case .apply where task.spec.isAppliedByRequester:
             return try await followWrites(of: task, status, now: now).requeued(at: deadline, now: now)
         case .apply:
@@ -280,9 +282,9 @@ extension TaskReconciler.Update {
         let reason = status.message ?? "a change failed"
         let generation = task.metadata.generation
         if status.shouldRollBack(on: task.spec.onFailure) {
-            status.rollBack(because: reason, isLeased: task.spec.lease != nil, generation: generation, at: now)
+            status.rollBack(because: reason, isLeased: task.spec.leasesPools, generation: generation, at: now)
             outcome = .waitForChange
-        } else if task.spec.lease == nil, status.failure == nil, status.owesPolicyChecks {
+        } else if !task.spec.leasesPools, status.failure == nil, status.owesPolicyChecks {
             status.failure = reason
             status.enter(
                 .verifying, message: "\(reason); waiting for policy checks", generation: generation, at: now)

@@ -53,15 +53,17 @@ extension WriteJudge {
         let named = changes.map { change in
             var change = change
             change.name = step + change.name.dropFirst(AgentWrite.name.count)
+            change.state.plannedLease = task.status.plan?.changes.first { $0.name == change.name }?.lease
             return change
         }
         var change = pipeline.admission.request(of: task, for: named)
         // Use the user and groups of this request, which may have changed since the plan.
         (change.requester, change.requesterGroups) = (write.review.user, write.review.groups)
 
-        let request = AdmissionRequest(
+        var request = AdmissionRequest(
             .write, of: task, change: change,
             basis: .admittedTask(task.status.changing, pipeline.admission.agent(of: task)))
+        if write.write.verb == .create { request.createdNames = [step: write.review.key.name] }
         var verdict = WriteVerdict(.approved)
         verdict.task = task.metadata.name
         verdict.routine = task.status.plan?.changes.first { $0.name == step }?.routine ?? []
@@ -136,6 +138,10 @@ extension WriteJudge {
         verdict.advice += [
             "\(lead) AgentTask \(key.name)." + (link(key).map { " Approvers can open \($0)" } ?? "")
         ]
+        if write.write.verb == .create, !write.review.isOfHelmHistory, GrantedFields.kinds.contains(write.write.target.kind) {
+            verdict.advice.append(
+                "If more such writes will follow, or the name changes each time, ask the approver to make it a grant, or run: interlock grant request --help")
+        }
         let (task, place) = ("agenttask/\(key.name)", "-n \(key.namespace)")
         verdict.advice += [
             #"To tell the approver why, run: kubectl patch \#(task) \#(place) --type=merge -p '{"spec":{"justification":"YOUR REASON"}}'"#,

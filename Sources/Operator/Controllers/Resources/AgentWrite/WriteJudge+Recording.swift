@@ -30,10 +30,11 @@ extension WriteJudge {
             "outcome": verdict.outcome.json, "audited": .bool(verdict.isAudited), "action": .string(action),
         ]
         details["task"] = verdict.task?.json
+        details["grant"] = verdict.grant?.json
         details["confirmed"] = outcome.map { .bool($0 == .stored) }
         acts.add(
             verdict.passes ? ActName.writePassed : ActName.writeRefused, key: write.review.uid, by: write.review.user,
-            message: entry.summary + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
+            message: entry.summary + (verdict.grant.map { ", under grant \($0)" } ?? "") + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
             policies: policy.map { [$0] } ?? [], digest: verdict.summary?.digest, details: details)
         journal.add(acts.entries)
         // No later event is deduplicated against these, so free their IDs.

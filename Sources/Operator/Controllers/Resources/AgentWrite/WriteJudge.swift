@@ -14,6 +14,7 @@ struct WriteJudge: Sendable {
     let link: @Sendable (ObjectKey) -> String?
 
     var context: ControllerContext { pipeline.context }
+    var admission: AdmissionService { pipeline.admission }
 
     func answer(_ review: WriteReview) async -> WriteAnswer {
         if review.isPreview { return WriteAnswer() }
@@ -158,6 +159,12 @@ struct WriteJudge: Sendable {
         if let other = pipeline.ledgers.task(raising: request) {
             return WriteVerdict(.undecided, because: "AgentTask \(other.name) is changing \(other.workload)")
         }
+        var gap: String?
+        switch isAudited ? .outside(nil) : try await judge(underGrant: request, of: write) {
+        case .decided(let verdict): return verdict
+        case .outside(let reason): gap = reason
+        }
+        request = try await admission.confirmingEnds(of: request)
         // Evaluate this before the admission, whose reservation would otherwise count against the write itself.
         let enforced = isAudited ? enforcedVerdict(on: request, of: write) : nil
         var verdict = try await admit(request, of: write)
@@ -167,7 +174,7 @@ struct WriteJudge: Sendable {
             return enforced
         }
         if verdict.outcome == .approvalNeeded || verdict.outcome == .denied {
-            verdict.advice += alternatives(to: request, outcome: verdict.outcome)
+            verdict.advice += alternatives(to: request, outcome: verdict.outcome) + [gap].compactMap(\.self)
         }
         guard verdict.outcome == .approvalNeeded, !write.review.isDryRun else { return verdict }
         // Helm sends several writes at once, and they must find each other's task.
@@ -214,7 +221,7 @@ struct WriteJudge: Sendable {
             .refusal(ofDeleting: write.write.target, labels: write.request.changes[0].labels)
     }
 
-    private func admit(_ change: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict {
+    func admit(_ change: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict {
         var plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
         plan.policies = write.policies
         // The API server has generated the name by now.
@@ -239,7 +246,7 @@ struct WriteJudge: Sendable {
         ApprovalEvidence(provenance: pipeline.admission.approvals.provenance(of: write.task, .creator, nil), notes: [])
     }
 
-    private func gateContext(for request: ChangeRequest) -> GateContext {
+    func gateContext(for request: ChangeRequest) -> GateContext {
         pipeline.ledgers.gateContext(for: request, at: context.now())
     }
 

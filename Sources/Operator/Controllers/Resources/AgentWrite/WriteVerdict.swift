@@ -1,5 +1,8 @@
+import Findings
 import Gate
 import InterlockAPI
+import JSON
+import KubeCore
 import Summaries
 
 /// Interlock's decision on a direct write, and the message for the agent.
@@ -24,6 +27,10 @@ struct WriteVerdict: Sendable {
     var repeatsAsWarnings: Bool = false
     /// The approval that the write needs or used.
     var task: String?
+    /// The grant under which it was judged.
+    var grant: String?
+    /// Whether it is denied because the grant's other workloads leave no room.
+    var exceedsGrant: Bool = false
     /// What the ledger holds for the write until its outcome is known.
     var hold: WorkloadList.Hold = WorkloadList.Hold()
 
@@ -55,9 +62,30 @@ struct WriteVerdict: Sendable {
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
             self.init(.denied, because: rules.joined(separator: "; "))
         }
+        exceedsGrant = verdict.rules.contains { $0.code == Finding.grantCeilingCode }
+        advice += Self.advice(onEndOf: plan, summary, of: write, passes: outcome == .allowed)
         self.summary = summary
         shortages = result.assessment.shortages
         routine = plan.changes.first?.routine ?? []
+    }
+
+    /// Agents cannot know about leases and grants, so the answer tells them where one would help.
+    private static func advice(onEndOf plan: PlanStatus, _ summary: PlanSummary, of write: AgentWrite, passes: Bool) -> [String] {
+        guard write.parts.count == 1, !write.review.isOfHelmHistory, let change = plan.changes.first else { return [] }
+        guard change.lease == nil else { return passes && !write.review.isDryRun ? ["Interlock: \(summary.headline)"] : [] }
+        if passes, change.differences.contains(where: { $0.path.hasSuffix("interlock.dev~1lease") && $0.to != nil && $0.to != "none" }) {
+            return ["Interlock: nothing has a lease yet. The annotation applies to your next increase of this workload."]
+        }
+        guard plan.cost?.unnoticed != nil else { return [] }
+        let object: String = "\(write.review.resource.plural)/\(write.review.key.name) -n \(write.namespace)"
+        let command: String = "kubectl annotate \(object) --overwrite \(InterlockKey.lease)=4h"
+        if passes {
+            let isPossible: Bool = change.verb == .create || change.routine == [.scale]
+            return isPossible && !write.review.isDryRun ? ["Interlock: nothing ends this increase. To have it end by itself, run: \(command)"] : []
+        }
+        let how: String =
+            change.verb == .create ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
+        return ["Nothing ends this increase. If you need it only for a while, \(how)"]
     }
 
     var passes: Bool { isAudited || outcome == .allowed || outcome == .approved }

@@ -31,6 +31,30 @@ extension SpendLedgerReconciler {
         if let failure { throw failure }
     }
 
+    /// Gives notice to what agents have added to workloads under an exhausted budget, and withdraws it if the budget has
+    /// room again. `WorkloadLeaseReconciler` ends them.
+    func endWorkloads(_ update: LedgerUpdate, of policy: CompiledPolicy, at now: Timestamp) async throws {
+        guard policy.endsWorkloads, update.usage != nil else { return }
+        let (exhausted, cluster) = (update.exhaustedByNodes, context.cluster)
+        let pipeline = AdmissionPipeline(admission: admission, ledgers: ledgers)
+        try await ledgers.updateWorkloads { list in
+            var due: [WorkloadLease] = list.entries.filter { entry in
+                policy.countsPods(in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace), cluster.policySetNow.workloadKinds)
+                    && policy.selects(entry.labels)
+                    && exhausted.contains { $0.scope.counts(namespace: entry.namespace, agent: entry.agent, task: entry.task) }
+            }.compactMap { WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now) }
+            for (index, lease) in list.leases.enumerated() where lease.policy == policy.name && lease.endedAt == nil {
+                guard let place = due.firstIndex(where: { $0.namespace == lease.namespace && $0.target == lease.target }) else {
+                    list.leases[index] = WorkloadEnder(lease: lease, pipeline: pipeline).canceled(because: "its budget no longer ends it")
+                    continue
+                }
+                due.remove(at: place)
+                list.leases[index].confirmedAt = now
+            }
+            list.leases += due.prefix(max(0, WorkloadLease.maximumKept - list.leases.count { $0.endedAt == nil }))
+        }
+    }
+
     private func applyScaleDown(
         _ pool: GPUNodePool, _ exhausted: [BudgetUse], for owner: LedgerOwner, by policy: String, at now: Timestamp
     ) async throws {
@@ -43,7 +67,7 @@ extension SpendLedgerReconciler {
             let written = try await admission.applyScaleDown(
                 pool, by: scaleDown,
                 message:
-                    "\(use.title(in: owner.currency)) in policy \(policy) are spent, and its onExhausted is ScaleToFloor",
+                    "\(use.title(in: owner.currency)) in policy \(policy) are spent, and its onExhausted is \(owner.budget?.exhaustion.rawValue ?? "")",
                 at: now)
             if written == .unchanged { continue }
             // The next scale-down needs the pool as it is after this write.

@@ -143,6 +143,7 @@ struct SpendLedgerReconciler: Reconciler {
         if let policy, let closings = written.closings {
             try await poolClosings.follow(closings, of: policy, mayOpen: written.usage != nil, at: now)
         }
+        if let policy, !ledger.isOver(at: now) { try await endWorkloads(written, of: policy, at: now) }
         try await applyScaleDown(written, for: owner, at: now)
     }
 }

@@ -10,6 +10,20 @@ extension ClusterCache {
         return ledger.status.workloads
     }
 
+    /// Including the ended ones.
+    var workloadLeases: [WorkloadLease] {
+        guard case .ledger(let ledger) = ledgerCache[SpendLedger.workloadsName] else { return [] }
+        return ledger.status.leases
+    }
+
+    /// The tasks whose grants have not ended.
+    var openGrants: [AgentTask] { tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.openGrants).compactMap(\.value) }
+
+    /// Including the ended ones.
+    func grants(in namespace: String) -> [AgentTask] {
+        tasks.store.objects(index: TaskIndex.grant, value: namespace).compactMap(\.value)
+    }
+
     /// What is admitted and reserved, with the workloads.
     ///
     /// - Parameter uid: of a task whose own reservations are left out.
@@ -21,11 +35,14 @@ extension ClusterCache {
         if case .ledger(let ledger) = ledger {
             (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
             commitments.operations = ledger.status.operations
+            commitments.leases = ledger.status.leases
         }
+        let granted: [AgentTask] = openGrants
+        commitments.grants = granted.compactMap { task in task.status.grant.flatMap { GrantReserve($0, of: task.key) } }
         commitments.existing = existing
         commitments.machines = existing.machines
         for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.namespaces).union(
-            commitments.operations.lazy.map(\.namespace))
+            commitments.operations.map(\.namespace) + granted.map(\.key.namespace))
         {
             commitments.namespaceLabels[namespace] = labels(ofNamespace: namespace)
         }

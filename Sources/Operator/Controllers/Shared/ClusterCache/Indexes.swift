@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 
-/// Indexes of the task cache. None decodes a task, and only the last one contains tasks that have ended.
+/// Indexes of the task cache. None decodes a task, and only the last two contain tasks that have ended.
 enum TaskIndex {
     static let phase = "phase"
     static let agent = "agent"
@@ -22,6 +22,10 @@ enum TaskIndex {
     /// All tasks of a ScheduledTask, also those that have ended.
     static let schedule = "schedule"
 
+    /// Tasks with an admitted grant, also an ended one, by namespace; and those whose grant has not ended.
+    static let grant: String = "grant"
+    static let openGrants: String = "*"
+
     /// In the indexes by agent, for an agent that is shared.
     static let anyNamespace: String = "*"
 
@@ -36,6 +40,9 @@ enum TaskIndex {
         Index(plannedTarget) { task in task.phase == .planning ? targets(task) : [] },
         Index(manager) { task in
             task.hasEnded ? [] : [managerValue(task.key.namespace, TaskFieldManager.name(of: task.key))]
+        },
+        Index(grant) { task in
+            task.document["status"]?["grant"].map { [task.key.namespace] + ($0["endedAt"] == nil ? [openGrants] : []) } ?? []
         },
         Index(schedule) { task in
             task.owners(of: ScheduledTask.kind).map { scheduleValue($0.uid) }

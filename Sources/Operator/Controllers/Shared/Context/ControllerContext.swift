@@ -15,6 +15,7 @@ struct ControllerContext: Sendable {
     let confirmedTasks = ConfirmedTasks()
     let pendingWrites: PendingWrites = PendingWrites()
     let recentRequests: RecentRequests = RecentRequests()
+    let grantTurns: GrantTurns = GrantTurns()
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let recentEvictions: RecentEvictions = RecentEvictions()
     /// Nil without a journal.

@@ -57,7 +57,7 @@ package struct Planner: Sendable {
             request.uid = task.metadata.uid
             request.task = task.expressionDocument
             request.bounds = task.spec.bounds
-            request.lease = task.spec.lease
+            request.lease = task.requestedGrant?.duration ?? task.status.approverTerms?.lease ?? task.spec.lease
         case .write(let uid, let task):
             request.uid = uid
             request.task = task.expressionDocument

@@ -19,9 +19,10 @@ struct HistoryRetention: Sendable {
 extension ClusterCache {
     /// The time up to which all current ledgers have counted; nil if there is no ledger.
     var countedUntil: Timestamp? {
-        openLedgersNow.filter { ledger in
+        let ledgers: [Timestamp] = openLedgersNow.filter { ledger in
             guard let policy = ledger.spec.policy else { return true }
             return compiledPolicy(policy).flatMap { LedgerOwner($0) }?.owns(ledger) ?? false
-        }.compactMap { $0.status.through ?? $0.spec.start }.min()
+        }.compactMap { $0.status.through ?? $0.spec.start }
+        return (ledgers + openGrants.compactMap { $0.status.grant?.through }).min()
     }
 }

@@ -101,7 +101,11 @@ extension Ledgers {
 
     private func covers(_ policy: CompiledPolicy, _ request: ChangeRequest) -> Bool {
         request.changes.contains { change in
-            (change.kind == .gpuNodePool || context.cluster.policySetNow.workloadKinds.mayRunPods(change.kind))
+            if change.kind == .grant {
+                let kinds: WorkloadKinds = context.cluster.policySetNow.workloadKinds
+                return policy.countsPods(in: request.namespace, labels: request.namespaceLabels, kinds)
+            }
+            return (change.kind == .gpuNodePool || context.cluster.policySetNow.workloadKinds.mayRunPods(change.kind))
                 && policy.covers(
                     change.kind, labels: change.labels, namespace: request.namespace,
                     namespaceLabels: request.namespaceLabels)

@@ -42,7 +42,7 @@ extension Ledgers {
             request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
         // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
         // could hide a workload. One that is listed is watched anyway. See `docs/decisions/0045`.
-        guard request.isWriteWithoutTask, !hold.addsWorkload, context.cluster.ledgerCache.isOwn(ledger) else {
+        guard request.isWriteWithoutTask, !hold.addsWorkload, list.leases == ledger.status.leases, context.cluster.ledgerCache.isOwn(ledger) else {
             try await write(list, to: ledger)
             return hold
         }
@@ -57,15 +57,33 @@ extension Ledgers {
         return hold
     }
 
-    /// Gives back what a direct write held, because the API server did not store it.
-    func release(_ hold: WorkloadList.Hold) async throws {
-        guard !hold.isEmpty else { return }
+    /// Under the admission lock: records the lease of a write that passes as a step of its admitted task.
+    func recordLeases(of request: ChangeRequest, names: [String: String], at now: Timestamp) async throws {
+        let gate: GateContext = lock.assumed.gateContext(for: request.uid, at: now)
+        guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else {
+            if Gate.leasedChanges(of: request, in: gate).isEmpty { return }
+            try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
+            throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
+        }
+        var list = WorkloadList(ledger.status)
+        list.admitLeases(of: request, names: names, in: gate)
+        try await write(list, to: ledger)
+    }
+
+    /// Changes the list between two admissions. Throws if another process has written it.
+    func updateWorkloads(_ change: (inout WorkloadList) -> Void) async throws {
         try await lock.betweenAdmissions {
             guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
             var list = WorkloadList(ledger.status)
-            list.release(hold, at: context.now())
+            change(&list)
             try await write(list, to: ledger)
         }
+    }
+
+    /// Gives back what a direct write held, because the API server did not store it.
+    func release(_ hold: WorkloadList.Hold) async throws {
+        guard !hold.isEmpty else { return }
+        try await updateWorkloads { $0.release(hold, at: context.now()) }
     }
 
     /// Another running task that has scaled up a workload of the request. If both ran, neither plan would include the
@@ -167,6 +185,7 @@ extension Ledgers {
     private func write(_ list: WorkloadList, to ledger: SpendLedger) async throws {
         var status = ledger.status
         (status.workloads, status.increases, status.operations) = (list.entries, list.increases, list.operations)
+        status.leases = list.leases
         guard status != ledger.status else { return }
         guard try await context.cluster.ledgerCache.write(status, of: ledger, through: context.client(of: self)) != nil
         else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 import Providers
@@ -35,8 +36,16 @@ extension TaskReconciler {
             if task.spec.onFailure == .rollback || result?.assessment.verification.isEmpty == false {
                 noteViolations(before: request.change, in: &targets, now: now)
             }
-            let status = result.map { recorded($0, of: task, earlier: earlier, targets: targets, now: now).status }
+            var status = result.map { recorded($0, of: task, earlier: earlier, targets: targets, now: now).status }
             let version = task.metadata.resourceVersion
+            if let change = request.change.changes.first, change.kind == .grant, let plan = result?.assessment.plan {
+                let grant = GrantStatus(
+                    try Grant(json: change.after ?? [:]), admitting: plan, for: request.change, after: earlier.grant, at: now)
+                status?.grant = grant
+                status?.lease = nil
+                status?.enter(.applying, message: grant.phaseMessage, generation: task.metadata.generation, at: now)
+                return (status ?? earlier, .grant(task.key, uid: task.metadata.uid, version: version, GrantReserve(grant, of: task.key)))
+            }
             return (status ?? earlier, .task(task.key, uid: task.metadata.uid, version: version, targets: targets))
         } save: { status in
             try await save(status, of: task)
@@ -99,7 +108,8 @@ extension TaskReconciler {
         switch result.admission {
         case .admitted(let approvals):
             status.admit(result.assessment, approvals: approvals, spec: task.spec, targets: targets, at: now)
-            status.lease = task.spec.lease.map { LeaseStatus(LeaseTerm(from: now, lasting: $0)) }
+            let lease: DurationString? = task.spec.isAppliedByRequester ? nil : status.approverTerms?.lease ?? task.spec.lease
+            status.lease = lease.map { LeaseStatus(LeaseTerm(from: now, lasting: $0)) }
             status.record(result.breakGlass, generation: generation, at: now)
             let message =
                 task.spec.isAppliedByRequester

@@ -30,7 +30,7 @@ extension TaskReconciler {
             }
             if step.change.operation == .run {
                 try await runJob(&step)
-            } else if task.spec.lease == nil {
+            } else if !task.spec.leasesPools {
                 try await applyChange(&step)
             } else {
                 try await applyLease(&step)
@@ -54,12 +54,12 @@ extension TaskReconciler {
         let checks = update.status.checks.isEmpty ? "" : ", and all checks passed"
         let end =
             update.status.endsLeaseItself
-            ? "" : task.spec.lease.flatMap { _ in update.status.lease?.until }.map { "; the lease ends at \($0)" } ?? ""
+            ? "" : update.status.lease?.until.map { "; the lease ends at \($0)" } ?? ""
         update.status.enter(
             .succeeded, message: "all changes were applied\(checks)\(end)", generation: task.metadata.generation,
             at: now
         )
-        if task.spec.lease == nil { update.outcome = .done }
+        if update.status.lease == nil { update.outcome = .done }
     }
 
     /// Measures the baselines of checks; nil if there is nothing to measure. Otherwise the status is written before the
@@ -79,7 +79,7 @@ extension TaskReconciler {
 
     /// Marks a change as started if its target was written but the status update failed.
     func noteUnrecordedWrite(of task: AgentTask, in status: inout AgentTaskStatus) async throws {
-        guard task.spec.lease == nil, let index = status.steps.firstIndex(where: { $0.phase != .done }),
+        guard !task.spec.leasesPools, let index = status.steps.firstIndex(where: { $0.phase != .done }),
             !status.steps[index].hasBegun,
             let target = status.admission?.targets.first(where: { $0.change == status.steps[index].name }),
             target.operation == .apply, target.earlierDigest != target.after

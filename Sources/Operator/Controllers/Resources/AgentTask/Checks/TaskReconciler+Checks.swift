@@ -152,7 +152,7 @@ extension AgentTaskStatus {
     mutating func rollBackWithoutData(since: Timestamp?, of task: AgentTask, at now: Timestamp) -> Bool {
         guard let rule = missingDataRule(since: since, at: now), rule.action == .rollback else { return false }
         rollBack(
-            because: "the checks had no data for \(rule.after)", isLeased: task.spec.lease != nil,
+            because: "the checks had no data for \(rule.after)", isLeased: task.spec.leasesPools,
             generation: task.metadata.generation, at: now)
         return true
     }

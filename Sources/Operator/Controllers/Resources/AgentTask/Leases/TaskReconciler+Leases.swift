@@ -12,7 +12,9 @@ extension TaskReconciler {
             return Update(status: earlier)
         }
         var update = Update(status: earlier)
-        let isOver = earlier.phase == .failed || earlier.phase == .rolledBack || earlier.endsLeaseItself
+        let hasFailed = earlier.phase == .failed || earlier.phase == .rolledBack || earlier.endsLeaseItself
+        // A task that has failed can leave its workloads as they are, and their lease then runs on.
+        let isOver = hasFailed && task.spec.leasesPools
         if let next = term.nextEvent(after: now), !isOver {
             update.status.conditions.mark(
                 ConditionType.leaseEnding, reason: ConditionReason.leaseEnding,
@@ -22,6 +24,10 @@ extension TaskReconciler {
             update.outcome = .after(max(next - now, .zero))
             return update
         }
+        let hasWorkloads: Bool = context.cluster.workloadLeases.contains {
+            $0.endedAt == nil && $0.namespace == task.key.namespace && $0.task == task.key.name
+        }
+        guard !hasWorkloads else { return Update(status: earlier, outcome: .after(.seconds(5))) }
         let targets = self.targets(of: task)
         for change in task.spec.changes where change.target.kind == .gpuNodePool {
             let pool = try await targets.livePool(change.target)

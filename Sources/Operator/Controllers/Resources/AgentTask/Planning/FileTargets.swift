@@ -42,7 +42,7 @@ package struct FileTargets: TargetSource {
 
     /// Whether enough is known to plan a change, or to refuse it.
     func canPlan(_ change: TaskChange, isLease: Bool) -> Bool {
-        targets[change.name] != nil || change.operation == .run || isLease && LeasedChange.denial(of: change) != nil
+        targets[change.name] != nil || change.operation == .run || isLease && change.target.kind.isOwn && LeasedChange.denial(of: change) != nil
     }
 
     func object(_ target: ChangeTarget) -> JSONValue? {
@@ -82,8 +82,9 @@ extension Planner {
         case .failure(let invalid): planning = .denied(invalid)
         case .success(let changes):
             let asking = request(for: .task(task), by: requester, changes: [])
-            let targets = try changes.filter { files.canPlan($0, isLease: task.spec.lease != nil) }
+            var targets = try changes.filter { files.canPlan($0, isLease: task.spec.lease != nil) }
                 .flatMap { try TargetPlanner(source: files).plan($0, for: asking) }
+            if let grant = task.spec.grant { targets = [.indirect(grant.change(for: task.spec.agent))] }
             planning = plan(task, by: requester, targets: targets)
         }
         switch planning {

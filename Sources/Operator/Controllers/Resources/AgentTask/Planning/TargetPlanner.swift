@@ -13,13 +13,13 @@ struct TargetPlanner {
     /// - Parameter request: who asks, without the changes.
     /// - Returns: the change, and then those of the objects that it acts on.
     func plan(_ change: TaskChange, for request: ChangeRequest) throws -> [PlannedTarget] {
-        if Self.isOfOtherKind(change, isLease: request.lease != nil) { return try planObject(change, for: request) }
+        if Self.isOfOtherKind(change) { return try planObject(change, for: request) }
         return [request.lease == nil ? try planOwn(change) : try planLease(change)]
     }
 
     /// Whether the task itself writes the target, because no reconciler of Interlock admits it.
-    static func isOfOtherKind(_ change: TaskChange, isLease: Bool) -> Bool {
-        change.operation == .run || (!isLease && !change.target.kind.isOwn)
+    static func isOfOtherKind(_ change: TaskChange) -> Bool {
+        change.operation == .run || !change.target.kind.isOwn
     }
 
     func snapshot(of change: TaskChange) throws -> GuardedSnapshot? {

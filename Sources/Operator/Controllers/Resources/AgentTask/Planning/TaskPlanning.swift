@@ -62,7 +62,7 @@ extension Planner {
         case .denied(let cause):
             denials.append(TaskPlanning.denial("agent", .agentUnavailable(cause: cause), at: "spec.agent"))
         }
-        if task.spec.targets.isEmpty { waiting = waiting ?? ProposedTask.missing(for: task) }
+        if task.spec.targets.isEmpty, task.spec.grant == nil { waiting = waiting ?? ProposedTask.missing(for: task) }
         for target in targets {
             switch target {
             case .planned(let change, let target, let messages):
@@ -86,6 +86,9 @@ extension Planner {
     private static func unavailable(_ spec: AgentTaskSpec) -> [String] {
         var messages: [String] = []
         if let message = spec.lease.flatMap(LeasedChange.problem) { messages.append(message) }
+        if spec.lease != nil, !spec.leasesPools, spec.changes.contains(where: \.target.kind.isOwn) {
+            messages.append("a lease is either for pools or for workloads; request them in separate tasks")
+        }
         let names = spec.allChanges.compactMap(\.pool) + [spec.sandbox?.warmPool].compactMap(\.self)
         messages += names.filter { !ObjectName.isPossible($0) }.map(ObjectName.problem)
         return messages + CheckRules.problems(of: spec)

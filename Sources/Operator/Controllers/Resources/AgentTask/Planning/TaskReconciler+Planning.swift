@@ -15,19 +15,28 @@ extension TaskReconciler {
             status.enter(.planning, message: message, generation: generation, at: now)
             return Update(status: status, outcome: .after(.seconds(5)))
         }
-        let evidence = await approvals.evidence(on: task, .creator, status.approvals)
+        var evidence = await approvals.evidence(on: task, .creator, status.approvals)
         let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
         if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
         // Store the proof even if the task is waiting for something else, so that its requester stays verified when the
         // admission policies are replaced.
         status.remember(evidence.provenance.proof)
-        if task.spec.targets.isEmpty, let proposed = ProposedTask(for: task, in: context.cluster) {
+        if task.spec.targets.isEmpty, task.spec.grant == nil, let proposed = ProposedTask(for: task, in: context.cluster) {
             return proposed.follow(status, generation: generation, now: now)
         }
-        if let same = try await sameWait(of: task, status, evidence: evidence, now: now) { return same }
+        let hadTerms: Bool = status.approverTerms != nil
+        status.approverTerms = nil
+        if !hadTerms, !evidence.notes.contains(where: \.statesTerms),
+            let same = try await sameWait(of: task, status, evidence: evidence, now: now)
+        {
+            return same
+        }
+        // Plan the request as it was made. `applyingTerms` adds what an approver has asked for.
+        var asked: AgentTask = task
+        asked.status.approverTerms = nil
         memory[waitingPlan: task.key] = nil
         let (dryRuns, inputs) = (DryRuns(), WaitingPlan.Inputs(context.cluster, at: now))
-        switch try await using(dryRuns).planning(of: task, requestedBy: evidence.provenance) {
+        switch try await using(dryRuns).planning(of: asked, requestedBy: evidence.provenance) {
         case .waiting(let message):
             status.enter(.planning, message: message, generation: generation, at: now)
             return Update(status: status, outcome: .after(.seconds(30)))
@@ -40,14 +49,18 @@ extension TaskReconciler {
             status.resetSteps(to: task.spec.allChanges.map(\.name))
             status.enter(.denied, message: verdict.denialMessage, generation: generation, at: now)
             return Update(status: status)
-        case .request(let request, let targets):
+        case .request(var request, var targets):
             if let message = admission.haltMessage(for: request, agent: admission.agent(of: task), at: now) {
                 let phase: TaskPhase = earlier.phase == .awaitingApproval ? .awaitingApproval : .planning
                 status.hold(in: phase, because: message, needs: earlier.needs, generation: generation, at: now)
                 return Update(status: status, outcome: .after(.seconds(60)))
             }
+            if let (terms, changed) = try await applyingTerms(in: &evidence, to: request, of: task, now: now) {
+                (status.approverTerms, request) = (terms, changed)
+                if terms.grant != nil { targets = [] }
+            }
             // The changes of a lease are not written, and a sandbox comes first.
-            let writesTargets = task.spec.lease == nil && task.spec.sandbox == nil && !task.spec.isAppliedByRequester
+            let writesTargets = !task.spec.leasesPools && task.spec.sandbox == nil && !task.spec.isAppliedByRequester
             let writesAtOnce = writesTargets && targets.first.map { $0.kind.isOwn && $0.operation == .apply } == true
             var update = try await admit(
                 task, status,
@@ -108,6 +121,7 @@ extension TaskReconciler {
         for change in agent.isDenied || estimate != nil ? [] : ordered {
             targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
         }
+        if let grant = task.spec.grant, !agent.isDenied { targets.append(.indirect(grant.change(for: task.spec.agent))) }
         for write in agent.isDenied ? [] : task.spec.writes {
             targets += try await ServerProtection(task: task, context: context, admission: admission)
                 .checked(try await self.targets(of: task).planning { try $0.plan(write) }, requestedBy: provenance)
@@ -122,6 +136,8 @@ extension TaskReconciler {
             task, by: .init(provenance), agent: agent, targets: targets, problems: problems)
         guard case .request(let planned, let admitted) = planning else { return planning }
         var request = try await context.withProviderFacts(withEarlierLeases(planned), after: task.status.plan)
+        // A preview has only the permissions of its user.
+        if marksTargets { request = try await admission.confirmingEnds(of: request) }
         guard let estimate else { return try await withWorkloads(.request(request, admitted)) }
         request.unavailable += estimate.unavailable.filter { !request.unavailable.contains($0) }
         return .request(request, admitted)
@@ -161,7 +177,7 @@ extension TaskReconciler {
     private func plan(
         _ change: TaskChange, of task: AgentTask, by agent: AgentEligibility, requestedBy provenance: Provenance
     ) async throws -> [PlannedTarget] {
-        let isOfOtherKind = TargetPlanner.isOfOtherKind(change, isLease: task.spec.lease != nil)
+        let isOfOtherKind = TargetPlanner.isOfOtherKind(change)
         if isOfOtherKind, let other = admission.lock.assumed.task(changing: change.target, besides: task) {
             return [
                 .waiting(

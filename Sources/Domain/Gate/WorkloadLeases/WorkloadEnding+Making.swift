@@ -1,0 +1,119 @@
+import InterlockAPI
+import JSON
+
+extension WorkloadEnding {
+    /// Why Interlock could not take a change back without harm.
+    struct Refusal: Error, Sendable, Hashable {
+        let message: String
+    }
+
+    /// How to take back what a change adds; nil if it neither starts nor enlarges a workload.
+    static func of(_ change: TargetChange, _ kinds: WorkloadKinds) throws(Refusal) -> WorkloadEnding? {
+        guard let after = change.after, change.operation != .delete, change.isLeasable(kinds) else { return nil }
+        var ending = WorkloadEnding()
+        guard let before = change.before, !change.isResumption else {
+            ending = try stopping(change)
+            return ending
+        }
+        let sizes: [HarmlessField] = HarmlessObjects.sizes(of: change.kind, kinds)
+        for field in JSONDifference.between(before: before, after: after) {
+            let difference = FieldDifference(path: "/spec" + field.path, from: field.from, to: field.to)
+            guard let old = field.from?.integerValue, let new = field.to?.integerValue, new > old,
+                sizes.unlisted(among: [difference]).isEmpty
+            else { continue }
+            let steps: [String] = FieldPath(field.path).steps
+            guard !steps.contains(where: { $0.hasPrefix("[") || Int($0) != nil }) else {
+                throw Refusal(message: "Interlock cannot restore a size that is in a list")
+            }
+            ending.add(steps.reversed().reduce(JSONValue.integer(old)) { .object([$1: $0]) })
+        }
+        guard !ending.patch.isEmpty else { return nil }
+        if change.mostReplicas != nil {
+            throw Refusal(message: "an autoscaler sets its replicas; put the lease on the autoscaler")
+        }
+        if after[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete" { throw deletesVolumes }
+        return ending
+    }
+
+    /// How to stop all of a workload. Nothing but a bare pod is deleted, so a person can resume the work.
+    static func stopping(_ change: TargetChange) throws(Refusal) -> WorkloadEnding {
+        let spec: JSONValue = change.after ?? [:]
+        let pod: JSONValue? = (spec[path: "jobTemplate", "spec"] ?? spec)[path: "template", "spec"] ?? spec
+        if spec[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete"
+            || pod?["volumes"]?.arrayValue?.contains(where: { $0["ephemeral"] != nil }) == true
+        {
+            throw deletesVolumes
+        }
+        var ending = WorkloadEnding()
+        ending.isCreated = true
+        switch change.kind.rawValue {
+        case "Pod": break
+        // Kueue would resume a Job that is only suspended.
+        case "Job.batch" where change.labels[Queues.label] != nil: ending.patch = ["suspend": true, "parallelism": 0]
+        case "Job.batch", "CronJob.batch": ending.patch = ["suspend": true]
+        case _ where change.labels[Queues.label] != nil && spec["replicas"] == nil:
+            throw Refusal(message: "Kueue would resume it")
+        case "JobSet.jobset.x-k8s.io", "RayCluster.ray.io", "TrainJob.trainer.kubeflow.org":
+            ending.patch = ["suspend": true]
+        case "RayJob.ray.io" where spec["shutdownAfterJobFinishes"] == true: ending.patch = ["suspend": true]
+        case "PyTorchJob.kubeflow.org", "MPIJob.kubeflow.org": ending.patch = ["runPolicy": ["suspend": true]]
+        case "Deployment.apps", "StatefulSet.apps", "ReplicaSet.apps", "ReplicationController", "Rollout.argoproj.io",
+            "LeaderWorkerSet.leaderworkerset.x-k8s.io":
+            ending.patch = ["replicas": 0]
+        default: throw Refusal(message: "Interlock does not know how to stop a \(change.kind.name)")
+        }
+        return ending
+    }
+
+    private static let deletesVolumes: Refusal = Refusal(message: "ending it would delete volumes")
+
+    mutating func add(_ values: JSONValue) { patch = JSONValue.object(patch).merging(patch: values).objectValue ?? [:] }
+
+    /// Takes back both changes. The earlier one knows the original sizes.
+    func following(_ earlier: WorkloadEnding) -> WorkloadEnding {
+        guard earlier.isCreated != true, isCreated != true else { return earlier.isCreated == true ? earlier : self }
+        var both = self
+        both.add(.object(earlier.patch))
+        both.marks = earlier.marks
+        return both
+    }
+
+    /// The part of the patch that a spec does not have yet. A size that is already lower stays as it is.
+    func remainder(for spec: JSONValue?) -> JSONValue? {
+        func rest(_ wanted: JSONValue, _ live: JSONValue?) -> JSONValue? {
+            guard let members = wanted.objectValue else {
+                return live == wanted || (live?.integerValue ?? .max) < (wanted.integerValue ?? .min) ? nil : wanted
+            }
+            let open = members.compactMap { key, value in rest(value, live?[key]).map { (key, $0) } }
+            return open.isEmpty ? nil : .object(JSONObject(open))
+        }
+        return rest(.object(patch), spec)
+    }
+
+    /// For a sentence that begins with `Interlock`: `scales it back to 2 replicas`.
+    package func words(isPast: Bool = false) -> String {
+        let (scales, suspends, deletes, sets) =
+            isPast ? ("scaled", "suspended", "deleted", "set") : ("scales", "suspends", "deletes", "sets")
+        if patch.isEmpty { return "\(deletes) it" }
+        if let replicas = patch["replicas"]?.integerValue, patch.count == 1 {
+            return "\(scales) it \(isCreated == true ? "" : "back ")to \(replicas) \(replicas == 1 ? "replica" : "replicas")"
+        }
+        guard isCreated != true else { return "\(suspends) it" }
+        let values: [String] = JSONDifference.between(before: nil, after: .object(patch)).map {
+            "\(FieldPath($0.path).steps.last ?? "") back to \($0.to?.integerValue ?? 0)"
+        }
+        return "\(sets) its \(values.inWords)"
+    }
+}
+
+extension TargetChange {
+    /// Whether the target is a workload, or the autoscaler of one.
+    func isLeasable(_ kinds: WorkloadKinds) -> Bool {
+        through == nil && direct?.verb != .connect && (kinds.mayRunPods(kind) || kind == .horizontalPodAutoscaler)
+    }
+
+    var isResumption: Bool {
+        func isSuspended(_ spec: JSONValue?) -> Bool { (spec?["runPolicy"] ?? spec)?["suspend"] == true }
+        return isSuspended(before) && !isSuspended(after)
+    }
+}

@@ -1,0 +1,96 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// The leases of workloads, as listed in their ledger.
+extension [WorkloadLease] {
+    /// How long after its admission a task may take to write a workload.
+    private static let taskTime: Duration = .seconds(86_400)
+
+    /// Adds or renews the leases of a request whose changes are about to be written.
+    ///
+    /// - Parameter names: of the objects that the request creates, by their changes.
+    mutating func admit(_ input: GateInput, names: [String: String]) {
+        let (request, now) = (input.request, input.context.now.withoutFraction)
+        for decoded in input.changes where decoded.change.through == nil {
+            let change: TargetChange = decoded.change
+            let pendingUntil: Timestamp = now + (change.direct == nil ? Self.taskTime : WorkloadList.writeTime)
+            for index in indices where self[index].isAbout(change, in: request.namespace) {
+                if change.operation != .delete { self[index].ending.note(change.after) }
+                // It exists, so from now on its absence means that it is gone, and not that it has yet to come.
+                if self[index].ending.isCreated == true, self[index].uid != nil { self[index].from = self[index].from ?? now }
+            }
+            guard let planned = change.state.lease else { continue }
+            let place: Int? = firstIndex { $0.policy == nil && $0.isAbout(change, in: request.namespace) }
+            var lease: WorkloadLease = place.map { self[$0] } ?? WorkloadLease(of: change, named: names[change.name], in: request)
+            if place == nil || lease.ending.patch != planned.ending.patch {
+                lease.ending = planned.ending
+                lease.ending.note(change.after, isFirst: true)
+                if change.before != nil { lease.ending.note(change.before) }
+            }
+            lease.pendingUntil = pendingUntil
+            lease.version = change.direct == nil ? nil : change.state.resourceVersion
+            lease.lastingShare = decoded.workload?.lastingShare
+            if let grant = request.grant, change.state.isGranted {
+                lease.task = grant.task
+                lease.endsWithTask = true
+                lease.grant = grant.status.id
+                lease.until = grant.status.until
+                // The write may be lost, so only a reading of the workload lowers its size.
+                lease.size = LeasedSize(of: decoded, input.context.policies.workloadKinds)?.atLeast(lease.size)
+            } else if planned.start != .continued {
+                lease.duration = planned.length
+                (lease.grant, lease.size, lease.noticeAt, lease.message) = (nil, nil, nil, nil)
+                lease.task = change.direct == nil ? request.taskName : nil
+                lease.endsWithTask = change.direct == nil && request.task?[path: "spec", "lease"] != nil ? true : nil
+                // A direct write can come an hour after its approval, so the time of a new lease starts when it is seen.
+                lease.until = change.direct == nil || place != nil ? now + planned.length.duration : nil
+            }
+            if let place { self[place] = lease } else { append(lease) }
+        }
+    }
+
+    
+
+    /// Removes ended entries. That of a grant stays until the grant has counted its pods.
+    package mutating func forget(at now: Timestamp, isCounted: (WorkloadLease) -> Bool) {
+        removeAll { lease in
+            guard let ended = lease.endedAt, isCounted(lease) else { return false }
+            return lease.message == nil || now - ended > .seconds(3_600)
+        }
+        let surplus = indices.filter { self[$0].endedAt != nil && isCounted(self[$0]) }.dropLast(WorkloadLease.maximumKept / 5)
+        for index in surplus.reversed() { remove(at: index) }
+    }
+}
+
+extension WorkloadLease {
+    fileprivate init(of change: TargetChange, named created: String?, in request: ChangeRequest) {
+        self.init()
+        namespace = request.namespace
+        kind = change.kind
+        apiVersion = change.apiVersion ?? "v1"
+        name = created ?? change.target
+        uid = change.targetUID ?? change.state.newUID
+        agent = request.agent?.name
+        user = request.requester
+    }
+
+    /// The notice that a budget gives, as long as that of a drain.
+    private static let budgetNotice: Duration = .seconds(900)
+
+    /// The end of a workload under an exhausted budget; nil if no agent has added anything that can be taken back.
+    package init?(ending entry: CountedWorkload, forBudgetOf policy: String, at now: Timestamp) {
+        guard let ending = entry.ending, entry.endedAt == nil, entry.agent != nil else { return nil }
+        self.init()
+        namespace = entry.namespace
+        kind = entry.kind
+        apiVersion = entry.apiVersion
+        name = entry.name
+        agent = entry.agent
+        self.policy = policy
+        self.ending = ending
+        from = now
+        confirmedAt = now
+        until = now + Self.budgetNotice
+    }
+}

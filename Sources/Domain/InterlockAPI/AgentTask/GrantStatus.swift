@@ -1,0 +1,86 @@
+import KubeCore
+
+/// An admitted grant, and what has been used of it.
+package struct GrantStatus: SchemaObject {
+    package enum EndReason: String, SchemaEnum {
+        case expired = "Expired"
+        case exhausted = "Exhausted"
+        case revoked = "Revoked"
+    }
+
+    package static let maximumObjects: Int = 2_000
+    package static let maximumWrites: Int = 50
+    package static let maximumCosts: Int = 10
+
+    package var id: String = ""
+    package var terms: Grant = Grant()
+    package var user: String = ""
+    package var agent: String = ""
+    package var rules: [String] = []
+    package var currency: String?
+    package var maxHourly: Money = .zero
+    package var from: Timestamp = Timestamp(seconds: 0)
+    package var until: Timestamp = Timestamp(seconds: 0)
+    package var through: Timestamp = Timestamp(seconds: 0)
+    package var spent: Money = .zero
+    package var assumed: Money = .zero
+    package var hourly: Money = .zero
+    package var gpus: Int = 0
+    package var objects: [String: String] = [:]
+    package var workloadCount: Int = 0
+    package var writeCount: Int = 0
+    package var writes: [GrantedWrite] = []
+    package var costs: [String: Money] = [:]
+    package var takenOver: [String] = []
+    package var noticeAt: Timestamp?
+    package var stoppedAt: Timestamp?
+    package var endReason: EndReason?
+    package var revokedBy: String?
+    package var endedAt: Timestamp?
+    package var report: String?
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required("id", \.id, "ID by which the leases of its workloads refer to it."),
+        .required("terms", \.terms, "The grant as it was admitted."),
+        .required("user", \.user, "The only user who can work under it."),
+        .required("agent", \.agent, "Agent of that user."),
+        .collection("rules", \.rules, "Approval rules that it has met, with the digests of their content.", .atomicItems),
+        .optional("currency", \.currency, "Currency of the amounts."),
+        .observed("maxHourly", \.maxHourly, "Estimate of the most that its GPUs cost per hour."),
+        .required("from", \.from, "When it was first admitted."),
+        .required("until", \.until, "When it expires."),
+        .required("through", \.through, "All cost up to this time is counted."),
+        .observed("spent", \.spent, "Measured cost of its pods."),
+        .observed(
+            "assumed", \.assumed, "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
+        .observed("hourly", \.hourly, "Hourly cost of its running pods."),
+        .observed("gpus", \.gpus, "GPUs that its running pods hold."),
+        .collection("objects", \.objects, "Objects that were created under it, as kind/name, by their UIDs."),
+        .observed("workloadCount", \.workloadCount, "Number of workloads whose creation it has allowed."),
+        .observed("writeCount", \.writeCount, "Number of writes that it has allowed."),
+        .collection("writes", \.writes, "The last 50 of these writes. The journal has all.", .atomicItems),
+        .collection("costs", \.costs, "Measured cost of its running workloads, and of the most expensive ended ones."),
+        .collection("takenOver", \.takenOver, "Workloads that a person has taken over, and that it does not end.", .atomicItems),
+        .optional("noticeAt", \.noticeAt, "When Interlock announced its end."),
+        .optional("stoppedAt", \.stoppedAt, "When it ceased to allow writes, and Interlock began to end its workloads."),
+        .optional("endReason", \.endReason, "Why it stopped."),
+        .optional("revokedBy", \.revokedBy, "Approver who revoked it."),
+        .optional("endedAt", \.endedAt, "When its last pod had stopped."),
+        .optional("report", \.report, "What ran under it, and what that cost."),
+    ]
+}
+
+/// One write that a grant has allowed.
+package struct GrantedWrite: SchemaObject {
+    package var at: Timestamp?
+    package var summary: String = ""
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .optional("at", \.at, "When Interlock allowed it."),
+        .required("summary", \.summary, "The verb and the object, such as Create Job train."),
+    ]
+}
