@@ -1,4 +1,4 @@
-# The controller reads no Secret but its own certificate. Of GuardPolicies and PriceBooks it writes only the status, so an attacker who
+# These roles let the controller read no Secret but its own certificate. Of GuardPolicies and PriceBooks it writes only the status, so an attacker who
 # controls the controller still cannot change the rules.
 apiVersion: v1
 kind: ServiceAccount

@@ -9,7 +9,9 @@ extension Finding {
         return name.prefix(1).uppercased() + name.dropFirst()
     }
 
-    package static let grantCeilingCode: String = Finding.grantCeilingExceeded(grant: "", resource: "", found: 0, limit: 0).code
+    package static let grantCeilingCode: String = Finding.grantCeilingExceeded(
+        grant: "", resource: "", found: 0, limit: 0
+    ).code
 
     /// The associated values by their labels, without those that are nil.
     package var values: JSONObject {

@@ -133,7 +133,8 @@ extension PlanSummary.Undo {
         if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {
             let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
             self.init(kind: .impossible, text: worst + more)
-        } else if let lease = explanation.lease, plan.changes.contains(where: { $0.lease != nil || $0.kind == .grant }) {
+        } else if let lease = explanation.lease, plan.changes.contains(where: { $0.lease != nil || $0.kind == .grant })
+        {
             self.init(kind: .automatic, text: "Interlock ends what it starts or adds, after \(lease) at the latest")
         } else if let lease = explanation.lease {
             let isChosenByProvider = plan.changes.contains { $0.evictions?.isChosenByProvider == true }

@@ -21,7 +21,7 @@ extension HTTPServer.Request {
         }
     }
 
-    }
+}
 
 /// Reads the formats gzip and deflate.
 package enum Gzip {

@@ -61,6 +61,12 @@ static const char examples_story_12_task_two_more_l4[] = {
 static const char examples_agents_instructions[] = {
 #embed "../../../examples/agents/AGENTS.md"
 };
+static const char examples_agents_experiment[] = {
+#embed "../../../examples/agents/experiment.yaml"
+};
+static const char examples_agents_grant[] = {
+#embed "../../../examples/agents/grant.yaml"
+};
 static const char examples_agents_shop[] = {
 #embed "../../../examples/agents/shop.yaml"
 };
@@ -165,6 +171,8 @@ static const il_file files[] = {
     CARRIED("examples/story/11-task-delete-pool.yaml", examples_story_11_task_delete_pool),
     CARRIED("examples/story/12-task-two-more-l4.yaml", examples_story_12_task_two_more_l4),
     CARRIED("examples/agents/AGENTS.md", examples_agents_instructions),
+    CARRIED("examples/agents/experiment.yaml", examples_agents_experiment),
+    CARRIED("examples/agents/grant.yaml", examples_agents_grant),
     CARRIED("examples/agents/shop.yaml", examples_agents_shop),
     CARRIED("examples/lease/pool.yaml", examples_lease_pool),
     CARRIED("examples/lease/task.yaml", examples_lease_task),

@@ -26,7 +26,8 @@ struct Interlock: AsyncParsableCommand {
                 name: "Everyday",
                 subcommands: [
                     StatusCommand.self, PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self,
-                    HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self, ConsoleCommand.self,
+                    GrantCommand.self, HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self,
+                    ConsoleCommand.self,
                 ]),
             CommandGroup(
                 name: "Getting Started",

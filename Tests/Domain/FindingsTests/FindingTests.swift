@@ -105,6 +105,12 @@ struct FindingTests {
         .tooManyWorkloads(found: 9, limit: 6),
         .nodesNotLimitable(target: "GPUNodePool h100", gpuClass: "acme-wafer"),
         .concealed(resources: "helm_release.pools", requiresApproval: true),
+        .leaseNotPossible(target: "StatefulSet db", cause: "ending it would delete volumes"),
+        .grantCeilingExceeded(grant: "sweep", resource: "GPUs", found: 24, limit: 16),
+        .grantSpent(
+            grant: "sweep", limit: Money(millionths: 300_000_000), currency: "USD",
+            until: Timestamp(seconds: 1_798_000_000)),
+        .grantNotApplicable(cause: "it covers no DaemonSet"),
     ]
 
     private static func text(of path: String) throws -> String {

@@ -68,7 +68,7 @@ extension FullObjects {
           workloads:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
-             observed: true, created: true, waiting: true,
+             observed: true, created: true, waiting: true, ending: {patch: {replicas: 2}, created: true, marks: [m]},
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
              endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",
              minimum: true}], reservedUntil: "2026-11-21T10:09:44Z", minHourly: "20"}
@@ -78,6 +78,12 @@ extension FullObjects {
           operations:
           - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3}
           teams: {ns: search}
+          leases:
+          - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, uid: u, agent: a, user: bot, task: t, endsWithTask: true,
+             grant: g, policy: p, ending: {patch: {replicas: 2}, created: true, marks: [m]}, duration: 4h, lastingShare: 400,
+             size: {gpus: 1, milliCPUs: 2, memoryMiB: 3, pods: 4}, version: "7", pendingUntil: "2026-11-21T10:08:59Z", from: "2026-11-21T10:08:59Z",
+             until: "2026-11-21T10:08:59Z", confirmedAt: "2026-11-21T10:08:59Z", noticeAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:08:59Z",
+             foreign: true, message: m}
           reservations:
           - {holder: AgentTask/n/t, uid: u, digest: "\(digest)", hourly: "393.28", at: "2026-11-21T10:08:59Z"}
           conditions:

@@ -35,7 +35,7 @@ enum FullObjects {
             impact: Destructive
             unknownCost: why
             cost: {currency: USD, hourlyBefore: "196.64", hourlyAfter: "589.92", hourlyDelta: "393.28", hourlyOverlap: "196.64",
-              worstCase: "1573.12", peakHourlyDelta: "400", monthlyBefore: "100", monthlyAfter: "300", note: why}
+              worstCase: "1573.12", unnoticed: "1573.12", peakHourlyDelta: "400", monthlyBefore: "100", monthlyAfter: "300", note: why}
             changes:
             - name: more-h100
               kind: AgentConfig
@@ -66,6 +66,7 @@ enum FullObjects {
               beforeDigest: \(digest)
               autoscaled: true
               hourlyIncrease: "1.50"
+              lease: 4h
               owners: [{manager: helm, tool: Helm, restores: OnApply, fields: [/spec/replicas], object: MachinePool mp, remedy: remove it}]
             reviewDigest: \(digest)
             terms: \(terms)
@@ -141,6 +142,10 @@ enum FullObjects {
             lastTransitionTime: "2026-11-21T10:08:59Z"
         """
 
+    private static let grant = """
+        {duration: 8h, gpus: 16, budget: "300", cpus: 64, serviceAccounts: [a], secrets: [s], volumes: [v], actions: [Restart]}
+        """
+
     /// Also the template of a schedule.
     private static let taskSpec = """
           agent: devops-assistant
@@ -166,6 +171,7 @@ enum FullObjects {
           bounds: {maxHourlyIncrease: "200", maxTotal: "900.50"}
           lease: 6h
           sandbox: {warmPool: agents, timeout: 5m}
+          grant: \(grant)
           verify:
           - {name: p95, prometheus: {address: "https://p", query: up}, object: {apiVersion: v1, kind: Node, name: gpu-1, expression: "true"}, job: {spec: {parallelism: 2}, pool: h100}, min: "-0.10", max: "0.80", noWorseThan: 10%, better: Lower,
               slack: "0.50", for: 1h30m, timeout: 2h}
@@ -186,6 +192,12 @@ enum FullObjects {
           observedGeneration: 5
           phase: AwaitingApproval
           held: false
+          approverTerms: {by: alice, lease: 4h, grant: \(grant)}
+          grant: {id: 82faac279f05db28, terms: \(grant), user: bot, agent: a, rules: [r], currency: USD, maxHourly: "110",
+            from: "2026-11-21T10:08:59Z", until: "2026-11-21T10:08:59Z", through: "2026-11-21T10:08:59Z", spent: "12", assumed: "1",
+            hourly: "55", gpus: 8, objects: {u: Job/train}, workloadCount: 1, writeCount: 2, costs: {Job train: "12"},
+            writes: [{at: "2026-11-21T10:08:59Z", summary: Create Job train}], takenOver: [Job keep], noticeAt: "2026-11-21T10:08:59Z",
+            stoppedAt: "2026-11-21T10:08:59Z", endReason: Revoked, revokedBy: alice, endedAt: "2026-11-21T10:08:59Z", report: r}
           restoredAt: "2026-11-21T10:08:59Z"
           problem: {message: not allowed, count: 2, until: "2026-11-21T10:18:59Z"}
           sandbox: {claim: c, name: warm-7, addresses: [10.0.0.1], from: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z"}
@@ -327,6 +339,7 @@ enum FullObjects {
           - actions: [Scale, SetImage, SetValue, Exec]
             kinds: [Deployment.apps]
             upTo: {hourly: "20.50", gpus: 8, cpus: "2.50", memory: 64Gi, pods: 9}
+            lease: 8h
             maxPerHour: 3
             maxFactor: "2.50"
             minReplicas: 1
@@ -388,6 +401,7 @@ enum FullObjects {
             secondFactor: SecurityKey
             requireJustification: true
             validFor: 30m
+            maxGrant: 2h
           identities: [{person: Alice A., users: [alice], principals: [alice@example.com]}]
           breakGlass:
             from: {groups: [on-call], users: [bob]}

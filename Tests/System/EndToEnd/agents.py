@@ -208,6 +208,24 @@ def helm_upgrade(cluster: Cluster) -> None:
     cluster.wait_for_phase(SHOP, task, "Succeeded")
 
 
+def helm_alone(cluster: Cluster) -> None:
+    agent, chart = _agent(cluster), HERE / "chart"
+    install = ["install", "news", str(chart), "--set", "service=true"]
+    for command, exists in ((install, False), (["uninstall", "news"], True)):
+        before = _tasks(cluster)
+        refused = agent.attempt("helm", *command)
+        expect_text(refused.stdout + refused.stderr, HELD)
+        releases = json.loads(cluster.admin.run("helm", "list", "-n", SHOP, "--deployed", "-o", "json"))
+        expect("the release after a refusal", "news" in [release["name"] for release in releases], exists)
+        names = cluster.admin.run("kubectl", "get", "deployments,services,configmaps", "-n", SHOP, "-o", "name")
+        expect("its objects after a refusal", names.count("/news"), 3 if exists else 0)
+        (task,) = set(_tasks(cluster)) - set(before)
+        cluster.alice.approve(SHOP, f"agenttask/{task}")
+        _wait(cluster, task)
+        agent.run("helm", *command)
+        cluster.wait_for_phase(SHOP, task, "Succeeded")
+
+
 def race(cluster: Cluster) -> None:
     """40 pods cost 40.24 USD an hour, and each write adds 1.006 USD, so 7 of 20 fit into 48 USD."""
     cluster.admin.run("kubectl", "create", "namespace", RACE)

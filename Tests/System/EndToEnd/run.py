@@ -64,6 +64,7 @@ GROUPS = [
         ("direct writes: after an approval in the console, it passes once", agents.scale_up_passes_once),
         ("direct writes: a denial names the rule and what would pass", agents.denial),
         ("direct writes: a Helm upgrade needs one approval, by interlock submit", agents.helm_upgrade),
+        ("direct writes: plain helm install and uninstall need one approval each", agents.helm_alone),
         ("direct writes: of 20 concurrent writes, the 7 that fit the budget pass", agents.race),
         ("direct writes: a halt stops the agent, and no person", agents.halt),
         ("direct writes: without controllers the agent is refused, and a person works", agents.outage),

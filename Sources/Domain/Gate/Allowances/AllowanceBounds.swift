@@ -50,7 +50,9 @@ struct AllowanceBounds {
                 excess.add(["runs a command \(reason) those \(offer.source("commands")) (\(listed))"])
             }
             checkRate(of: action, offer, &excess)
-            if [.create, .scale, .resume, .any].contains(action) { excess.add([exceededLease(of: offer)].compactMap(\.self)) }
+            if [.create, .scale, .resume, .any].contains(action) {
+                excess.add([exceededLease(of: offer)].compactMap(\.self))
+            }
             excess.add(offer.entry.allowance.upTo.map { exceeded($0, of: offer) } ?? [])
         }
         return excess
@@ -60,14 +62,17 @@ struct AllowanceBounds {
     private func exceededLease(of offer: Offer) -> String? {
         guard let limit = offer.entry.allowance.lease, change.change.through == nil else { return nil }
         let lease: PlannedLease? = change.change.state.lease
-        guard lease?.start == .renewed || request.addsGPUs(with: change.change, context.policies.workloadKinds) else { return nil }
+        guard lease?.start == .renewed || request.addsGPUs(with: change.change, context.policies.workloadKinds) else {
+            return nil
+        }
         let source: String = "the \(limit) \(offer.source("lease"))"
         guard let lease else {
             return change.workload?.duration.map { $0 <= limit } == true ? nil : "has no end, unlike \(source)"
         }
         let earlier: Duration = lease.start == .renewed ? lease.since.map { context.now - $0 } ?? .zero : .zero
         guard lease.length.duration + earlier > limit.duration else { return nil }
-        return "has a lease that \(lease.start == .renewed ? "lasts, with its earlier time," : "lasts") longer than \(source)"
+        return
+            "has a lease that \(lease.start == .renewed ? "lasts, with its earlier time," : "lasts") longer than \(source)"
     }
 
     // MARK: Rates

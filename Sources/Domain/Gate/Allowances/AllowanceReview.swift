@@ -43,7 +43,6 @@ struct AllowanceReview: Sendable {
         return review
     }
 
-
     /// - Parameter estimate: of the whole request, with the requester's recent changes.
     init(_ decoded: DecodedChange, of request: ChangeRequest, costing estimate: CostEstimate, in context: GateContext) {
         let change = decoded.change

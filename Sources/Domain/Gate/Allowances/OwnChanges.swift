@@ -36,13 +36,15 @@ struct OwnChanges {
 
     /// The fewest replicas from which the requester has scaled the target without approval.
     var earlierReplicas: Int? {
-        steps(of: .scale).filter { $0.name == "\(change.kind.rawValue)/\(change.target)/spec/replicas" }.map(\.lowest).min()
+        steps(of: .scale).filter { $0.name == "\(change.kind.rawValue)/\(change.target)/spec/replicas" }.map(\.lowest)
+            .min()
     }
 
     private func steps(of action: AllowedAction) -> [History.Step] {
         let author = History.Step(.operation(action), by: request, at: context.now)
         return context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
-            .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }.steps
+            .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }
+            .steps
     }
 
     /// What to remember about the change; nil if nothing can revert it.

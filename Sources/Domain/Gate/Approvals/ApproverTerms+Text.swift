@@ -57,7 +57,8 @@ extension GrantStatus {
         notes.first { note in
             if case .unproven = note.authorCheck { return false }
             let statement = ApprovalStatement(note.text)
-            return note.form == .annotation && statement.answer == .deny && statement.justification.hasPrefix(revocationMark)
+            return note.form == .annotation && statement.answer == .deny
+                && statement.justification.hasPrefix(revocationMark)
         }?.author
     }
 }

@@ -30,7 +30,9 @@ extension PolicyBound {
                         let planned: PlannedLease? = change.change.state.lease
                         // The length of a grant, or of a running lease, was checked when that began.
                         let isNew: Bool = planned?.start != .continued && !change.change.state.isGranted
-                        guard let lease = change.pool?.lease ?? (isNew ? planned?.length : nil), lease > limit else { return [] }
+                        guard let lease = change.pool?.lease ?? (isNew ? planned?.length : nil), lease > limit else {
+                            return []
+                        }
                         return [.leaseTooLong(target: change.title, found: lease, limit: limit)]
                     },
                 ])

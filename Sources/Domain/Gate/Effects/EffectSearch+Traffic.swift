@@ -55,7 +55,8 @@ extension EffectSearch {
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
             func selects(_ labels: [String: String]) -> Bool { selector.allSatisfy { labels[$0.key] == $0.value } }
-            let isOwn: Bool = change.state.grantedUIDs?.contains(service[path: "metadata", "uid"]?.stringValue ?? "") == true
+            let isOwn: Bool =
+                change.state.grantedUIDs?.contains(service[path: "metadata", "uid"]?.stringValue ?? "") == true
             guard !selector.isEmpty, !isOwn, selects(old) != selects(new),
                 pods(labelled: selector).contains(where: \.isServing)
             else { continue }

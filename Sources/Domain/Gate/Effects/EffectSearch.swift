@@ -33,7 +33,9 @@ struct EffectSearch {
         else { return }
         if change.before != nil { searchExisting() }
         // Without an allowance for them, labels need approval anyway.
-        if policies.allowsLabels || change.state.grantedUIDs != nil, change.through == nil, !isDeletion { searchSelectors() }
+        if policies.allowsLabels || change.state.grantedUIDs != nil, change.through == nil, !isDeletion {
+            searchSelectors()
+        }
     }
 
     private mutating func searchExisting() {

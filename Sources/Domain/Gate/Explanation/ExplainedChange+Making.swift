@@ -15,7 +15,9 @@ extension ExplainedChange {
             let time: String = lease.start == .continued ? "when its lease ends" : "after \(lease.length)"
             self.detail += "; \(time), Interlock \(lease.ending.words())"
         }
-        if let grant = decoded.grant { (action, self.detail) = ("Grant agent \(change.target) \(grant.amountText)", grant.accessText) }
+        if let grant = decoded.grant {
+            (action, self.detail) = ("Grant agent \(change.target) \(grant.amountText)", grant.accessText)
+        }
         loss = decoded.loss
     }
 
@@ -62,7 +64,9 @@ extension DecodedChange {
             return (after == nil ? "Delete" : before == nil ? "Create" : "Change", "")
         }
         let gpus = workload?.summary.map { ", \($0)" } ?? ""
-        if differences.map(\.path) == [PlannedLease.annotationPath] || differences.isEmpty, let lease = change.state.lease {
+        if differences.map(\.path) == [PlannedLease.annotationPath] || differences.isEmpty,
+            let lease = change.state.lease
+        {
             return (lease.start == .renewed ? "Extend the lease of" : "Set a lease on", gpus)
         }
         let operation: RoutineOperation? = onlyAction?.operation

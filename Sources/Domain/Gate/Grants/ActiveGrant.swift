@@ -26,7 +26,8 @@ extension GrantStatus {
 
     /// The money that is neither spent nor assumed to be; nil without a budget.
     package func left(at now: Timestamp) -> Money? {
-        let uncounted: Money = endedAt == nil ? hourly.scaled(by: max(0, now.second - through.second), over: 3_600) : .zero
+        let uncounted: Money =
+            endedAt == nil ? hourly.scaled(by: max(0, now.second - through.second), over: 3_600) : .zero
         return terms.budget.map { max(.zero, $0 - spent - assumed - uncounted) }
     }
 
@@ -37,7 +38,8 @@ extension GrantStatus {
         let seconds: Int64 = until.second - now.second
         let time = DurationString.seconds(seconds >= 120 ? seconds / 60 * 60 : seconds)
         guard let budget = terms.budget, let left = left(at: now), terms.gpus > 0 else { return "\(time) left" }
-        return "\(left.roundedDown.text) of \(budget.text) \(currency ?? "") and \(time) left, \(gpus) of \(terms.gpus) GPUs in use"
+        return
+            "\(left.roundedDown.text) of \(budget.text) \(currency ?? "") and \(time) left, \(gpus) of \(terms.gpus) GPUs in use"
     }
 
     package var endText: String {
@@ -54,7 +56,8 @@ extension GrantStatus {
     package mutating func note(_ change: TargetChange, named name: String, isWorkload: Bool, at now: Timestamp) {
         var write = GrantedWrite()
         write.at = now.withoutFraction
-        write.summary = "\(change.direct?.verb == .connect ? "Connect to" : change.direct?.verb.rawValue ?? "") \(change.kind.name) \(name)"
+        write.summary =
+            "\(change.direct?.verb == .connect ? "Connect to" : change.direct?.verb.rawValue ?? "") \(change.kind.name) \(name)"
         writes = (writes + [write]).suffix(Self.maximumWrites)
         writeCount += 1
         // A deleted object keeps its entry, because the deletion may fail.
@@ -71,24 +74,32 @@ extension GateInput {
         guard let grant = request.grant else { return workloads.grant?.findings ?? [] }
         if let reason = changes.lazy.compactMap(\.outsideOfGrant).first { return [.grantNotApplicable(cause: reason)] }
         let (status, kinds) = (grant.status, context.policies.workloadKinds)
-        return changes.filter { $0.change.state.isGranted && $0.change.state.lease != nil }.flatMap { change -> [Finding] in
+        return changes.filter { $0.change.state.isGranted && $0.change.state.lease != nil }.flatMap {
+            change -> [Finding] in
             guard let size = LeasedSize(of: change, kinds) else { return [] }
-            let running: [WorkloadLease] = context.commitments.leases.filter { $0.grant == status.id && $0.endedAt == nil }
-            let own: LeasedSize = running.first { $0.isAbout(change.change, in: request.namespace) }?.size ?? LeasedSize()
+            let running: [WorkloadLease] = context.commitments.leases.filter {
+                $0.grant == status.id && $0.endedAt == nil
+            }
+            let own: LeasedSize =
+                running.first { $0.isAbout(change.change, in: request.namespace) }?.size ?? LeasedSize()
             let isSpent: Bool = status.isSpent(at: context.now) || status.left(at: context.now) == .zero
             if size.gpus > own.gpus, isSpent, let budget = status.terms.budget, status.terms.gpus > 0 {
-                return [.grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)]
+                return [
+                    .grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)
+                ]
             }
             let cpus: Int = status.terms.mostCPUs
             let ceilings: [(String, KeyPath<LeasedSize, Int>, limit: Int, unit: Int)] = [
                 ("GPUs", \.gpus, status.terms.gpus, 1), ("CPUs", \.milliCPUs, cpus, 1_000),
-                ("GiB of memory", \.memoryMiB, cpus * Grant.memoryGiBPerCPU, 1_024), ("pods", \.pods, Grant.maximumPods, 1),
+                ("GiB of memory", \.memoryMiB, cpus * Grant.memoryGiBPerCPU, 1_024),
+                ("pods", \.pods, Grant.maximumPods, 1),
             ]
             return ceilings.compactMap { name, amount, limit, unit in
                 let added: Int = size[keyPath: amount] - own[keyPath: amount]
                 let sum: Int = running.reduce(added) { $0 + ($1.size?[keyPath: amount] ?? 0) }
                 guard added > 0, sum > limit * unit else { return nil }
-                return .grantCeilingExceeded(grant: grant.task, resource: name, found: (sum + unit - 1) / unit, limit: limit)
+                return .grantCeilingExceeded(
+                    grant: grant.task, resource: name, found: (sum + unit - 1) / unit, limit: limit)
             }
         }
     }
@@ -112,6 +123,8 @@ extension Gate {
 
     /// What the workload of a request needs under a grant; nil if that has no limit.
     package static func size(of request: ChangeRequest, in context: GateContext) -> LeasedSize? {
-        GateInput(request, in: context, hasTotals: false).changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) }
+        GateInput(request, in: context, hasTotals: false).changes.first.flatMap {
+            LeasedSize(of: $0, context.policies.workloadKinds)
+        }
     }
 }

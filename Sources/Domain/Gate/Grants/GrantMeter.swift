@@ -20,7 +20,8 @@ package struct GrantMeter: Sendable {
     ///   - leases: of the grant, including the ended ones.
     ///   - watchedSince: the time from which every pod was seen; nil while pods cannot be read.
     package init(
-        _ earlier: GrantStatus, in namespace: String, leases: [WorkloadLease], watchedSince: Timestamp?, _ context: GateContext
+        _ earlier: GrantStatus, in namespace: String, leases: [WorkloadLease], watchedSince: Timestamp?,
+        _ context: GateContext
     ) {
         status = earlier
         measured = earlier.spent
@@ -44,19 +45,24 @@ package struct GrantMeter: Sendable {
             measured = measured + cost(until: now)
             status.spent = status.spent + cost(until: through)
             let title: String = "\(run.owner.kind.name) \(run.owner.name)"
-            if cost(until: through) > .zero { status.costs[title] = status.costs[title, default: .zero] + cost(until: through) }
+            if cost(until: through) > .zero {
+                status.costs[title] = status.costs[title, default: .zero] + cost(until: through)
+            }
         }
         // Pods that were deleted while no controller watched may have run until it did.
         let gap: Int64 = max(0, min(watchedSince, through).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
         (status.through, status.hourly, status.gpus) = (through, hourly, Accelerators.gpus(inUnits: units))
         let active = Set(running.map { "\($0.kind.name) \($0.name)" })
-        for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts) {
+        for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
+        {
             status.costs[title] = nil
         }
     }
 
-    private static func runs(of leases: [WorkloadLease], in namespace: String, since start: Timestamp, _ context: GateContext)
+    private static func runs(
+        of leases: [WorkloadLease], in namespace: String, since start: Timestamp, _ context: GateContext
+    )
         -> [PodCosts.Run: WorkloadAmount]
     {
         guard let section = context.commitments.existing[namespace], !leases.isEmpty else { return [:] }
@@ -66,8 +72,10 @@ package struct GrantMeter: Sendable {
             (entry.kind, entry.name, entry.isCreated) = (id.kind, id.name, true)
             return RaisedWorkload(entry)
         }
-        return PodCosts(section, since: start, raised: tops, context.commitments, prices: context.prices, includesPools: true)
-            .runs.filter { owners.contains($0.key.owner) }
+        return PodCosts(
+            section, since: start, raised: tops, context.commitments, prices: context.prices, includesPools: true
+        )
+        .runs.filter { owners.contains($0.key.owner) }
     }
 
     /// Whether the ledger can forget an ended lease of the grant.
@@ -97,14 +105,15 @@ package struct GrantMeter: Sendable {
     /// An idle grant is written less often, although its time moves.
     package func isWorthWriting(over earlier: GrantStatus) -> Bool {
         var rest: GrantStatus = status
-        (rest.through, rest.spent, rest.assumed, rest.costs) = (earlier.through, earlier.spent, earlier.assumed, earlier.costs)
+        (rest.through, rest.spent, rest.assumed, rest.costs) = (
+            earlier.through, earlier.spent, earlier.assumed, earlier.costs
+        )
         let isIdle: Bool = status.spent == earlier.spent && status.assumed == earlier.assumed && status.stoppedAt == nil
         return rest != earlier || status.through - earlier.through >= (isIdle ? Self.idleInterval : Self.interval)
     }
 }
 
 extension WorkloadLease {
-    
 
     /// The pods of a workload that a person has taken over, or that existed under the name before, are not the grant's.
     fileprivate var isMeasured: Bool { isForeign != true }
@@ -133,10 +142,13 @@ extension GrantStatus {
         return LeaseStep.Term(until: until, noticeAt: own.warning, shortestNotice: .zero, cause: "its grant ends")
     }
 
-    fileprivate var mostExpensive: [(key: String, value: Money)] { costs.sorted { ($1.value, $0.key) < ($0.value, $1.key) } }
+    fileprivate var mostExpensive: [(key: String, value: Money)] {
+        costs.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+    }
 
     fileprivate var reportText: String {
-        var text: String = "\(endText): \(NumberText.count(writeCount, "write")) started \(NumberText.count(workloadCount, "workload"))"
+        var text: String =
+            "\(endText): \(NumberText.count(writeCount, "write")) started \(NumberText.count(workloadCount, "workload"))"
         if let budget = terms.budget, terms.gpus > 0 {
             text += ", which cost \(spent.text) of \(budget.text) \(currency ?? "")"
             if assumed > .zero { text += ", and up to \(assumed.text) more that was not measured" }

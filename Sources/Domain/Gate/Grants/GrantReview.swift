@@ -16,7 +16,8 @@ struct GrantReview {
     var reasonAgainst: String? {
         guard let direct = change.direct, change.through == nil else { return "it is no direct write to a workload" }
         // An agent can still clean up after itself, unless a person has stopped it.
-        let isCleanup: Bool = change.operation == .delete && change.state.isGranted && grant.status.endReason != .revoked
+        let isCleanup: Bool =
+            change.operation == .delete && change.state.isGranted && grant.status.endReason != .revoked
         guard grant.status.isRunning(at: now) || isCleanup else { return grant.status.endText }
         guard change.state.isGranted else { return reasonAgainstAction }
         guard GrantedFields.kinds.contains(change.kind) else { return "it covers no \(change.kind.name)" }
@@ -35,7 +36,8 @@ struct GrantReview {
         }
         guard direct.verb != .connect, policies.workloadKinds.mayRunPods(change.kind) else { return nil }
         if let problem = change.state.leaseProblem { return problem }
-        return LeasedSize(of: decoded, policies.workloadKinds) == nil ? "\(decoded.title) can have any number of pods" : nil
+        return LeasedSize(of: decoded, policies.workloadKinds) == nil
+            ? "\(decoded.title) can have any number of pods" : nil
     }
 
     /// The work of an own object is the agent's to lose. Its traffic, and the volumes of a workload, are not.
@@ -48,9 +50,11 @@ struct GrantReview {
     private var reasonAgainstAction: String? {
         let listed: [AllowedAction.Found] = decoded.actions.filter { grant.status.terms.actions.contains($0.action) }
         let covered = Set(listed.flatMap(\.fields).map(\.path))
-        guard !listed.isEmpty, change.operation == .delete || decoded.differences.allSatisfy({ covered.contains($0.path) })
+        guard !listed.isEmpty,
+            change.operation == .delete || decoded.differences.allSatisfy({ covered.contains($0.path) })
         else { return "\(decoded.title) was not created under it" }
         if let harm = effects.first { return "the write \(harm.effect.text)" }
-        return decoded.workload?.raises == true ? "the write adds GPUs to a workload that was not created under it" : nil
+        return decoded.workload?.raises == true
+            ? "the write adds GPUs to a workload that was not created under it" : nil
     }
 }

@@ -31,7 +31,8 @@ extension GrantReserve {
         guard status.stoppedAt == nil else { return nil }
         self.init(
             namespace: task.namespace, task: task.name, agent: status.agent, until: status.until,
-            left: status.left(at: status.through) ?? .zero, spent: status.spent + status.assumed, maxHourly: status.maxHourly,
+            left: status.left(at: status.through) ?? .zero, spent: status.spent + status.assumed,
+            maxHourly: status.maxHourly,
             gpus: status.gpus)
     }
 }
@@ -47,18 +48,23 @@ struct GrantSums {
     let countsRequested: Bool
     private let now: Timestamp
 
-    init(of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, _ survey: WorkloadSurvey, in context: GateContext) {
+    init(
+        of policy: CompiledPolicy, _ measure: Measure, for scope: SpendScope, _ survey: WorkloadSurvey,
+        in context: GateContext
+    ) {
         func isCounted(_ grant: GrantReserve) -> Bool {
             grant.until > context.now && scope.counts(namespace: grant.namespace, agent: grant.agent, task: grant.task)
                 && policy.countsPods(
-                    in: grant.namespace, labels: survey.labels(grant.namespace, context), context.policies.workloadKinds)
+                    in: grant.namespace, labels: survey.labels(grant.namespace, context), context.policies.workloadKinds
+                )
         }
         now = context.now
         let requested: GrantReserve? = survey.grant.flatMap { isCounted($0.reserve) ? $0.reserve : nil }
         countsRequested = requested != nil
         guard measure == .cost, requested != nil || !context.commitments.grants.isEmpty else { return }
         let running: [GrantReserve] = context.commitments.grants.filter(isCounted)
-        let later: [GrantReserve] = running.filter { requested?.isSame(as: $0) != true } + [requested].compactMap(\.self)
+        let later: [GrantReserve] =
+            running.filter { requested?.isSame(as: $0) != true } + [requested].compactMap(\.self)
         reserves = [.before: running.map { ($0, 0) }, .after: later.map { ($0, 0) }]
     }
 

@@ -5,7 +5,9 @@ import JSON
 /// and that use only the service accounts, Secrets and volumes which the grant lists.
 package struct GrantedFields {
     /// A DaemonSet cannot be stopped, and roles or cloud identities can already refer to the name of a new service account.
-    package static let kinds: [TargetKind] = [.pod, .job, .cronJob, .deployment, .statefulSet, .service, .configMap, .secret]
+    package static let kinds: [TargetKind] = [
+        .pod, .job, .cronJob, .deployment, .statefulSet, .service, .configMap, .secret,
+    ]
 
     let grant: ActiveGrant
 
@@ -17,7 +19,9 @@ package struct GrantedFields {
         let decoded = DecodedChange(whole)
         let known = Set(UnderstoodFields.ofCreation(decoded, taints: [], policies).map(\.path))
         var fields: [HarmlessField] = Self.ofKinds[change.kind] ?? []
-        if let place = UnderstoodFields.podPlaces[change.kind] { fields += (Self.baseline + access).map { $0.below(place) } }
+        if let place = UnderstoodFields.podPlaces[change.kind] {
+            fields += (Self.baseline + access).map { $0.below(place) }
+        }
         // The scheduler has set it.
         if change.kind == .pod, change.before != nil { fields.append(HarmlessField("nodeName")) }
         let content: [String] = fields.unlisted(among: decoded.differences.filter { !known.contains($0.path) })
@@ -27,15 +31,19 @@ package struct GrantedFields {
 
     private func isCovered(_ field: FieldDifference, of change: TargetChange, _ policies: PolicySet) -> Bool {
         if change.kind == .secret, field.path == "/type" {
-            return ["Opaque", "kubernetes.io/tls", "kubernetes.io/ssh-auth", "kubernetes.io/dockerconfigjson"].contains(field.to)
+            return ["Opaque", "kubernetes.io/tls", "kubernetes.io/ssh-auth", "kubernetes.io/dockerconfigjson"].contains(
+                field.to)
         }
         // The owner of a pod finds it by its labels, and would let go of it.
-        let leavesOwner: Bool = change.state.owner != nil && field.from != nil && field.path.hasPrefix("/metadata/labels/")
+        let leavesOwner: Bool =
+            change.state.owner != nil && field.from != nil && field.path.hasPrefix("/metadata/labels/")
         return !leavesOwner && UnderstoodFields.isOwnMetadata(field, isNew: change.before == nil, policies)
     }
 
     private var access: [HarmlessField] {
-        func among(_ names: [String]) -> @Sendable (JSONValue?) -> Bool { { $0?.stringValue.map(names.contains) ?? false } }
+        func among(_ names: [String]) -> @Sendable (JSONValue?) -> Bool {
+            { $0?.stringValue.map(names.contains) ?? false }
+        }
         let terms: Grant = grant.status.terms
         return [
             HarmlessField("serviceAccount serviceAccountName", if: among(terms.serviceAccounts)),
@@ -51,12 +59,15 @@ package struct GrantedFields {
         """
 
     /// The names that the pods of a change use, besides the service account `default`.
-    package static func references(of change: TargetChange) -> (secrets: [String], volumes: [String], accounts: [String]) {
+    package static func references(of change: TargetChange) -> (
+        secrets: [String], volumes: [String], accounts: [String]
+    ) {
         guard let place = UnderstoodFields.podPlaces[change.kind], let spec = change.after else { return ([], [], []) }
         let leaves: [FieldDifference] = FieldSummary.leaves(of: spec, kind: change.kind)
         func names(_ paths: String) -> [String] {
             let others = Set([HarmlessField(paths).below(place)].unlisted(among: leaves))
-            return leaves.filter { !others.contains($0.path) }.compactMap { $0.to?.stringValue }.withoutRepetition.sorted()
+            return leaves.filter { !others.contains($0.path) }.compactMap { $0.to?.stringValue }.withoutRepetition
+                .sorted()
         }
         return (
             names(secretNames), names("volumes/*/persistentVolumeClaim/claimName"),
@@ -77,7 +88,8 @@ package struct GrantedFields {
     ]
 
     private static let baselineCapabilities: [JSONValue] = [
-        "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID",
+        "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP",
+        "SETGID",
         "SETPCAP", "SETUID", "SYS_CHROOT",
     ]
 

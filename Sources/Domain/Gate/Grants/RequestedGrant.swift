@@ -20,7 +20,8 @@ struct RequestedGrant: Sendable {
     init(_ change: TargetChange, of request: ChangeRequest, _ pools: PoolRoom, in context: GateContext) {
         currency = context.prices.currency ?? ""
         reserve = GrantReserve(
-            namespace: request.namespace, task: request.taskName ?? "", agent: request.agent?.name ?? "", until: context.now)
+            namespace: request.namespace, task: request.taskName ?? "", agent: request.agent?.name ?? "",
+            until: context.now)
         do throws(DecodingFailure) { terms = try Grant(json: change.after ?? [:]) } catch {
             findings = [.invalidRequest(cause: "the grant cannot be read at \(error)")]
             return
@@ -54,15 +55,20 @@ struct RequestedGrant: Sendable {
         let lists = [("service account", terms.serviceAccounts), ("Secret", terms.secrets), ("volume", terms.volumes)]
         let access: [String] = lists.filter { !$1.isEmpty }.map { "the \($0)\($1.count == 1 ? "" : "s") \($1.inWords)" }
         return (access.isEmpty ? "" : "; its pods can use \(access.inWords)")
-            + (terms.actions.isEmpty ? "" : "; it also allows \(terms.actions.map(\.rawValue).inWords) on the objects of others")
+            + (terms.actions.isEmpty
+                ? "" : "; it also allows \(terms.actions.map(\.rawValue).inWords) on the objects of others")
     }
 }
 
 extension Grant {
     /// Why it cannot be granted; nil if it can.
     package var problem: String? {
-        if duration < .seconds(1) || duration > Self.longest { return "a grant lasts between 1s and 30 days, not \(duration)" }
-        if gpus < 0 || gpus > 100_000 || budget ?? .zero < .zero { return "a grant has 0 to 100,000 GPUs, and no negative budget" }
+        if duration < .seconds(1) || duration > Self.longest {
+            return "a grant lasts between 1s and 30 days, not \(duration)"
+        }
+        if gpus < 0 || gpus > 100_000 || budget ?? .zero < .zero {
+            return "a grant has 0 to 100,000 GPUs, and no negative budget"
+        }
         if gpus > 0, budget ?? .zero == .zero { return "a grant with GPUs needs a budget" }
         return actions.first { !Self.possibleActions.contains($0) }.map {
             "a grant cannot allow \($0.rawValue) on the objects of others; it can allow \(Self.possibleActions.map(\.rawValue).inWords)"
@@ -81,7 +87,8 @@ extension Grant {
             guard change.before == nil else {
                 let decoded = DecodedChange(change)
                 let isCleanup: Bool = EffectSearch(decoded, under: policies).isCleanup
-                let found: [AllowedAction] = isCleanup ? [.cleanup] : AllowedAction.all(in: decoded, under: policies).map(\.action)
+                let found: [AllowedAction] =
+                    isCleanup ? [.cleanup] : AllowedAction.all(in: decoded, under: policies).map(\.action)
                 grant.actions = (grant.actions + found.filter(Self.possibleActions.contains)).withoutRepetition
                 continue
             }
@@ -99,7 +106,8 @@ extension GrantStatus {
     ///
     /// - Parameter earlier: of the same task. An extension keeps its objects, and what it has spent.
     package init(
-        _ terms: Grant, admitting plan: PlanStatus, for request: ChangeRequest, after earlier: GrantStatus?, at now: Timestamp
+        _ terms: Grant, admitting plan: PlanStatus, for request: ChangeRequest, after earlier: GrantStatus?,
+        at now: Timestamp
     ) {
         if let earlier, earlier.endedAt == nil {
             self = earlier
@@ -121,7 +129,9 @@ extension GrantStatus {
 
 extension Gate {
     /// Why a grant could not replace a request, because it would not let these writes pass; nil if it would.
-    package static func reason(against grant: Grant, replacing request: ChangeRequest, in context: GateContext) -> String? {
+    package static func reason(against grant: Grant, replacing request: ChangeRequest, in context: GateContext)
+        -> String?
+    {
         var status = GrantStatus()
         (status.terms, status.until) = (grant, context.now + .seconds(3_600))
         var gpus: Int = 0
@@ -130,7 +140,8 @@ extension Gate {
             (change.state.isGranted, change.state.grantedUIDs) = (change.before == nil, [])
             (one.changes, one.lease, one.grant) = ([change], nil, ActiveGrant(task: "", status: status))
             if let reason = reason(againstGrantOf: one, in: context) {
-                return change.before == nil ? reason : "it covers an existing object only for a routine action without a loss"
+                return change.before == nil
+                    ? reason : "it covers an existing object only for a routine action without a loss"
             }
             if change.before == nil { gpus += size(of: one, in: context)?.gpus ?? 0 }
         }

@@ -170,7 +170,8 @@ struct CostEstimate: Sendable {
     }
 
     private func cost(over window: DurationString) -> Money {
-        increase(over: window) + (removal.afterLease + jobs.total + leased.total + scheduled.increase(over: window)).money
+        increase(over: window)
+            + (removal.afterLease + jobs.total + leased.total + scheduled.increase(over: window)).money
     }
 
     /// The cost of the increase over `window`. A decrease counts as zero, and old nodes are assumed to run alongside

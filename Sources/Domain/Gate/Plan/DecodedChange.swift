@@ -91,7 +91,9 @@ final class DecodedChange: @unchecked Sendable {
         unlisted = ImpactTable.unlisted(in: self, of: request, context)
         if case .object = content, hasChanges, change.kind != .grant { recognize(in: request, context) }
         // An end takes nothing from anybody. `AllowanceReview` judges a later one.
-        if change.isLeasable(context.policies.workloadKinds) { unlisted.removeAll { $0 == PlannedLease.annotationPath } }
+        if change.isLeasable(context.policies.workloadKinds) {
+            unlisted.removeAll { $0 == PlannedLease.annotationPath }
+        }
         if let sum = StepSum(self, of: request, in: context) { sums = [sum] }
         extent = ChangeExtent(of: self, at: context.now)
     }
@@ -117,7 +119,9 @@ final class DecodedChange: @unchecked Sendable {
 
     /// Instead of the allowances of policies, for a write under a grant.
     func apply(_ grant: ActiveGrant, in context: GateContext) {
-        outsideOfGrant = GrantReview(decoded: self, effects: found, grant: grant, policies: context.policies, now: context.now).reasonAgainst
+        outsideOfGrant =
+            GrantReview(decoded: self, effects: found, grant: grant, policies: context.policies, now: context.now)
+            .reasonAgainst
         guard outsideOfGrant == nil else { return apply(AllowanceReview()) }
         (allowances, unlisted) = (.granted, [])
     }

@@ -114,7 +114,9 @@ final class WorkloadChange: Sendable {
         self.lease = lease
         let share: Int? = lease.map { $0.lastingShare(of: change, most) }
         lastingShare = share
-        let leaseEnd: Timestamp? = lease.map { ($0.start == .continued ? present?.time.leaseEnd : nil) ?? context.now + $0.length.duration }
+        let leaseEnd: Timestamp? = lease.map {
+            ($0.start == .continued ? present?.time.leaseEnd : nil) ?? context.now + $0.length.duration
+        }
         timeAfter = unleased.leased(until: leaseEnd, lastingShare: share)
         isScheduled = old?.isScheduled == true
         queue = (new ?? old)?.queue

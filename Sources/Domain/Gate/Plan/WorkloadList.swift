@@ -78,7 +78,9 @@ public struct WorkloadList: Sendable, Hashable {
         guard Self.mayRecord(request, under: context.policies) else { return hold }
         let input = GateInput(request, in: context)
         // The lease of an approved write starts when its requester makes it.
-        if request.isWriteWithoutTask || request.changes.allSatisfy({ $0.direct == nil }) { admitLeases(input, names: jobs) }
+        if request.isWriteWithoutTask || request.changes.allSatisfy({ $0.direct == nil }) {
+            admitLeases(input, names: jobs)
+        }
         let isAudited = context.policies.audits(request)
         // A grant has its own limits. Its writes neither add to the requester's sums, nor reset them as an approval does.
         if request.grant == nil {
@@ -140,7 +142,8 @@ public struct WorkloadList: Sendable, Hashable {
 
     /// Keeps an exhausted budget from ending a workload a second time, or after a takeover.
     package mutating func forgetEnding(of lease: WorkloadLease) {
-        for index in entries.indices where entries[index].namespace == lease.namespace && entries[index].id == lease.id {
+        for index in entries.indices where entries[index].namespace == lease.namespace && entries[index].id == lease.id
+        {
             entries[index].ending = nil
         }
     }

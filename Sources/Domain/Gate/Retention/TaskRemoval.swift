@@ -34,7 +34,9 @@ package enum TaskRemoval: Sendable, Hashable {
             return
         }
         // A spent grant blocks its agent until its time is over.
-        let later = [status.lease?.endedAt, status.grant?.endReason == .exhausted ? status.grant?.until : nil] + status.breakGlass.map(\.reviewed?.at)
+        let later =
+            [status.lease?.endedAt, status.grant?.endReason == .exhausted ? status.grant?.until : nil]
+            + status.breakGlass.map(\.reviewed?.at)
         let due = later.compactMap(\.self).reduce(ended, max) + time.duration
         self = .due(Self.uses(of: task).reduce(due, max))
     }

@@ -113,7 +113,8 @@ private struct Meter {
             run.missingPrice = size.unknownPrice
             return size.gpusOutside > 0 ? (run, WorkloadAmount(size)) : nil
         }
-        guard let holding = periods[period].pricing.holding(of: pod.template, on: node), holding.pool == nil || includesPools,
+        guard let holding = periods[period].pricing.holding(of: pod.template, on: node),
+            holding.pool == nil || includesPools,
             holding.share.gpuUnits > 0
         else { return nil }
         if let end = holding.nodeDeletedAt { run.until = min(run.until ?? end, end) }

@@ -127,7 +127,9 @@ extension Commitments {
         let running = Dictionary(grouping: leases.filter { $0.endedAt == nil && $0.policy == nil }, by: \.name)
         return Dictionary(grouping: workloads, by: \.namespace).mapValues { entries in
             entries.map { entry in
-                RaisedWorkload(entry, lease: running[entry.name]?.first { $0.namespace == entry.namespace && $0.kind == entry.kind })
+                RaisedWorkload(
+                    entry,
+                    lease: running[entry.name]?.first { $0.namespace == entry.namespace && $0.kind == entry.kind })
             }
         }
     }

@@ -69,7 +69,6 @@ enum WorkloadTime: Sendable, Hashable {
 
     var leaseEnd: Timestamp? { if case .leased(let end, _) = self { end } else { nil } }
 
-
     init(deadline: DurationString?, duty: Duty?, startedAt: Timestamp? = nil) {
         if let duty {
             self = .scheduled(duty)
@@ -103,7 +102,9 @@ enum WorkloadTime: Sendable, Hashable {
         if case .scheduled(let duty) = self { return HourlyCost(amount, duty: duty) }
         // After its end, a halt or an error keeps the workload running for an unknown time.
         if case .leased(let end, let share) = self, end > now {
-            return HourlyCost(mostOf: [(amount: amount * Int128(share) / 1_000, until: nil), (amount: amount, until: end)])
+            return HourlyCost(mostOf: [
+                (amount: amount * Int128(share) / 1_000, until: nil), (amount: amount, until: end),
+            ])
         }
         return HourlyCost(mostOf: [(amount: amount, until: end(from: now))])
     }

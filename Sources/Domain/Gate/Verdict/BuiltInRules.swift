@@ -77,7 +77,8 @@ enum BuiltInRules {
             let isKept: Bool = change.change.state.lease == nil && change.hasChanges && !change.change.kind.isOwn
             // A new Service or ConfigMap costs nothing, and often belongs to the leased workload.
             if input.request.lease != nil, isKept, change.change.before != nil {
-                cause = cause ?? "a lease takes back only new workloads and more replicas; request this change without one"
+                cause =
+                    cause ?? "a lease takes back only new workloads and more replicas; request this change without one"
             }
             return cause.map { (.leaseNotPossible(target: change.title, cause: $0), change.change.stepName) }
         }
@@ -85,7 +86,8 @@ enum BuiltInRules {
         if problems.isEmpty, input.request.lease != nil, let first = direct.first,
             direct.allSatisfy({ $0.change.state.lease == nil && !$0.change.kind.isOwn })
         {
-            problems.append((.leaseNotPossible(target: first.title, cause: "the request starts or enlarges no workload"), nil))
+            problems.append(
+                (.leaseNotPossible(target: first.title, cause: "the request starts or enlarges no workload"), nil))
         }
         let running: Int = new > 0 ? input.context.commitments.leases.count { $0.endedAt == nil } : 0
         if new > 0, running + new > WorkloadLease.maximumKept {

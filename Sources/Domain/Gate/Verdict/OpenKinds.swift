@@ -11,10 +11,14 @@ enum OpenKinds {
     static func denials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
         input.changes.enumerated().flatMap { index, change -> [RuleVerdict] in
             let kind = change.change.kind
-            guard !kind.isOwn, kind != .grant, !input.context.policies.audits(change.change, of: input.request) else { return [] }
+            guard !kind.isOwn, kind != .grant, !input.context.policies.audits(change.change, of: input.request) else {
+                return []
+            }
             let place = VerdictPlace(change: change.change.stepName)
             let matching = scopes.filter { $0.sure.contains(index) && $0.policy.problems.isEmpty }
-            if let finding = problem(with: change, input, matching) { return [denial("kind", .closedTarget, finding, at: place)] }
+            if let finding = problem(with: change, input, matching) {
+                return [denial("kind", .closedTarget, finding, at: place)]
+            }
             var policy: String? { input.context.policies.placeForAllowance(of: kind, for: input.request) }
             guard matching.contains(where: { $0.policy.allowances.openKinds.contains(kind) }) else {
                 if input.request.isManifest { return [] }

@@ -100,7 +100,8 @@ extension PolicyReview {
             add(.expression(approval.rule.name), .requireApproval, finding)
             require(requirement, content: approval.content)
             if let limit = approval.rule.maxGrant, let grant = input.workloads.grant, grant.terms.duration > limit {
-                let cause = "rule \(approval.rule.name) of policy \(policy.name) allows grants of at most \(limit) (maxGrant)"
+                let cause =
+                    "rule \(approval.rule.name) of policy \(policy.name) allows grants of at most \(limit) (maxGrant)"
                 deny(.expression(approval.rule.name), .grantNotApplicable(cause: cause))
             }
         }

@@ -50,7 +50,8 @@ package struct LeaseStep: Sendable, Hashable {
             || (lease.kind == .pod && PodState(live["status"]).isFinished)
         let rest: JSONValue? = lease.ending.remainder(for: live["spec"])
         // The Jobs of a suspended CronJob keep running.
-        let hasWork: Bool = rest != nil || lease.kind == .pod || live[path: "status", "active"]?.arrayValue?.isEmpty == false
+        let hasWork: Bool =
+            rest != nil || lease.kind == .pod || live[path: "status", "active"]?.arrayValue?.isEmpty == false
         // Once the version has moved on, the last write is stored or will be judged again.
         let isSettled: Bool =
             !isPending || (lease.version.map { live[path: "metadata", "resourceVersion"] != .string($0) } ?? hasWork)
@@ -122,7 +123,8 @@ extension WorkloadLease {
 extension Gate {
     /// Why ending a workload would harm more than its own work, such as a volume or a disruption budget; nil if not.
     package static func harm(ofEnding change: TargetChange, under policies: PolicySet) -> String? {
-        let harms: [String] = EffectSearch(DecodedChange(change), under: policies).found.filter { !$0.isOwnWork }.map(\.effect.text)
+        let harms: [String] = EffectSearch(DecodedChange(change), under: policies).found.filter { !$0.isOwnWork }.map(
+            \.effect.text)
         return harms.isEmpty ? nil : "ending it \(harms.inWords)"
     }
 }
@@ -132,5 +134,7 @@ extension WorkloadLease {
     package func isTakenOver(_ live: JSONValue) -> Bool { ending.takeover(of: live) != nil }
 
     /// `scales it back to 2 replicas at 2026-12-30T14:00:00Z`, for a sentence that begins with `Interlock`.
-    package var plan: String { "\(ending.words()) " + (until.map { "at \($0)" } ?? "after \(duration?.description ?? "its lease")") }
+    package var plan: String {
+        "\(ending.words()) " + (until.map { "at \($0)" } ?? "after \(duration?.description ?? "its lease")")
+    }
 }

@@ -28,17 +28,22 @@ struct PlannedLease: Sendable, Hashable {
         throws(WorkloadEnding.Refusal) -> PlannedLease?
     {
         let kinds: WorkloadKinds = context.policies.workloadKinds
-        let running: WorkloadLease? = context.commitments.leases.first { $0.isRunning(on: change, in: request.namespace) }
+        let running: WorkloadLease? = context.commitments.leases.first {
+            $0.isRunning(on: change, in: request.namespace)
+        }
         if let grant = request.grant, change.state.isGranted {
             let left: Int64 = max(1, grant.status.until.second - context.now.second)
-            return PlannedLease(length: .seconds(left), ending: try .stopping(change), mostTotal: grant.status.left(at: context.now))
+            return PlannedLease(
+                length: .seconds(left), ending: try .stopping(change), mostTotal: grant.status.left(at: context.now))
         }
         let annotation: String? = change.state.annotations[InterlockKey.lease]
-        let isNewlyAnnotated: Bool = change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
+        let isNewlyAnnotated: Bool =
+            change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
         let annotated: DurationString? = try length(in: annotation)
         let asked: DurationString? = request.lease ?? annotated
         let byDefault: DurationString? =
-            annotation == "none" ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
+            annotation == "none"
+            ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
         guard asked != nil || byDefault != nil || running != nil else { return nil }
         let isAskedAnew: Bool = asked != nil && (request.lease != nil || isNewlyAnnotated)
         do throws(WorkloadEnding.Refusal) {
@@ -106,7 +111,8 @@ struct PlannedLease: Sendable, Hashable {
     func judged(_ change: TargetChange) -> TargetChange {
         guard start == .renewed, change.through == nil else { return change }
         var whole = change
-        whole.before = ending.isCreated == true ? nil : change.before?.merging(patch: ending.remainder(for: change.before) ?? [:])
+        whole.before =
+            ending.isCreated == true ? nil : change.before?.merging(patch: ending.remainder(for: change.before) ?? [:])
         return whole
     }
 }
@@ -142,7 +148,9 @@ extension PolicySet {
         let action: AllowedAction = change.before == nil ? .create : change.isResumption ? .resume : .scale
         let lengths: [DurationString] = allowing.flatMap { policy in
             policy.allowances.entries.compactMap { entry in
-                guard let length = entry.allowance.lease, policy.answer(for: change, of: request) == .surely else { return nil }
+                guard let length = entry.allowance.lease, policy.answer(for: change, of: request) == .surely else {
+                    return nil
+                }
                 return entry.applies(action, to: change.kind) || entry.applies(.any, to: change.kind) ? length : nil
             }
         }
@@ -160,7 +168,9 @@ extension WorkloadLease {
     }
 
     /// An exhausted budget promises no end, because it can be raised.
-    fileprivate func isRunning(on change: TargetChange, in place: String) -> Bool { policy == nil && isAbout(change, in: place) }
+    fileprivate func isRunning(on change: TargetChange, in place: String) -> Bool {
+        policy == nil && isAbout(change, in: place)
+    }
 }
 
 extension Gate {

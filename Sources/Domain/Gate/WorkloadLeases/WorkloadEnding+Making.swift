@@ -96,7 +96,8 @@ extension WorkloadEnding {
             isPast ? ("scaled", "suspended", "deleted", "set") : ("scales", "suspends", "deletes", "sets")
         if patch.isEmpty { return "\(deletes) it" }
         if let replicas = patch["replicas"]?.integerValue, patch.count == 1 {
-            return "\(scales) it \(isCreated == true ? "" : "back ")to \(replicas) \(replicas == 1 ? "replica" : "replicas")"
+            return
+                "\(scales) it \(isCreated == true ? "" : "back ")to \(replicas) \(replicas == 1 ? "replica" : "replicas")"
         }
         guard isCreated != true else { return "\(suspends) it" }
         let values: [String] = JSONDifference.between(before: nil, after: .object(patch)).map {

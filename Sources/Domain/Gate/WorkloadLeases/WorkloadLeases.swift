@@ -18,11 +18,14 @@ extension [WorkloadLease] {
             for index in indices where self[index].isAbout(change, in: request.namespace) {
                 if change.operation != .delete { self[index].ending.note(change.after) }
                 // It exists, so from now on its absence means that it is gone, and not that it has yet to come.
-                if self[index].ending.isCreated == true, self[index].uid != nil { self[index].from = self[index].from ?? now }
+                if self[index].ending.isCreated == true, self[index].uid != nil {
+                    self[index].from = self[index].from ?? now
+                }
             }
             guard let planned = change.state.lease else { continue }
             let place: Int? = firstIndex { $0.policy == nil && $0.isAbout(change, in: request.namespace) }
-            var lease: WorkloadLease = place.map { self[$0] } ?? WorkloadLease(of: change, named: names[change.name], in: request)
+            var lease: WorkloadLease =
+                place.map { self[$0] } ?? WorkloadLease(of: change, named: names[change.name], in: request)
             if place == nil || lease.ending.patch != planned.ending.patch {
                 lease.ending = planned.ending
                 lease.ending.note(change.after, isFirst: true)
@@ -50,15 +53,14 @@ extension [WorkloadLease] {
         }
     }
 
-    
-
     /// Removes ended entries. That of a grant stays until the grant has counted its pods.
     package mutating func forget(at now: Timestamp, isCounted: (WorkloadLease) -> Bool) {
         removeAll { lease in
             guard let ended = lease.endedAt, isCounted(lease) else { return false }
             return lease.message == nil || now - ended > .seconds(3_600)
         }
-        let surplus = indices.filter { self[$0].endedAt != nil && isCounted(self[$0]) }.dropLast(WorkloadLease.maximumKept / 5)
+        let surplus = indices.filter { self[$0].endedAt != nil && isCounted(self[$0]) }.dropLast(
+            WorkloadLease.maximumKept / 5)
         for index in surplus.reversed() { remove(at: index) }
     }
 }

@@ -59,7 +59,9 @@ public struct AgentTaskSpec: SchemaObject {
             "How long the change lasts. A pool then reverts to its own spec. A workload returns to its earlier size, or stops if the task created it."
         ),
         .optional(
-            "grant", \.grant, "Instead of changes: a time and an amount within which the requester works on its own objects without approvals."),
+            "grant", \.grant,
+            "Instead of changes: a time and an amount within which the requester works on its own objects without approvals."
+        ),
         .optional(
             "sandbox", \.sandbox, "Sandbox in which the agent works on the task. It exists until the task has ended."),
         .collection(

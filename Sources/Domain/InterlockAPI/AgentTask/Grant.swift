@@ -22,29 +22,40 @@ package struct Grant: SchemaObject {
 
     package init() {}
 
+    package init(lasting duration: DurationString, gpus: Int, budget: Money?) {
+        (self.duration, self.gpus, self.budget) = (duration, gpus, budget)
+    }
+
     /// CPUs have no price, so a ceiling limits them instead of the budget.
     package var mostCPUs: Int { cpus ?? max(64, 32 * min(gpus, 1 << 20)) }
 
-    private static let names: SchemaConstraint = .eachItem([.pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"), .maximumLength(253)])
+    private static let names: SchemaConstraint = .eachItem([
+        .pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"), .maximumLength(253),
+    ])
 
     package static let fields: [Field<Self>] = [
         .required("duration", \.duration, "How long the grant lasts after its admission. At most 30 days."),
         .observed("gpus", \.gpus, "GPUs that its workloads may have at a time.", .minimum(0), .maximum(100_000)),
         .optional(
-            "budget", \.budget, "What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.",
+            "budget", \.budget,
+            "What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.",
             .pattern(Money.nonNegativePattern)),
         .optional(
             "cpus", \.cpus,
             "CPUs that its workloads may request at a time, with 16 GiB of memory for each. Default: 32 per GPU, and at least 64.",
             .minimum(0), .maximum(1_000_000)),
         .collection(
-            "serviceAccounts", \.serviceAccounts, "Service accounts other than default that its pods may use.", .atomicItems,
+            "serviceAccounts", \.serviceAccounts, "Service accounts other than default that its pods may use.",
+            .atomicItems,
             .maximumItems(16), names),
-        .collection("secrets", \.secrets, "Existing Secrets that its pods may use.", .atomicItems, .maximumItems(16), names),
         .collection(
-            "volumes", \.volumes, "PersistentVolumeClaims that its pods may mount.", .atomicItems, .maximumItems(16), names),
+            "secrets", \.secrets, "Existing Secrets that its pods may use.", .atomicItems, .maximumItems(16), names),
         .collection(
-            "actions", \.actions, "Actions that it also allows on the objects of others, such as Restart, unless they lose data or work.",
+            "volumes", \.volumes, "PersistentVolumeClaims that its pods may mount.", .atomicItems, .maximumItems(16),
+            names),
+        .collection(
+            "actions", \.actions,
+            "Actions that it also allows on the objects of others, such as Restart, unless they lose data or work.",
             .atomicItems, .maximumItems(16), .eachItem([.oneOf(possibleActions.map(\.rawValue))])),
     ]
 }

@@ -46,7 +46,8 @@ package struct GrantStatus: SchemaObject {
         .required("terms", \.terms, "The grant as it was admitted."),
         .required("user", \.user, "The only user who can work under it."),
         .required("agent", \.agent, "Agent of that user."),
-        .collection("rules", \.rules, "Approval rules that it has met, with the digests of their content.", .atomicItems),
+        .collection(
+            "rules", \.rules, "Approval rules that it has met, with the digests of their content.", .atomicItems),
         .optional("currency", \.currency, "Currency of the amounts."),
         .observed("maxHourly", \.maxHourly, "Estimate of the most that its GPUs cost per hour."),
         .required("from", \.from, "When it was first admitted."),
@@ -54,7 +55,8 @@ package struct GrantStatus: SchemaObject {
         .required("through", \.through, "All cost up to this time is counted."),
         .observed("spent", \.spent, "Measured cost of its pods."),
         .observed(
-            "assumed", \.assumed, "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
+            "assumed", \.assumed,
+            "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
         .observed("gpus", \.gpus, "GPUs that its running pods hold."),
         .collection("objects", \.objects, "Objects that were created under it, as kind/name, by their UIDs."),
@@ -62,9 +64,11 @@ package struct GrantStatus: SchemaObject {
         .observed("writeCount", \.writeCount, "Number of writes that it has allowed."),
         .collection("writes", \.writes, "The last 50 of these writes. The journal has all.", .atomicItems),
         .collection("costs", \.costs, "Measured cost of its running workloads, and of the most expensive ended ones."),
-        .collection("takenOver", \.takenOver, "Workloads that a person has taken over, and that it does not end.", .atomicItems),
+        .collection(
+            "takenOver", \.takenOver, "Workloads that a person has taken over, and that it does not end.", .atomicItems),
         .optional("noticeAt", \.noticeAt, "When Interlock announced its end."),
-        .optional("stoppedAt", \.stoppedAt, "When it ceased to allow writes, and Interlock began to end its workloads."),
+        .optional(
+            "stoppedAt", \.stoppedAt, "When it ceased to allow writes, and Interlock began to end its workloads."),
         .optional("endReason", \.endReason, "Why it stopped."),
         .optional("revokedBy", \.revokedBy, "Approver who revoked it."),
         .optional("endedAt", \.endedAt, "When its last pod had stopped."),

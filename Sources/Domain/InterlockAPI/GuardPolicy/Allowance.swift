@@ -65,7 +65,8 @@ package struct Allowance: SchemaObject {
         .optional("upTo", \.upTo, "Ceilings. A change that exceeds one requires approval."),
         .optional(
             "lease", \.lease,
-            "Lease of the workloads to which these actions add GPUs, unless they ask for a shorter one. A longer lease, or none, requires approval."),
+            "Lease of the workloads to which these actions add GPUs, unless they ask for a shorter one. A longer lease, or none, requires approval."
+        ),
         .optional(
             "maxPerHour", \.maxPerHour,
             "How often one agent or user may perform these actions per hour, on these kinds and in the policy's namespaces.",
@@ -103,7 +104,8 @@ package struct Allowance: SchemaObject {
     /// Fields that only some actions read. An entry that has one without such an action would not limit what it seems to.
     package static let settings: [(field: String, actions: [AllowedAction])] = [
         ("maxFactor", [.scale, .setResources]), ("minReplicas", [.scale]), ("maxReplicas", [.scale]),
-        ("lease", [.create, .scale, .resume, .any]), ("repositories", [.setImage]), ("values", [.setValue]), ("commands", [.exec]),
+        ("lease", [.create, .scale, .resume, .any]), ("repositories", [.setImage]), ("values", [.setValue]),
+        ("commands", [.exec]),
     ]
 
     package static let rules: [SchemaRule] =

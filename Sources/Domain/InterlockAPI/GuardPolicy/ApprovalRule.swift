@@ -50,7 +50,8 @@ public struct ApprovalRule: SchemaObject {
             "validFor", \.validFor, to: .hours(4),
             "How long an approval is valid after Interlock first saw it, or after the approver signed it."),
         .optional(
-            "maxGrant", \.maxGrant, "Longest grant that can meet this rule in advance. With 0s, each change needs its own approval."),
+            "maxGrant", \.maxGrant,
+            "Longest grant that can meet this rule in advance. With 0s, each change needs its own approval."),
     ]
 
     public static let rules: [SchemaRule] = [

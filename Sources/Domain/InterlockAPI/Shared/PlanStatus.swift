@@ -47,9 +47,11 @@ public struct PlanCost: SchemaObject {
             "Monthly cost of the targets after the change. Set only if one of them runs on a schedule."),
         .optional(
             "worstCase", \.worstCase,
-            "Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it."),
+            "Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it."
+        ),
         .optional(
-            "unnoticed", \.unnoticed, "Instead of worstCase, for a workload that nothing ends: its cost before a human can react."),
+            "unnoticed", \.unnoticed,
+            "Instead of worstCase, for a workload that nothing ends: its cost before a human can react."),
         .optional("note", \.note, "What the worst case assumes, or why there is none."),
     ]
 }

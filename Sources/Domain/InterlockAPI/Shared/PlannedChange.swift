@@ -98,7 +98,9 @@ public struct PlannedChange: SchemaObject {
 
     /// Whether the target is a Kubernetes object that the controller does not watch, and that readers of the task may
     /// not be allowed to read.
-    package var hasForeignTarget: Bool { !kind.isOwn && kind != .cloudResource && kind != .sandboxClaim && kind != .grant }
+    package var hasForeignTarget: Bool {
+        !kind.isOwn && kind != .cloudResource && kind != .sandboxClaim && kind != .grant
+    }
 
     public init() {}
 

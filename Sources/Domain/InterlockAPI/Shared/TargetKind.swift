@@ -83,8 +83,9 @@ public struct TargetKind: RawRepresentable, CaseIterable, SchemaValue {
 
     /// Those with a namespace, and Node, which agents can cordon.
     private static let coreKinds = [
-        "ConfigMap", "Endpoints", "Node", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "Secret",
-"Service", "ServiceAccount",
+        "ConfigMap", "Endpoints", "Node", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController",
+        "Secret",
+        "Service", "ServiceAccount",
     ]
 }
 

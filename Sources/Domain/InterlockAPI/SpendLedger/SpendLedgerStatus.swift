@@ -73,7 +73,8 @@ public struct SpendLedgerStatus: SchemaObject {
             "Only in the ledger interlock-workloads: who pays for the workloads that admitted changes have scaled up, and what is reserved for them.",
             .atomicItems),
         .collection(
-            "leases", \.leases, "Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.",
+            "leases", \.leases,
+            "Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.",
             .atomicItems),
         .collection(
             "increases", \.increases,

@@ -49,14 +49,16 @@ package struct WorkloadLease: SchemaObject {
         .optional("agent", \.agent, "Agent that requested the change."),
         .optional("user", \.user, "User who requested it."),
         .optional("task", \.task, "Task that writes the workload, or that has its grant."),
-        .optional("endsWithTask", \.endsWithTask, "Whether the task asked for the lease, so that deleting the task ends it."),
+        .optional(
+            "endsWithTask", \.endsWithTask, "Whether the task asked for the lease, so that deleting the task ends it."),
         .optional("grant", \.grant, "ID of the grant with which the lease ends."),
         .optional("policy", \.policy, "GuardPolicy whose exhausted budget ends the workload."),
         .required("ending", \.ending, "How Interlock ends it."),
         .optional("duration", \.duration, "Length of the lease."),
         .optional("lastingShare", \.lastingShare, "Thousandths of the workload's cost that remain after the lease."),
         .optional("size", \.size, "Under a grant: the most that its pods can request."),
-        .optional("version", \.version, "Resource version on which the last write was allowed, until the next one is read."),
+        .optional(
+            "version", \.version, "Resource version on which the last write was allowed, until the next one is read."),
         .optional("pendingUntil", \.pendingUntil, "Until when the last admitted change may still be stored."),
         .optional("from", \.from, "When the workload first showed the change."),
         .optional("until", \.until, "When the lease ends."),
@@ -78,7 +80,8 @@ package struct WorkloadEnding: SchemaObject {
 
     package static let fields: [Field<Self>] = [
         .observed("patch", \.patch, "Merge patch for the spec. Empty for a pod, which is deleted."),
-        .optional("created", \.isCreated, "Whether the change created or resumed the workload, so that all of it stops."),
+        .optional(
+            "created", \.isCreated, "Whether the change created or resumed the workload, so that all of it stops."),
         .collection(
             "marks", \.marks,
             "Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.",

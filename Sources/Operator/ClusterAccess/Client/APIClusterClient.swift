@@ -69,7 +69,8 @@ public struct APIClusterClient: ClusterClient {
     public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue {
         do {
             return try await client.update(
-                reference.kind, namespace: reference.key.namespace, name: reference.key.name, object: object, dryRun: true)
+                reference.kind, namespace: reference.key.namespace, name: reference.key.name, object: object,
+                dryRun: true)
         } catch {
             throw Self.statusOrError(error)
         }

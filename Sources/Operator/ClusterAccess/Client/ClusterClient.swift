@@ -61,7 +61,9 @@ extension ClusterClient {
     }
 
     /// For clients that replace nothing: no default is known.
-    public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue { object }
+    public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue {
+        object
+    }
 
     public func pods(onNode node: String) async throws -> [JSONValue] {
         try await list(.pod, in: "", labelled: nil).filter { $0[path: "spec", "nodeName"]?.stringValue == node }

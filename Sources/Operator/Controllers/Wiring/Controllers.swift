@@ -142,7 +142,9 @@ struct Controllers: Sendable {
                 context: services.context, admission: services.admission, cache: services.capacity,
                 queryErrors: services.queryErrors, usage: usage, memory: memory)
         }
-        workloadLeases = register("workloadlease", objects: { WorkloadLeaseReconciler.keys(in: cluster) }, lowersLimits: true) {
+        workloadLeases = register(
+            "workloadlease", objects: { WorkloadLeaseReconciler.keys(in: cluster) }, lowersLimits: true
+        ) {
             [memory = WorkloadLeaseReconciler.Memory()] services in
             WorkloadLeaseReconciler(pipeline: services.pipeline, memory: memory)
         }

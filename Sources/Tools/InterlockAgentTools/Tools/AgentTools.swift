@@ -91,6 +91,11 @@ package struct AgentTools: Sendable {
                 result, and onFailure Rollback reverts the change if a check fails.
                 """, arguments: ToolArguments.request, answer: TaskState.shape, effect: .writes(isIdempotent: false)
             ) { try await request($0) },
+            tool(
+                "request_grant",
+                "Requests time and money for a piece of work. Under the grant, you run your own workloads with kubectl, without approvals.",
+                arguments: ToolArguments.grant, answer: TaskState.shape, effect: .writes(isIdempotent: true)
+            ) { try await requestGrant($0) },
         ]
     }
 

@@ -38,11 +38,15 @@ struct ToolArguments: Sendable {
             "cpu": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 500m."],
             "memory": ["type": ["string", "null"], "description": "For SetResources: the new limit, such as 1Gi."],
             "container": ["type": ["string", "null"], "description": "Needed if the pod has several."],
-            "lease": ["type": ["string", "null"], "description": "For a GPUNodePool: how long, such as 2h."],
+            "lease": ["type": ["string", "null"], "description": "For Scale and Resume: how long, such as 2h."],
             "dryRun": [
                 "type": ["boolean", "null"], "description": "Only report the cost and whether it would pass.",
             ],
         ], required: ["operation", "kind", "name", "reason"])
+
+    static let grant: ToolArguments = ToolArguments(
+        schemas: TaskSchema.grantArguments,
+        required: ["objective", "duration"])
 
     static let task = ToolArguments(schemas: ["name": name], required: ["name"])
     static let wait = ToolArguments(schemas: ["name": name, "seconds": WaitingTime.schema], required: ["name"])

@@ -149,7 +149,7 @@ package struct AgentOnboarding: Sendable {
                     - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], \(verbs)}
                     - {apiGroups: [networking.k8s.io], resources: [ingresses], \(verbs)}
                     - {apiGroups: [""], resources: [configmaps, services], \(verbs)}
-                    - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, delete]}
+                    - {apiGroups: [""], resources: [pods], \(verbs)}
                     """)
             + grant(
                 "operations", "Interlock checks these operations like any other write.",
@@ -178,7 +178,8 @@ package struct AgentOnboarding: Sendable {
                 - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], \(Self.verbs)}
                 """)
             + grant(
-                "releases", "The controller reads the previous release and these objects, to plan a Helm command as a whole.",
+                "releases",
+                "The controller reads the previous release and these objects, to plan a Helm command as a whole.",
                 also: controller,
                 rules: """
                     - {apiGroups: [""], resources: [secrets, serviceaccounts], verbs: [get]}
@@ -256,6 +257,7 @@ package struct AgentOnboarding: Sendable {
               - actions: [Create, Scale, SetResources]
                 upTo: {hourly: "50", cpus: "64", memory: 256Gi, pods: 50}
                 maxReplicas: 20
+                # lease: 8h takes back the GPUs that this entry adds, unless the agent asks for more time.
               - {actions: [Reconfigure, Label, Cleanup, Revert, PauseRollout, ResumeRollout]}
               - {actions: [Restart], maxPerHour: 3}
               - {actions: [SetImage], maxPerHour: 6}

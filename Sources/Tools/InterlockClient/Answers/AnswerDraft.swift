@@ -6,7 +6,7 @@ import Text
 package struct AnswerDraft: Sendable {
     package let verb: AnswerVerb
     package var object: GuardedObject
-    package let digest: String
+    package var digest: String
     package let caller: Caller
     /// Whether the answer would count.
     package var eligibility: ApproverEligibility

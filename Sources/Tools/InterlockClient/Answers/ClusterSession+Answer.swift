@@ -50,7 +50,10 @@ extension ClusterSession {
         } else {
             eligibility = .of(caller, on: object, policies: try await policies(), permission: permission)
         }
-        let text = AnswerDraft.text(request.verb, digest: digest, justification: request.justification)
+        let justification: String =
+            request.verb == .approve && emergency == nil
+            ? object.keepingTerms(of: caller.user, in: request.justification) : request.justification
+        let text = AnswerDraft.text(request.verb, digest: digest, justification: justification)
         return AnswerDraft(
             verb: request.verb, object: object, digest: digest, caller: caller,
             eligibility: eligibility,
@@ -90,7 +93,8 @@ extension ClusterSession {
             guard let object = json.flatMap({ ListedObject(PackedJSON($0), kind: kind).decoded() }) else {
                 return true
             }
-            return object.approvals?.given != answers || object.breakGlass != emergencies
+            return object.approvals?.given != answers || (before.wasAdmitted && before.approverTerms != nil)
+                || object.breakGlass != emergencies
         }
         return try found.object.flatMap { found.isSatisfied ? try GuardedObject(json: $0, kind: kind) : nil }
     }

@@ -33,6 +33,8 @@ package struct HistoryEntry: Sendable, Hashable {
     package var requester: String?
     /// What became of the plan: the state of the object, `Admitted` or `Superseded`.
     package var outcome: String
+    /// The grant that the plan has led to, with the writes under it.
+    package var grant: GrantStatus?
 }
 
 extension GuardedObject {
@@ -108,6 +110,6 @@ extension GuardedObject {
             action: action, at: at, by: by, justification: "", kind: kind.kind, key: metadata.key, name: shortName,
             digest: "sha256:" + DigestText.digits(of: digest), change: isLatest ? summary?.briefText : nil,
             requester: task != nil || isCurrent ? requester : admittedRequester,
-            outcome: isCurrent ? state : didAdmit ? "Admitted" : "Superseded")
+            outcome: isCurrent ? state : didAdmit ? "Admitted" : "Superseded", grant: didAdmit ? grant : nil)
     }
 }

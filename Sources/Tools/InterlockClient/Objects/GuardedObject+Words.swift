@@ -27,3 +27,8 @@ extension GuardedObject {
         admittedBy?.digest == digest || (wasAdmitted && plan?.digest == digest)
     }
 }
+
+extension GuardedObject {
+    /// Whether the plan is that of a grant, so that the agent is not bound to the writes of the request.
+    package var plansGrant: Bool { plan?.changes.first?.kind == .grant }
+}

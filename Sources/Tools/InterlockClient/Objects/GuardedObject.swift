@@ -48,6 +48,8 @@ package struct GuardedObject: Sendable {
     var lease: DurationString?
     /// Leases and scale-downs, one line each.
     package var terms: [String] = []
+    package var grant: GrantStatus?
+    package var approverTerms: ApproverTerms?
     /// Of a pool: the nodes that leave it.
     package var drains: [NodeDrain] = []
     /// When the object got its state.
@@ -129,7 +131,8 @@ package struct GuardedObject: Sendable {
         (checks, rollback) = (task.status.checks, task.status.rollback)
         (sandbox, problem) = (task.status.sandbox, task.status.problem)
         calls = task.status.calls.sorted { $0.key < $1.key }.map(\.value)
-        lease = task.spec.lease
+        lease = task.spec.lease ?? task.status.approverTerms?.lease
+        (grant, approverTerms) = (task.status.grant, task.status.approverTerms)
         terms = LeaseLines.lines(of: task)
         since = task.status.session?.lastProgressAt ?? Timestamp(parsing: task.metadata.creationTimestamp ?? "")
         if let length = task.spec.deadline, let start = task.status.session?.startedAt {

@@ -1,9 +1,18 @@
 import Gate
 import InterlockAPI
+import KubeCore
+import KubeRuntime
+import Text
 
 /// Leases and scale-downs as lines of a report.
 enum LeaseLines {
     static func lines(of task: AgentTask) -> [String] {
+        if let grant = task.status.grant {
+            let writes: [String] = grant.writes.suffix(5).map { "          \($0.at?.description ?? "") \($0.summary)" }
+            let count: [String] =
+                writes.isEmpty ? [] : ["writes    \(grant.writeCount.groupedText) under the grant; the latest:"]
+            return ["grant     \(grant.summary(at: .systemNow()))"] + count + writes
+        }
         guard let lease = task.status.lease, let until = lease.until else { return [] }
         return ["lease     " + (lease.endedAt.map { "ended at \($0)" } ?? "until \(until)")]
     }

@@ -28,6 +28,7 @@ package final class ObjectBrief: Sendable {
     package let rank: PendingRank?
     package let capacity: PoolCapacity?
     package let rolloutPhase: RolloutPhase?
+    package let grant: GrantStatus?
     /// Null in a list of the form `text`.
     package let document: PackedJSON
 
@@ -46,6 +47,7 @@ package final class ObjectBrief: Sendable {
         rank = PendingRank(of: object)
         capacity = object.capacity
         rolloutPhase = object.rollout?.phase
+        grant = object.grant
         document = PackedJSON(form == .document ? object.briefJSON(with: summary) : .null)
     }
 

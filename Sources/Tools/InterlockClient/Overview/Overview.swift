@@ -17,6 +17,8 @@ package struct Overview {
     package var policies: Result<[GuardPolicy], ClientError>
     /// Without the tasks that have ended and need nobody.
     package var objects: [NamedKind: Result<[ObjectBrief], ClientError>] = [:]
+    /// Of workloads that do not belong to a grant, the earliest end first. Empty if `costs` cannot be read.
+    package var leases: [WorkloadLease] = []
     /// This month by namespace, and by policy.
     package var costs: Result<(whole: CostStatement, budgets: CostStatement), ClientError>
 
@@ -47,8 +49,12 @@ package struct Overview {
     package var running: [ObjectBrief] {
         readable([.task]).filter {
             TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled && !$0.isHeld
+                && $0.grant == nil
         }
     }
+
+    /// The tasks whose grant has not ended.
+    package var grants: [ObjectBrief] { readable([.task]).filter { $0.grant != nil && $0.grant?.endedAt == nil } }
 
     /// Tasks that wait for a freeze, a halt or another task.
     package var held: [ObjectBrief] { readable([.task]).filter { $0.isHeld } }
@@ -87,13 +93,20 @@ extension ClusterSession {
     /// Of the session's namespace; with the empty name, of all that the user may read.
     package func overview(now: Timestamp, as form: ListForm = .document) async throws -> Overview {
         let policies = try await part { try await all(GuardPolicy.self) }
-        let costs = try await part { try await statements(under: try policies.get(), now: now) }
+        let ledgers = try await part { try await all(SpendLedger.self) }
+        let costs = try await part { statements(of: try ledgers.get(), under: try policies.get(), now: now) }
         var overview = Overview(
             server: client.configuration.server, user: try await caller().user, policies: policies, costs: costs)
         overview.health = try await health(now: now)
         let scope = try await part { try await PendingScope(of: self).namespaces }
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
         overview.isLimited = namespace.isEmpty && scope != .success([""])
+        if case .success(let found) = ledgers {
+            let shown: [String] = overview.namespaces
+            overview.leases = found.flatMap(\.status.leases)
+                .filter { $0.endedAt == nil && $0.grant == nil && (shown.isEmpty || shown.contains($0.namespace)) }
+                .sorted { $0.until ?? now < $1.until ?? now }
+        }
         var stuck = try await stuckList(at: now)
         for kind in NamedKind.guarded {
             overview.objects[kind] = try await part {
@@ -107,10 +120,9 @@ extension ClusterSession {
         return overview
     }
 
-    private func statements(under policies: [GuardPolicy], now: Timestamp) async throws -> (
+    private func statements(of ledgers: [SpendLedger], under policies: [GuardPolicy], now: Timestamp) -> (
         whole: CostStatement, budgets: CostStatement
     ) {
-        let ledgers = try await all(SpendLedger.self)
         func statement(by grouping: CostStatement.Grouping, in namespace: String?) -> CostStatement {
             CostStatement(
                 grouping, of: CostMonth(at: now), ledgers: ledgers, policies: policies, in: namespace,

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// Why an object needs a person.
@@ -52,6 +53,7 @@ extension GuardedObject {
         document["hourlyCost"] = capacity?.hourlyCost?.json
         document["currency"] = capacity?.currency?.json
         document["serving"] = rollout?.serving.json
+        document["grant"] = grant?.document(at: .systemNow())
         return .object(document)
     }
 }

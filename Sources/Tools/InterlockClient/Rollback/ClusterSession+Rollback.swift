@@ -8,9 +8,13 @@ extension ClusterSession {
     /// What a rollback of the task would do, the last change first.
     package func rollback(of task: AgentTask) async throws -> [TaskRollback] {
         let title = "AgentTask \(printable(task.metadata.name))"
+        guard task.requestedGrant == nil else {
+            throw ClientError(
+                .conflict, "\(title) is a grant; \(Invocation.command("grant revoke")) ends it and its workloads")
+        }
         guard task.spec.lease == nil else {
             throw ClientError(
-                .conflict, "\(title) has a lease, which changes no spec; delete the task to end the lease now")
+                .conflict, "\(title) has a lease, which ends by itself; delete the task to end the lease now")
         }
         guard let admission = task.status.admission else {
             throw ClientError(

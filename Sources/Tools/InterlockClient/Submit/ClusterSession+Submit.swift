@@ -91,11 +91,14 @@ extension ClusterSession {
     /// The same for a spec that has its changes or writes.
     package func submit(_ spec: AgentTaskSpec) async throws -> String {
         let user = try await caller().user
-        let digest = String(ContentDigest.sha256([.string(user), spec.writes.json, spec.changes.json]).suffix(32))
+        let content: [JSONValue] =
+            [.string(user), spec.writes.json, spec.changes.json] + [spec.grant?.json].compactMap(\.self)
+        let digest = String(ContentDigest.sha256(.array(content)).suffix(32))
         let options = ListOptions(labelSelector: "\(TaskOrigin.contentLabel)=\(digest)")
         for json in try await client.listAll(AgentTask.kind, namespace: namespace, options: options).objects {
             let task = try AgentTask(json: json)
             if task.metadata.annotations[InterlockKey.requestedBy] == user, task.status.phase?.isEnd != true,
+                task.status.grant?.stoppedAt == nil,
                 task.status.steps.allSatisfy({ $0.phase == .pending }) || !spec.isAppliedByRequester
             {
                 return task.metadata.name

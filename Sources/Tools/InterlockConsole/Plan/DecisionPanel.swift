@@ -81,7 +81,7 @@ struct DecisionPanel {
         guard refusal == nil || mayDeny else { return hint }
         let fields = [
             hint, ConsoleForm.reason("Reason (recorded with your decision)"), refusal == nil ? confirmation : "",
-            buttons([refusal == nil ? approve : "", mayDeny ? deny : ""]),
+            buttons([refusal == nil ? approve : "", mayDeny ? deny : ""]), refusal == nil ? terms : "",
             ConsoleParts.quiet("Your decision applies only to plan \(DigestText.short(summary.digest))."),
         ]
         return form(digest: summary.digest, fields)
@@ -130,6 +130,39 @@ struct DecisionPanel {
                     "id": "confirm", "name": "confirm", "autocomplete": "off", "autocapitalize": "none",
                     "spellcheck": "false",
                 ]))
+    }
+
+    /// Other ways to approve a request for workloads: with an end, or for the whole piece of work.
+    private var terms: HTML {
+        guard let task = object.task, !object.plansGrant, object.approverTerms == nil, summary.deletedNames.isEmpty,
+            object.plan?.changes.contains(where: \.kind.isOwn) == false
+        else { return "" }
+        func field(_ name: String, _ label: String, _ example: String) -> HTML {
+            HTML(
+                "label", [:], HTML(label), HTML("input", ["name": name, "placeholder": example, "autocomplete": "off"]))
+        }
+        func button(_ verb: String, _ title: String) -> HTML {
+            buttons([HTML("button", ["name": "verb", "value": verb], HTML(title))])
+        }
+        let lease: HTML = ConsoleParts.more(
+            "Approve with an end",
+            [
+                ConsoleParts.quiet("Interlock takes back what the request starts or adds after this time."),
+                field("lease", "Lease", "4h"), button("lease", "Approve with this lease"),
+            ])
+        let grant: HTML = ConsoleParts.more(
+            "Approve for this work",
+            [
+                ConsoleParts.quiet(
+                    """
+                    Until the time or the money ends, the agent can create, change, enter and delete its own workloads with \
+                    the access that this request has, and repeat the routine actions of this request on any object.
+                    """),
+                field("for", "Duration", "12h"), field("gpus", "GPUs at a time", "16"),
+                field("budget", "Budget for these GPUs", "300"),
+                button("grant", "Approve as a grant"),
+            ])
+        return HTML([lease, task.isAppliedByRequester ? grant : ""])
     }
 
     private var approve: HTML {

@@ -1,4 +1,5 @@
 import Differences
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
@@ -14,6 +15,7 @@ struct ConsoleActions: Sendable {
     func perform(_ path: String, _ form: [String: String]) async throws {
         switch path {
         case "/answer": try await answer(form)
+        case "/revoke": try await revoke(form)
         case "/rollback": try await rollBack(form)
         case "/rollout": try await steerRollout(form)
         case "/halt": try await halt(form)
@@ -26,22 +28,55 @@ struct ConsoleActions: Sendable {
     private func answer(_ form: [String: String]) async throws {
         let reason = (form["reason"] ?? "").withoutOuterSpace
         guard !reason.isEmpty else { throw ClientError(.invalid, "a reason is required") }
-        guard let verb = AnswerVerb(rawValue: form["verb"] ?? ""), verb != .breakGlass,
+        let terms: ApproverTerms? = try Self.terms(in: form)
+        guard let verb = terms == nil ? AnswerVerb(rawValue: form["verb"] ?? "") : .approve, verb != .breakGlass,
             let kind = PendingList.kinds.first(where: { $0.kind == form["kind"] }), let name = form["name"],
             let digest = form["digest"], DigestText.isComplete(digest)
         else { throw Self.incomplete }
         let place = session.inNamespace(form["namespace"] ?? "")
         let request = AnswerRequest(
-            verb: verb, object: GuardedReference(kind: kind, name: name), justification: reason, digest: digest)
+            verb: verb, object: GuardedReference(kind: kind, name: name),
+            justification: (terms.map { $0.text + " " } ?? "") + reason, digest: digest)
         let check = try await place.check(try await place.draft(request))
         if let reason = check.reason, !check.isWritten { throw ClientError(.conflict, reason) }
         if verb == .approve, !check.draft.isReview {
             try await confirm(check.draft.object, typed: form["confirm"], at: place)
         }
-        let given = try await place.write(check.draft)
+        var draft: AnswerDraft = check.draft
+        if let terms { draft = try await place.draft(afterStating: terms, in: draft, request) }
+        let given = try await place.write(draft)
         if let message = check.reason ?? given.outdatedMessage { throw ClientError(.conflict, message) }
         // The next page is to say what the answer did. If the controller is slower than that, the page says so.
         _ = try await place.counted(given, limit: .seconds(2))
+    }
+
+    private static func terms(in form: [String: String]) throws -> ApproverTerms? {
+        func value<Value>(_ name: String, such example: String, _ parse: (String) -> Value?) throws -> Value? {
+            let text: String = (form[name] ?? "").withoutOuterSpace
+            guard let value = parse(text) else {
+                if text.isEmpty { return nil }
+                throw ClientError(.invalid, "nothing was approved: \"\(printable(text, limit: 40))\" is not \(example)")
+            }
+            return value
+        }
+        guard form["verb"] != AnswerVerb.deny.rawValue else { return nil }
+        let terms: ApproverTerms? = try ApproverTerms(
+            lease: try value("lease", such: "a duration such as 4h", DurationString.init(parsing:)),
+            grantFor: try value("for", such: "a duration such as 12h", DurationString.init(parsing:)),
+            gpus: try value("gpus", such: "a number of GPUs") { Int($0) },
+            budget: try value("budget", such: "an amount such as 300", Money.init(parsing:)))
+        // Values that were typed count whichever button is pressed, so that a request is never approved without its end.
+        guard terms != nil || !["lease", "grant"].contains(form["verb"]) else {
+            throw ClientError(.invalid, "nothing was approved: enter a duration")
+        }
+        return terms
+    }
+
+    private func revoke(_ form: [String: String]) async throws {
+        guard let namespace = form["namespace"], let name = form["name"], let reason = form["reason"] else {
+            throw Self.incomplete
+        }
+        _ = try await session.inNamespace(namespace).revokeGrant(name, because: reason, limit: .seconds(5))
     }
 
     private func confirm(_ object: GuardedObject, typed: String?, at place: ClusterSession) async throws {

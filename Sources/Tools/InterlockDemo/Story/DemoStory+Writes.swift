@@ -9,7 +9,7 @@ import YAML
 
 /// The scene with an agent that has never heard of Interlock.
 extension DemoStory {
-    private static let shop: String = "shop"
+    static let shop: String = "shop"
     private static let deployments: ResourceKind = ResourceKind(
         group: "apps", version: "v1", kind: "Deployment", plural: "deployments")
 

@@ -20,7 +20,7 @@ struct DemoStory {
         try await tripled()
         try await overBudget()
         try await unmodifiedAgent()
-        try await drift()
+        try await granted()
         try await killed()
         try await leased()
     }
@@ -135,23 +135,6 @@ struct DemoStory {
         }
         try await showMessage(task, in: Self.prod)
         try await expectAbsent(GPUNodePool.kind, "h100-training", in: Self.prod, "no pool h100-training was created")
-    }
-
-    private mutating func drift() async throws {
-        report.scene("Interlock reverts a manual change to a ConfigMap that it delivered")
-        let name = "devops-assistant-agent"
-        let before = try await stage.admin.client.get(.configMap, namespace: Self.prod, name: name)
-        let patch = #"{"data":{"stable":"my-own-revision"}}"#
-        report.command("kubectl -n \(Self.prod) patch configmap \(name) --type merge -p '\(patch)'", as: "admin")
-        _ = try await stage.admin.client.mergePatch(
-            .configMap, namespace: Self.prod, name: name, patch: try JSONValue(parsing: patch))
-        let found = try await stage.admin.wait(for: .configMap, namespace: Self.prod, name: name) { object in
-            object?["data"] == before["data"]
-                && object?[path: "metadata", "resourceVersion"] != before[path: "metadata", "resourceVersion"]
-        }
-        report.check(
-            "ConfigMap \(name) points to the admitted revision again", found.isSatisfied,
-            found: found.object?["data"]?.text() ?? "no ConfigMap")
     }
 
     private mutating func killed() async throws {

@@ -44,6 +44,10 @@ package struct AnswerReport {
             "you", [effect, earlier.map { "this replaces your previous decision: \($0)" }].compactMap(\.self))
     }
 
+    package func preview(_ terms: ApproverTerms) -> [String] {
+        Facts(terminal: terminal).lines("terms", terms.explanation, style: .bold) + [""]
+    }
+
     package func written(_ answer: GivenAnswer) -> [String] {
         answer.outdatedMessage.map { terminal.paragraph($0, style: .yellow) } ?? [result(of: answer.draft)]
     }
@@ -63,9 +67,10 @@ package struct AnswerReport {
             }
             let approvals = now.plan?.digest == digest ? now.summary?.approvals : nil
             let count = approvals.flatMap { $0.quorum > 0 ? "\($0.have) of \($0.quorum), admitted" : nil }
-            let next =
+            let start: String =
                 now.task?.isAppliedByRequester == true
                 ? "it now waits for the agent to repeat its command" : "the change starts now"
+            let next: String = now.grant.map { "the agent can work under the grant until \($0.until)" } ?? start
             return [terminal.styled("\(count ?? "Admitted"): \(next).", .green), "Follow it with \(why)"]
         }
         if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {

@@ -1,7 +1,9 @@
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import KubeRuntime
 import Text
 
 /// The output of `history`.
@@ -72,6 +74,15 @@ package struct HistoryReport {
         let change = entry.change ?? "Plan \(DigestText.short(entry.digest)), whose changes the object no longer stores"
         return [change + (entry.requester.map { "; requested by \($0)" } ?? "")]
             + (entry.justification.isEmpty ? [] : ["Reason: \"\(entry.justification)\""])
+            + (entry.grant.map(writes) ?? [])
+    }
+
+    private static func writes(under grant: GrantStatus) -> [String] {
+        let shown: ArraySlice<GrantedWrite> = grant.writes.suffix(10)
+        let rest: Int = grant.writeCount - shown.count
+        return ["Grant: \(grant.summary(at: .systemNow()))"]
+            + (rest > 0 ? ["\(NumberText.count(rest, "earlier write")), and then:"] : [])
+            + shown.map { "\($0.at.map(text) ?? "") \($0.summary)" }
     }
 
     private static func user(of entry: HistoryEntry) -> String {
@@ -109,6 +120,7 @@ package struct HistoryReport {
         ]
         var object = JSONObject()
         for case (let name, let value?) in members { object[name] = .string(value) }
+        object["grant"] = entry.grant?.document(at: .systemNow())
         return .object(object)
     }
 }

@@ -54,7 +54,7 @@ extension Terminal {
     }
 
     /// The same with the indentation.
-    func paragraph(_ text: String, indent: Int = 0, style: Style? = nil) -> [String] {
+    package func paragraph(_ text: String, indent: Int = 0, style: Style? = nil) -> [String] {
         wrapped(text, indent: indent).map { line in
             String(repeating: " ", count: indent) + (style.map { styled(line, $0) } ?? line)
         }

@@ -25,6 +25,7 @@ package enum OverviewDocument {
         list("waiting", overview.queue, of: NamedKind.guarded)
         list("held", overview.held, of: [.task])
         list("running", overview.running, of: [.task])
+        list("grants", overview.grants, of: [.task])
         list("rollouts", overview.rollouts, of: [.agent])
         list("pools", overview.readable([.pool]), of: [.pool])
         switch overview.policies {
@@ -37,6 +38,7 @@ package enum OverviewDocument {
         switch overview.costs {
         case .success(let costs):
             document.add("costs", CostDocument.json(costs.whole))
+            document.add("leases", overview.leases.json)
             document.add("costsByPolicy", CostDocument.json(costs.budgets))
         case .failure(let error): unreadable["costs"] = .string(error.message)
         }

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import KubeRuntime
 import Summaries
 import Text
 
@@ -20,7 +21,7 @@ package struct OverviewReport {
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
         let state = overview.health.flatMap(health) + stuck + halts + audits
-        return [title, state, waiting + running + rollouts, pools + money + closings].paragraphs
+        return [title, state, waiting + running + grants + leases + rollouts, pools + money + closings].paragraphs
     }
 
     private var place: String {
@@ -88,6 +89,20 @@ package struct OverviewReport {
         let tasks = overview.running
         return facts.lines("running", tasks.isEmpty ? "no tasks" : Self.count(tasks.count, "task"))
             + listed(tasks, all: "list tasks") { "\($0.state), \($0.text)" }
+    }
+
+    private var grants: [String] {
+        let tasks: [ObjectBrief] = overview.grants
+        if tasks.isEmpty { return [] }
+        return facts.lines("grants", tasks.count.groupedText)
+            + listed(tasks, all: "grant list") { $0.grant?.summary(at: .systemNow()) ?? "" }
+    }
+
+    private var leases: [String] {
+        let entries: [String] = overview.leases.map {
+            "\($0.namespace)/\($0.title): \($0.message ?? "Interlock \($0.plan)")"
+        }
+        return facts.lines("leases", first(entries, all: "status -A -o json"))
     }
 
     private var rollouts: [String] {

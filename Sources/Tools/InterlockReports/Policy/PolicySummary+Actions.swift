@@ -10,6 +10,11 @@ extension PolicySummary {
             items.append(
                 "nodes above the minimum size of pools, when the daily or monthly budget is spent (budget.onExhausted)")
         }
+        if spec.budget?.exhaustion == .endWorkloads {
+            items.append(
+                "what agents have added to workloads, 15 minutes after the daily or monthly budget is spent (budget.onExhausted)"
+            )
+        }
         if spec.budget?.charge == .running {
             items.append(
                 "nodes above the minimum size of autoscaled pools, early enough to stay within the daily or monthly budget; these pools reserve only their minimum size, and reopen in the next period (budget.charge)"

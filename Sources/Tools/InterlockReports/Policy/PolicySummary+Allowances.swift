@@ -34,6 +34,7 @@ extension PolicySummary {
         }
         let bounds: [String?] = [
             rule.upTo.flatMap(text), rule.maxPerHour.map { "at most \($0) per hour" },
+            rule.lease.map { "with GPUs for \($0), unless the request has its own lease" },
             rule.maxFactor.map { "by a factor of at most \($0)" },
             rule.minReplicas.map { "to at least \($0) replicas" },
             rule.maxReplicas.map { "to at most \($0) replicas" },

@@ -15,6 +15,9 @@ extension PolicySummary {
             }
             if rule.separationOfDuties { text += ", not the requester" }
             if rule.requireJustification { text += ", with a justification" }
+            if let longest = rule.maxGrant {
+                text += longest > .seconds(0) ? ", or by a grant of at most \(longest)" : ", never by a grant"
+            }
             switch rule.secondFactor {
             case .none: break
             case .securityKey: text += ", signed with a hardware key that requires a touch"

@@ -1,7 +1,9 @@
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// What `submit` and `wait` print about a request.
@@ -48,9 +50,12 @@ package struct RequestReport {
         case .admitted:
             let approvers = object.summary?.approvals.approvedBy ?? []
             let by = approvers.isEmpty ? "" : ", approved by \(printable(approvers.joined(separator: " and ")))"
-            let next =
+            let exact: [String] =
                 object.task?.isAppliedByRequester == true
                 ? ["Make exactly the requested writes within an hour. Each write is allowed once."] : []
+            let next: [String] =
+                object.grant.map { ["Work with your usual tools. The grant: \($0.summary(at: .systemNow()))."] }
+                ?? exact
             return ["\(object.title) is admitted\(by)."] + next
         }
     }
@@ -61,6 +66,7 @@ package struct RequestReport {
             "name": .string(object.metadata.name), "state": .string(state.rawValue),
         ]
         (members["message"], members["summary"]) = (object.message?.json, object.summary?.json)
+        members["grant"] = object.grant?.document(at: .systemNow())
         return .object(members)
     }
 }

@@ -52,6 +52,11 @@ extension WhyReport {
     }
 
     private func withoutAttention(_ object: GuardedObject) -> [String] {
+        if let grant = object.grant {
+            guard grant.stoppedAt == nil else { return [] }
+            return facts.lines("next", "the grant ends by itself; to end it now, revoke it")
+                + [facts.command("", "grant revoke \(object.argument) -m \"why\"")]
+        }
         if object.state == TaskPhase.applying.rawValue, object.task?.isAppliedByRequester == true {
             return facts.lines("next", "the agent must repeat its command; nothing changes until it does")
         }

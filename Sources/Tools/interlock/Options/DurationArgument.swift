@@ -3,10 +3,12 @@ import KubeCore
 
 /// A duration such as 90s, 2h or 1d.
 struct DurationArgument: ExpressibleByArgument, Sendable {
-    let duration: Duration
-    let defaultValueDescription: String
+    let length: DurationString
 
-    init(_ length: DurationString) { (duration, defaultValueDescription) = (length.duration, length.description) }
+    var duration: Duration { length.duration }
+    var defaultValueDescription: String { length.description }
+
+    init(_ length: DurationString) { self.length = length }
 
     init?(argument: String) {
         guard let length = DurationString(parsing: argument), length.duration >= .zero,

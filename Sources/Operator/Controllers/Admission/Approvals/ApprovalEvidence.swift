@@ -91,7 +91,8 @@ extension ApprovalVerifier {
     /// An approver revokes a grant with a denial, and whoever may edit its task suspends that.
     func revocation(of task: AgentTask) -> (isRevoked: Bool, by: String?) {
         let provenance: Provenance = provenance(of: task, .creator, task.status.approvals)
-        let notes: [ApprovalAnnotation] = provenance.trust == .apiServer ? provenance.notes(in: task.metadata.annotations) : []
+        let notes: [ApprovalAnnotation] =
+            provenance.trust == .apiServer ? provenance.notes(in: task.metadata.annotations) : []
         let approver: String? = task.status.grant?.revoker(among: notes)
         return (approver != nil || task.spec.suspend || task.metadata.isBeingDeleted, approver)
     }

@@ -11,7 +11,9 @@ extension AdmissionService {
         let gate: GateContext = lock.assumed.gateContext(for: request.uid, at: context.now())
         for change in Gate.leasedChanges(of: request, in: gate) {
             let verb: String = change.kind == .pod ? "delete" : "patch"
-            guard let kind = try await context.client.resourceKind(change.kind.name, apiVersion: change.apiVersion ?? "v1"),
+            guard
+                let kind = try await context.client.resourceKind(
+                    change.kind.name, apiVersion: change.apiVersion ?? "v1"),
                 try await !context.client.may(verb, kind, in: request.namespace)
             else { continue }
             request.unavailable.append(

@@ -17,13 +17,17 @@ final class AssumedAdmissions: Sendable {
 
         fileprivate var holder: String {
             switch self {
-            case .task(_, let uid, _, _), .grant(_, let uid, _, _), .pool(_, let uid, _, _), .uncertainPool(_, let uid, _, _): uid
+            case .task(_, let uid, _, _), .grant(_, let uid, _, _), .pool(_, let uid, _, _),
+                .uncertainPool(_, let uid, _, _):
+                uid
             }
         }
 
         fileprivate var version: String {
             switch self {
-            case .task(_, _, let version, _), .grant(_, _, let version, _), .pool(_, _, let version, _), .uncertainPool(_, _, let version, _): version
+            case .task(_, _, let version, _), .grant(_, _, let version, _), .pool(_, _, let version, _),
+                .uncertainPool(_, _, let version, _):
+                version
             }
         }
 

@@ -55,7 +55,8 @@ struct AgentWrite: Sendable {
         var spec = AgentTaskSpec()
         spec.agent = agent
         let requested: [RequestedWrite] = writes.enumerated().map { index, write in
-            write.requested(named: title == nil ? name : "\(write.target.kind.name.lowercased().prefix(50))-\(index + 1)")
+            write.requested(
+                named: title == nil ? name : "\(write.target.kind.name.lowercased().prefix(50))-\(index + 1)")
         }
         spec.objective = title ?? requested[0].title
         spec.justification = AgentTaskSpec.noJustification

@@ -17,7 +17,8 @@ extension WriteJudge {
         let now: Timestamp = context.now()
         let known: [AgentTask] = context.cluster.grants(in: write.namespace).filter { task in
             guard let grant = task.status.grant, grant.user == write.review.user else { return false }
-            return grant.isRunning(at: now) || grant.isSpent(at: now) || (write.write.verb == .delete && grant.owns(write.write.stored))
+            return grant.isRunning(at: now) || grant.isSpent(at: now)
+                || (write.write.verb == .delete && grant.owns(write.write.stored))
         }
         // The agent may learn of the admission before the cache does.
         let keys = Set(known.map(\.key) + admission.lock.assumed.grants(in: write.namespace))
@@ -39,29 +40,40 @@ extension WriteJudge {
     private func liveGrants(_ keys: Set<ObjectKey>, of write: AgentWrite) async throws -> [(AgentTask, GrantStatus)] {
         var found: [(AgentTask, GrantStatus)] = []
         for key in keys {
-            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else { continue }
+            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
+                continue
+            }
             let task = try AgentTask(json: json)
             guard let grant = task.status.grant, grant.user.utf8.elementsEqual(write.review.user.utf8),
-                grant.agent == write.task.spec.agent, !admission.approvals.revocation(of: task).isRevoked || grant.endReason == .exhausted
+                grant.agent == write.task.spec.agent,
+                !admission.approvals.revocation(of: task).isRevoked || grant.endReason == .exhausted
             else { continue }
             found.append((task, grant))
         }
-        return found.sorted { ($0.1.stoppedAt == nil ? 0 : 1, $0.1.until, $0.1.id) < ($1.1.stoppedAt == nil ? 0 : 1, $1.1.until, $1.1.id) }
+        return found.sorted {
+            ($0.1.stoppedAt == nil ? 0 : 1, $0.1.until, $0.1.id) < ($1.1.stoppedAt == nil ? 0 : 1, $1.1.until, $1.1.id)
+        }
     }
 
-    private func judge(_ asked: ChangeRequest, of write: AgentWrite, under grant: GrantStatus, in task: AgentTask) async throws -> GrantAnswer {
+    private func judge(_ asked: ChangeRequest, of write: AgentWrite, under grant: GrantStatus, in task: AgentTask)
+        async throws -> GrantAnswer
+    {
         let (now, name, policies) = (context.now(), task.metadata.name, context.cluster.policySetNow)
         var change: TargetChange = asked.changes[0]
         change.state.isGranted = try await isOwn(write, under: grant)
         if grant.isSpent(at: now), change.state.isGranted, policies.workloadKinds.mayGrow(by: [change]) {
-            let finding = Finding.grantSpent(grant: name, limit: grant.terms.budget ?? .zero, currency: grant.currency ?? "", until: grant.until)
-            var verdict = WriteVerdict(.denied, because: FindingSentence(rule: RuleName(policy: RuleName.baseline, rule: "grant")).text(of: finding))
+            let finding = Finding.grantSpent(
+                grant: name, limit: grant.terms.budget ?? .zero, currency: grant.currency ?? "", until: grant.until)
+            var verdict = WriteVerdict(
+                .denied,
+                because: FindingSentence(rule: RuleName(policy: RuleName.baseline, rule: "grant")).text(of: finding))
             verdict.grant = name
             return .decided(verdict)
         }
         change.state.grantedUIDs = Set(grant.objects.keys)
         var request: ChangeRequest = asked
-        request.changes[0] = try await WorkloadReader(context, in: write.namespace).withNeighbors(change, under: policies)
+        request.changes[0] = try await WorkloadReader(context, in: write.namespace).withNeighbors(
+            change, under: policies)
         request.grant = ActiveGrant(task: name, status: grant)
         request.grant?.ownSecrets = try await ownSecrets(namedBy: change, under: grant, in: write.namespace)
         if let reason = Gate.reason(againstGrantOf: request, in: gateContext(for: request)) {
@@ -71,7 +83,9 @@ extension WriteJudge {
         var verdict: WriteVerdict = try await admit(request, of: write)
         if verdict.exceedsGrant {
             // A workload may have finished since it was last read.
-            try await WorkloadLeaseReconciler(pipeline: pipeline).follow(in: write.namespace, grants: [task]) { $0.grant == grant.id }
+            try await WorkloadLeaseReconciler(pipeline: pipeline).follow(in: write.namespace, grants: [task]) {
+                $0.grant == grant.id
+            }
             verdict = try await admit(request, of: write)
         }
         guard verdict.outcome != .approvalNeeded else {
@@ -83,7 +97,8 @@ extension WriteJudge {
         verdict.advice = ["Interlock: under grant \(name): \(grant.summary(at: now))"]
         guard !write.review.isDryRun else { return .decided(verdict) }
         var status: AgentTaskStatus = task.status
-        status.grant?.note(change, named: write.review.key.name, isWorkload: policies.workloadKinds.mayRunPods(change.kind), at: now)
+        status.grant?.note(
+            change, named: write.review.key.name, isWorkload: policies.workloadKinds.mayRunPods(change.kind), at: now)
         guard try await context.write(status, of: task) != .outdated else {
             // The next try finds the lease that this one has recorded, and must not count it twice.
             try await pipeline.ledgers.release(verdict.hold)
@@ -107,12 +122,16 @@ extension WriteJudge {
         let uid: String? = top[path: "metadata", "uid"]?.stringValue
         return grant.owns(top) && top[path: "metadata", "annotations", InterlockKey.keep] == nil
             && !context.cluster.workloadLeases.contains {
-                $0.grant == grant.id && $0.uid == uid && ($0.isForeign == true || ($0.endedAt == nil && $0.isTakenOver(top)))
+                $0.grant == grant.id && $0.uid == uid
+                    && ($0.isForeign == true || ($0.endedAt == nil && $0.isTakenOver(top)))
             }
     }
 
     private func controller(of object: JSONValue, in namespace: String) async throws -> JSONValue? {
-        guard let reference = object[path: "metadata", "ownerReferences"]?.arrayValue?.first(where: { $0["controller"] == true }),
+        guard
+            let reference = object[path: "metadata", "ownerReferences"]?.arrayValue?.first(where: {
+                $0["controller"] == true
+            }),
             let version = reference["apiVersion"]?.stringValue, ["apps/v1", "batch/v1"].contains(version),
             let name = reference["name"]?.stringValue, ObjectName.isPossible(name),
             let kind = try await context.client.resourceKind(reference["kind"]?.stringValue ?? "", apiVersion: version)
@@ -121,15 +140,21 @@ extension WriteJudge {
             // The controller may list ReplicaSets, but not get one.
             let found: [JSONValue?] =
                 kind.kind == "ReplicaSet"
-                ? try await context.client.list(kind, in: namespace, labelled: "pod-template-hash=\(name.split(separator: "-").last ?? "")")
-                : [try await context.client.get(ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: name)))]
+                ? try await context.client.list(
+                    kind, in: namespace, labelled: "pod-template-hash=\(name.split(separator: "-").last ?? "")")
+                : [
+                    try await context.client.get(
+                        ResourceReference(kind: kind, key: ObjectKey(namespace: namespace, name: name)))
+                ]
             return found.compactMap(\.self).first { $0[path: "metadata", "uid"] == reference["uid"] }
         } catch let status as Status where status.hasCode(.forbidden, .badRequest) {
             return nil
         }
     }
 
-    private func ownSecrets(namedBy change: TargetChange, under grant: GrantStatus, in namespace: String) async throws -> Set<String> {
+    private func ownSecrets(namedBy change: TargetChange, under grant: GrantStatus, in namespace: String) async throws
+        -> Set<String>
+    {
         var own: Set<String> = []
         for name in GrantedFields.references(of: change).secrets where grant.objects.values.contains("Secret/\(name)") {
             let reference = ResourceReference(kind: .secret, key: ObjectKey(namespace: namespace, name: name))
@@ -140,5 +165,7 @@ extension WriteJudge {
 }
 
 extension GrantStatus {
-    fileprivate func owns(_ object: JSONValue?) -> Bool { objects[object?[path: "metadata", "uid"]?.stringValue ?? ""] != nil }
+    fileprivate func owns(_ object: JSONValue?) -> Bool {
+        objects[object?[path: "metadata", "uid"]?.stringValue ?? ""] != nil
+    }
 }

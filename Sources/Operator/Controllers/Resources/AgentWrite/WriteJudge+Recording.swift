@@ -34,7 +34,8 @@ extension WriteJudge {
         details["confirmed"] = outcome.map { .bool($0 == .stored) }
         acts.add(
             verdict.passes ? ActName.writePassed : ActName.writeRefused, key: write.review.uid, by: write.review.user,
-            message: entry.summary + (verdict.grant.map { ", under grant \($0)" } ?? "") + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
+            message: entry.summary + (verdict.grant.map { ", under grant \($0)" } ?? "")
+                + (entry.reason.isEmpty ? "" : ": \(entry.reason)"),
             policies: policy.map { [$0] } ?? [], digest: verdict.summary?.digest, details: details)
         journal.add(acts.entries)
         // No later event is deduplicated against these, so free their IDs.

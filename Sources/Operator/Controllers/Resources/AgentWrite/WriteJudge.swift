@@ -195,7 +195,8 @@ struct WriteJudge: Sendable {
     /// The verdict on a request that holds and records nothing.
     func preview(_ write: AgentWrite) -> WriteVerdict {
         let plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
-        let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: write.request, plan: plan)
+        let request = AdmissionRequest(
+            writeTo: write.target.kind, write.target.metadata, change: write.request, plan: plan)
         // More users can read the journal, which gets the summary, than the targets.
         switch pipeline.judge(request, isStored: true, at: context.now()) {
         case .success: return WriteVerdict(.allowed)

@@ -70,21 +70,33 @@ struct WriteVerdict: Sendable {
     }
 
     /// Agents cannot know about leases and grants, so the answer tells them where one would help.
-    private static func advice(onEndOf plan: PlanStatus, _ summary: PlanSummary, of write: AgentWrite, passes: Bool) -> [String] {
+    private static func advice(onEndOf plan: PlanStatus, _ summary: PlanSummary, of write: AgentWrite, passes: Bool)
+        -> [String]
+    {
         guard write.parts.count == 1, !write.review.isOfHelmHistory, let change = plan.changes.first else { return [] }
-        guard change.lease == nil else { return passes && !write.review.isDryRun ? ["Interlock: \(summary.headline)"] : [] }
-        if passes, change.differences.contains(where: { $0.path.hasSuffix("interlock.dev~1lease") && $0.to != nil && $0.to != "none" }) {
-            return ["Interlock: nothing has a lease yet. The annotation applies to your next increase of this workload."]
+        guard change.lease == nil else {
+            return passes && !write.review.isDryRun ? ["Interlock: \(summary.headline)"] : []
+        }
+        if passes,
+            change.differences.contains(where: {
+                $0.path.hasSuffix("interlock.dev~1lease") && $0.to != nil && $0.to != "none"
+            })
+        {
+            return [
+                "Interlock: nothing has a lease yet. The annotation applies to your next increase of this workload."
+            ]
         }
         guard plan.cost?.unnoticed != nil else { return [] }
         let object: String = "\(write.review.resource.plural)/\(write.review.key.name) -n \(write.namespace)"
         let command: String = "kubectl annotate \(object) --overwrite \(InterlockKey.lease)=4h"
         if passes {
             let isPossible: Bool = change.verb == .create || change.routine == [.scale]
-            return isPossible && !write.review.isDryRun ? ["Interlock: nothing ends this increase. To have it end by itself, run: \(command)"] : []
+            return isPossible && !write.review.isDryRun
+                ? ["Interlock: nothing ends this increase. To have it end by itself, run: \(command)"] : []
         }
         let how: String =
-            change.verb == .create ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
+            change.verb == .create
+            ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
         return ["Nothing ends this increase. If you need it only for a while, \(how)"]
     }
 

@@ -39,13 +39,20 @@ extension SpendLedgerReconciler {
         let pipeline = AdmissionPipeline(admission: admission, ledgers: ledgers)
         try await ledgers.updateWorkloads { list in
             var due: [WorkloadLease] = list.entries.filter { entry in
-                policy.countsPods(in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace), cluster.policySetNow.workloadKinds)
+                policy.countsPods(
+                    in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace),
+                    cluster.policySetNow.workloadKinds)
                     && policy.selects(entry.labels)
-                    && exhausted.contains { $0.scope.counts(namespace: entry.namespace, agent: entry.agent, task: entry.task) }
+                    && exhausted.contains {
+                        $0.scope.counts(namespace: entry.namespace, agent: entry.agent, task: entry.task)
+                    }
             }.compactMap { WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now) }
             for (index, lease) in list.leases.enumerated() where lease.policy == policy.name && lease.endedAt == nil {
-                guard let place = due.firstIndex(where: { $0.namespace == lease.namespace && $0.target == lease.target }) else {
-                    list.leases[index] = WorkloadEnder(lease: lease, pipeline: pipeline).canceled(because: "its budget no longer ends it")
+                guard
+                    let place = due.firstIndex(where: { $0.namespace == lease.namespace && $0.target == lease.target })
+                else {
+                    list.leases[index] = WorkloadEnder(lease: lease, pipeline: pipeline).canceled(
+                        because: "its budget no longer ends it")
                     continue
                 }
                 due.remove(at: place)

@@ -21,13 +21,17 @@ struct WorkloadEnder: Sendable {
     }
 
     private func reference() async throws -> ResourceReference? {
-        try await context.client.resourceKind(lease.kind.name, apiVersion: lease.apiVersion).map { ResourceReference(kind: $0, key: key) }
+        try await context.client.resourceKind(lease.kind.name, apiVersion: lease.apiVersion).map {
+            ResourceReference(kind: $0, key: key)
+        }
     }
 
     func size(of live: JSONValue?) async throws -> LeasedSize? {
         guard let live else { return nil }
-        let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(TargetChange(unchanged: live))
-        return Gate.size(of: request(for: change), in: pipeline.admission.lock.assumed.gateContext(for: "", at: context.now()))
+        let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
+            TargetChange(unchanged: live))
+        return Gate.size(
+            of: request(for: change), in: pipeline.admission.lock.assumed.gateContext(for: "", at: context.now()))
     }
 
     /// - Returns: the lease afterward.
@@ -42,7 +46,9 @@ struct WorkloadEnder: Sendable {
             return step.lease
         case .end(let patch):
             guard let live, let reference = try await reference() else { return step.lease }
-            if let reason = try await obstacle(toEnding: live, with: patch) { return blocked(step.lease, because: reason) }
+            if let reason = try await obstacle(toEnding: live, with: patch) {
+                return blocked(step.lease, because: reason)
+            }
             do { try await end(live, at: reference, with: patch) } catch let status as Status {
                 if status.hasCode(.conflict, .notFound) { throw ControllerError.outdatedRead(lease.title) }
                 guard (400..<429).contains(status.code) else { throw status }
@@ -63,27 +69,34 @@ struct WorkloadEnder: Sendable {
         let policies: PolicySet = context.cluster.policySetNow
         let write = patch.map { ObjectWrite(from: live, to: live.merging(patch: $0)) } ?? ObjectWrite(deleting: live)
         let change: TargetChange = write.change(named: "lease")
-        let config = context.cluster.agents.store[context.cluster.agentKey(lease.agent ?? "", in: lease.namespace)]?.content
+        let config = context.cluster.agents.store[context.cluster.agentKey(lease.agent ?? "", in: lease.namespace)]?
+            .content
         let agent: RequestingAgent =
             AgentEligibility(name: lease.agent ?? "", namespace: lease.namespace, config: config).known
             ?? RequestingAgent(name: lease.agent ?? "", riskClass: .autonomous, isEnabled: false)
-        if let halt = pipeline.admission.objection(to: request(for: change), for: .upkeep, agent: .known(agent), at: context.now()) {
+        if let halt = pipeline.admission.objection(
+            to: request(for: change), for: .upkeep, agent: .known(agent), at: context.now())
+        {
             return halt.message
         }
-        let described: TargetChange = try await WorkloadReader(context, in: lease.namespace).withNeighbors(change, under: policies)
+        let described: TargetChange = try await WorkloadReader(context, in: lease.namespace).withNeighbors(
+            change, under: policies)
         return Gate.harm(ofEnding: described, under: policies)
     }
 
     private func end(_ live: JSONValue, at reference: ResourceReference, with patch: JSONValue?) async throws {
         let client = context.client(of: self)
         guard let patch else {
-            return try await client.delete(reference, uid: live[path: "metadata", "uid"]?.stringValue ?? "", resourceVersion: nil)
+            return try await client.delete(
+                reference, uid: live[path: "metadata", "uid"]?.stringValue ?? "", resourceVersion: nil)
         }
         let jobs = ResourceKind(group: "batch", version: "v1", kind: "Job", plural: "jobs")
         // Before the CronJob, whose write fails if it has started another Job meanwhile.
         for job in lease.kind.name == "CronJob" ? live[path: "status", "active"]?.arrayValue ?? [] : [] {
-            let address = ResourceReference(kind: jobs, key: ObjectKey(namespace: lease.namespace, name: job["name"]?.stringValue ?? ""))
-            _ = try await client.merge(address, ["metadata": ["uid": job["uid"] ?? .null], "spec": ["suspend": true]], into: .object)
+            let address = ResourceReference(
+                kind: jobs, key: ObjectKey(namespace: lease.namespace, name: job["name"]?.stringValue ?? ""))
+            _ = try await client.merge(
+                address, ["metadata": ["uid": job["uid"] ?? .null], "spec": ["suspend": true]], into: .object)
         }
         _ = try await client.merge(reference, patch, into: .object)
     }
@@ -91,7 +104,9 @@ struct WorkloadEnder: Sendable {
     func blocked(_ lease: WorkloadLease, because reason: String) -> WorkloadLease {
         var blocked: WorkloadLease = lease
         blocked.message = "Interlock cannot end it now: \(reason)"
-        if blocked.message != self.lease.message { report(lease, EventReason.leaseBlocked, blocked.message ?? "", isWarning: true) }
+        if blocked.message != self.lease.message {
+            report(lease, EventReason.leaseBlocked, blocked.message ?? "", isWarning: true)
+        }
         return blocked
     }
 
@@ -108,19 +123,25 @@ struct WorkloadEnder: Sendable {
             for: .object(uid: lease.uid ?? ""), by: Planner.Requester(user: lease.user), changes: [change])
     }
 
-    private func report(_ lease: WorkloadLease, _ reason: String, _ note: String, isWarning: Bool, isInJournal: Bool = false) {
+    private func report(
+        _ lease: WorkloadLease, _ reason: String, _ note: String, isWarning: Bool, isInJournal: Bool = false
+    ) {
         let version: String = String(lease.apiVersion.split(separator: "/").last ?? "")
-        let kind = ResourceKind(group: lease.kind.group, version: version, kind: lease.kind.name, plural: lease.kind.usualPlural)
+        let kind = ResourceKind(
+            group: lease.kind.group, version: version, kind: lease.kind.name, plural: lease.kind.usualPlural)
         var metadata = ObjectMeta(name: lease.name, namespace: lease.namespace)
         metadata.uid = lease.uid ?? ""
         context.events.record(
-            ObservedEvent(isWarning ? .warning : .normal, reason: reason, action: "Lease", note: note, regarding: ObjectReference(kind, metadata)))
+            ObservedEvent(
+                isWarning ? .warning : .normal, reason: reason, action: "Lease", note: note,
+                regarding: ObjectReference(kind, metadata)))
         guard isInJournal, let journal = context.journal else { return }
         var acts = ObjectActs(kind, metadata, now: context.now())
         var details: JSONObject = ["takenOver": .bool(lease.isForeign == true)]
         details[lease.grant == nil ? "task" : "grant"] = lease.task?.json
         acts.add(
-            ActName.leaseEnded, key: lease.from?.microTime ?? "", message: note, policies: lease.policy.map { [$0] } ?? [], details: details)
+            ActName.leaseEnded, key: lease.from?.microTime ?? "", message: note,
+            policies: lease.policy.map { [$0] } ?? [], details: details)
         journal.add(acts.entries)
         journal.forget(acts.object.uid)
     }

@@ -24,7 +24,9 @@ struct WorkloadLeaseReconciler: Reconciler {
     var context: ControllerContext { pipeline.context }
 
     static func keys(in cluster: ClusterCache) -> [ObjectKey] {
-        Set(cluster.workloadLeases.map(\.namespace) + cluster.openGrants.map(\.key.namespace)).map { ObjectKey(name: $0) }
+        Set(cluster.workloadLeases.map(\.namespace) + cluster.openGrants.map(\.key.namespace)).map {
+            ObjectKey(name: $0)
+        }
     }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
@@ -35,9 +37,13 @@ struct WorkloadLeaseReconciler: Reconciler {
         }
         guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         do {
-            let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock { try await measureGrants(in: namespace) }
+            let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock {
+                try await measureGrants(in: namespace)
+            }
             let now: Timestamp = context.now()
-            let isThorough: Bool = memory.readings.withLock { $0[namespace].map { now - $0 >= Self.readingInterval } ?? true }
+            let isThorough: Bool = memory.readings.withLock {
+                $0[namespace].map { now - $0 >= Self.readingInterval } ?? true
+            }
             try await follow(in: namespace, grants: grants) { lease in
                 isThorough || lease.from == nil || lease.pendingUntil != nil || isDue(lease, grants, at: now)
             }
@@ -58,20 +64,24 @@ struct WorkloadLeaseReconciler: Reconciler {
     // MARK: Grants
 
     /// - Returns: the tasks as they are now, and the meters whose status is stored.
-    private func measureGrants(in namespace: String) async throws -> (tasks: [AgentTask], meters: [String: GrantMeter]) {
+    private func measureGrants(in namespace: String) async throws -> (tasks: [AgentTask], meters: [String: GrantMeter])
+    {
         var (tasks, meters): ([AgentTask], [String: GrantMeter]) = ([], [:])
         for var task in context.cluster.grants(in: namespace) {
             defer { tasks.append(task) }
             guard task.status.grant?.endedAt == nil else { continue }
             // A series of writes under the grant keeps the cache behind, and must not keep the grant from being measured.
-            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key)) else { continue }
+            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key)) else {
+                continue
+            }
             task = try AgentTask(json: json)
             guard let earlier = task.status.grant, earlier.endedAt == nil else { continue }
             let now: Timestamp = context.now()
             let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.grant == earlier.id }
             let workloads: WorkloadCache = context.cluster.workloads
             var meter = GrantMeter(
-                earlier, in: namespace, leases: leases, watchedSince: workloads.hasReadAll ? workloads.podsWatchedSince : nil,
+                earlier, in: namespace, leases: leases,
+                watchedSince: workloads.hasReadAll ? workloads.podsWatchedSince : nil,
                 pipeline.admission.lock.assumed.gateContext(for: "", at: now))
             let revocation = pipeline.admission.approvals.revocation(of: task)
             meter.decide(isRevoked: revocation.isRevoked, by: revocation.by, leases: leases, at: now)
@@ -100,7 +110,8 @@ struct WorkloadLeaseReconciler: Reconciler {
     func follow(in namespace: String, grants: [AgentTask], where isRead: (WorkloadLease) -> Bool) async throws {
         var updates: [WorkloadLease: WorkloadLease] = [:]
         var failure: (any Error)?
-        for lease in context.cluster.workloadLeases where lease.namespace == namespace && lease.endedAt == nil && isRead(lease) {
+        for lease in context.cluster.workloadLeases
+        where lease.namespace == namespace && lease.endedAt == nil && isRead(lease) {
             // One workload that cannot be read must not keep the others running.
             do { updates[lease] = try await step(lease, grants) } catch { failure = failure ?? error }
         }
@@ -147,7 +158,9 @@ struct WorkloadLeaseReconciler: Reconciler {
         guard lease.endsWithTask == true, let task = lease.task,
             lease.grant != nil || context.cluster.tasks.store[ObjectKey(namespace: lease.namespace, name: task)] == nil
         else { return nil }
-        return LeaseStep.Term(until: now, noticeAt: now, shortestNotice: Self.noticeWithoutTask, cause: "its task was deleted, so its time ends")
+        return LeaseStep.Term(
+            until: now, noticeAt: now, shortestNotice: Self.noticeWithoutTask,
+            cause: "its task was deleted, so its time ends")
     }
 
     /// A cache that lacks a task is no reason to end anything.
@@ -155,7 +168,9 @@ struct WorkloadLeaseReconciler: Reconciler {
         let term: LeaseStep.Term? = term(of: lease, grants, at: context.now())
         guard term != nil, grant(of: lease, grants) == nil else { return term }
         let key = ObjectKey(namespace: lease.namespace, name: lease.task ?? "")
-        guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else { return term }
+        guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
+            return term
+        }
         return task[path: "status", "grant", "id"]?.stringValue == lease.grant ? nil : term
     }
 
@@ -166,8 +181,11 @@ struct WorkloadLeaseReconciler: Reconciler {
 
     private func delay(in namespace: String, grants: [AgentTask], at now: Timestamp) -> Duration {
         let open: [GrantStatus] = grants.compactMap(\.status.grant).filter { $0.endedAt == nil }
-        let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.namespace == namespace && $0.endedAt == nil }
-        let terms: [LeaseStep.Term] = open.map { $0.term(at: now) } + leases.compactMap { term(of: $0, grants, at: now) ?? $0.ownTerm }
+        let leases: [WorkloadLease] = context.cluster.workloadLeases.filter {
+            $0.namespace == namespace && $0.endedAt == nil
+        }
+        let terms: [LeaseStep.Term] =
+            open.map { $0.term(at: now) } + leases.compactMap { term(of: $0, grants, at: now) ?? $0.ownTerm }
         var delays: [Duration] = terms.flatMap { [$0.noticeAt, $0.until] }.filter { $0 > now }.map { $0 - now }
         if !open.isEmpty || terms.contains(where: { $0.until <= now }) { delays.append(GrantMeter.interval) }
         // A direct write is stored within moments. A task can take longer.

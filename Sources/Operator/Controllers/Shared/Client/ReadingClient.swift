@@ -50,13 +50,16 @@ struct ReadingClient: Sendable {
     /// Whether this client itself has a permission.
     func may(_ verb: String, _ kind: ResourceKind, in namespace: String) async throws -> Bool {
         let reviews = ResourceKind(
-            group: "authorization.k8s.io", version: "v1", kind: "SelfSubjectAccessReview", plural: "selfsubjectaccessreviews",
+            group: "authorization.k8s.io", version: "v1", kind: "SelfSubjectAccessReview",
+            plural: "selfsubjectaccessreviews",
             isNamespaced: false)
         let attributes: JSONValue = [
-            "verb": .string(verb), "group": .string(kind.group), "resource": .string(kind.plural), "namespace": .string(namespace),
+            "verb": .string(verb), "group": .string(kind.group), "resource": .string(kind.plural),
+            "namespace": .string(namespace),
         ]
         let question: JSONValue = [
-            "apiVersion": .string(reviews.apiVersion), "kind": .string(reviews.kind), "spec": ["resourceAttributes": attributes],
+            "apiVersion": .string(reviews.apiVersion), "kind": .string(reviews.kind),
+            "spec": ["resourceAttributes": attributes],
         ]
         return try await client.create(reviews, in: "", question)[path: "status", "allowed"] == true
     }

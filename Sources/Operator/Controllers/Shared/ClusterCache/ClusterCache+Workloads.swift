@@ -17,7 +17,9 @@ extension ClusterCache {
     }
 
     /// The tasks whose grants have not ended.
-    var openGrants: [AgentTask] { tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.openGrants).compactMap(\.value) }
+    var openGrants: [AgentTask] {
+        tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.openGrants).compactMap(\.value)
+    }
 
     /// Including the ended ones.
     func grants(in namespace: String) -> [AgentTask] {

@@ -42,7 +42,8 @@ enum TaskIndex {
             task.hasEnded ? [] : [managerValue(task.key.namespace, TaskFieldManager.name(of: task.key))]
         },
         Index(grant) { task in
-            task.document["status"]?["grant"].map { [task.key.namespace] + ($0["endedAt"] == nil ? [openGrants] : []) } ?? []
+            task.document["status"]?["grant"].map { [task.key.namespace] + ($0["endedAt"] == nil ? [openGrants] : []) }
+                ?? []
         },
         Index(schedule) { task in
             task.owners(of: ScheduledTask.kind).map { scheduleValue($0.uid) }

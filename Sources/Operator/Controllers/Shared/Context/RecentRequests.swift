@@ -26,7 +26,10 @@ final class RecentRequests: Sendable {
     private let stops: Mutex<[[String]: (targets: [ChangeTarget], reason: String, at: Timestamp)]> = Mutex([:])
 
     /// Refuses the deletions that follow at once, because their command goes on although it was refused as a whole.
-    func stop(deletionsOf targets: [ChangeTarget], by user: String, in namespace: String, because reason: String, at now: Timestamp) {
+    func stop(
+        deletionsOf targets: [ChangeTarget], by user: String, in namespace: String, because reason: String,
+        at now: Timestamp
+    ) {
         stops.withLock { stops in
             stops = stops.filter { now - $0.value.at < Self.longestStop }
             stops[[user, namespace]] = (targets, reason, now)
@@ -35,7 +38,9 @@ final class RecentRequests: Sendable {
 
     func forgetStop(of user: String, in namespace: String) { stops.withLock { $0[[user, namespace]] = nil } }
 
-    func reason(toStopDeleting target: ChangeTarget, by user: String, in namespace: String, at now: Timestamp) -> String? {
+    func reason(toStopDeleting target: ChangeTarget, by user: String, in namespace: String, at now: Timestamp)
+        -> String?
+    {
         guard let stop = stops.withLock({ $0[[user, namespace]] }), now - stop.at < Self.longestStop else { return nil }
         return stop.targets.contains { $0.kind == target.kind && $0.name == target.name } ? stop.reason : nil
     }

@@ -1,6 +1,8 @@
+import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// What an agent needs to know about its task.
@@ -20,7 +22,9 @@ struct TaskState: Sendable {
         status.admission == nil ? (status.verdict?.rules ?? []).filter { $0.decision != .allow }.map(\.message) : []
     }
 
-    private var pause: Int? { task.hasEnded ? nil : task.presentPhase == .awaitingApproval ? 60 : 5 }
+    private var pause: Int? {
+        task.hasEnded || status.grant != nil ? nil : task.presentPhase == .awaitingApproval ? 60 : 5
+    }
 
     private typealias Member = Shape<TaskState>.Member
 
@@ -32,6 +36,9 @@ struct TaskState: Sendable {
         .optional("message", "Why it has this state.") { $0.status.message },
         .optional("waitsFor", "Approvers still required.") { $0.status.needs },
         .optional("leaseUntil", "When its lease ends, or was to end.") { $0.task.status.lease?.until },
+        .optional("grant", "What is left of its grant, or what that cost.") {
+            $0.task.status.grant?.summary(at: .systemNow())
+        },
     ]
 
     private static let details: [Member] = [
@@ -89,6 +96,6 @@ struct Withdrawal: Sendable {
     static let shape = Shape<Withdrawal>([
         .always("name", "Name of the task, which no longer exists.") { $0.name },
         .always("withdrawn", "Always true.") { _ in true },
-        .always("endsLease", "Whether its leased nodes are removed now.") { $0.endsLease },
+        .always("endsLease", "Whether what it has leased is taken back now.") { $0.endsLease },
     ])
 }

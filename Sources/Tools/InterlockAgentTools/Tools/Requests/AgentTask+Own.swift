@@ -20,8 +20,9 @@ extension AgentTask {
 
     var hasEnded: Bool { presentPhase.isEnd }
 
-    /// The end of the lease; nil unless the task holds nodes now.
+    /// The end of the lease; nil unless the task holds nodes, workloads or a grant now.
     func leaseEnd(at now: Timestamp) -> Timestamp? {
+        if let grant = status.grant { return grant.stoppedAt == nil ? grant.until : nil }
         guard let lease = status.lease, lease.endedAt == nil, status.phase?.isFailure != true else { return nil }
         return lease.until.flatMap { now < $0 ? $0 : nil }
     }
@@ -37,12 +38,16 @@ extension AgentTask {
     ///
     /// - Parameter endsLease: whether the agent has said that it gives up the nodes.
     func confirmWithdrawal(by user: String, endsLease: Bool, at now: Timestamp) throws(ClientError) {
-        try confirmAtRest(for: user, "withdraw")
+        if status.grant == nil {
+            try confirmAtRest(for: user, "withdraw")
+        } else {
+            try confirmRequester(user, "withdraw")
+        }
         if let end = leaseEnd(at: now) {
             guard !endsLease else { return }
             throw ClientError(
                 .conflict,
-                "task \(metadata.name) leases nodes until \(end); to release them now, call again with endLease true")
+                "task \(metadata.name) has a lease until \(end); to end it now, call again with endLease true")
         }
         guard status.phase?.isEnd != true else {
             throw ClientError(

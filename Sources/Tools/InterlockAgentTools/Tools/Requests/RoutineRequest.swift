@@ -23,8 +23,11 @@ struct RoutineRequest {
     /// Throws unless the operation exists for the target.
     func confirm() throws {
         guard fits(operation) else { throw unfit }
-        guard target.kind.kind == GPUNodePool.kind.kind || [nil, .null, ""].contains(arguments["lease"]) else {
-            throw ClientError(.invalid, "only a GPUNodePool takes a lease")
+        guard
+            target.kind.kind == GPUNodePool.kind.kind || [.scale, .resume].contains(operation)
+                || [nil, .null, ""].contains(arguments["lease"])
+        else {
+            throw ClientError(.invalid, "only Scale and Resume take a lease")
         }
     }
 

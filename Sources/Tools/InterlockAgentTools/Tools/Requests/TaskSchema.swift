@@ -21,7 +21,7 @@ enum TaskSchema {
         "changes.name": "Default: change-1, change-2 and so on.",
         "changes.operation": "For a Job, the default is Run.",
         "changes.spec": "Only the fields to change, such as {\"replicas\": 4} of a GPUNodePool or a Deployment.",
-        "lease": "Only for more replicas of pools.",
+        "lease": "For more replicas, or a new workload.",
         "suspend": "Only a human can resume it.",
     ]
 
@@ -32,9 +32,17 @@ enum TaskSchema {
     /// - Parameter required: the arguments that cannot be null.
     static func arguments(requiring required: [String]) -> JSONObject {
         var arguments = properties(of: spec, at: [], required: required)
+        arguments["grant"] = nil
         arguments["changes"]?["minItems"] = 1
         arguments["changes"]?["description"] =
             "The changes, applied in this order. A change with dependsOn waits for the changes that it names."
+        return arguments
+    }
+
+    /// The fields of a grant, which has its own tool.
+    static var grantArguments: JSONObject {
+        var arguments: JSONObject = properties(of: Grant.schema.json, at: ["grant"], required: ["duration"])
+        arguments["objective"] = ["type": "string", "description": "The piece of work. Approvers read it."]
         return arguments
     }
 

@@ -17,7 +17,9 @@ struct TaskPage {
         var page = TaskPage(
             task: task, plan: try await PlanView.read(object, visit),
             timeline: try ObjectTimeline.card(of: object, visit))
-        if task.status.admission != nil, task.spec.lease == nil, [.succeeded, .failed].contains(task.status.phase) {
+        if task.status.admission != nil, task.spec.lease == nil, task.status.grant == nil,
+            [.succeeded, .failed].contains(task.status.phase)
+        {
             page.rollback = try await visit.ifAllowed { try await visit.session.rollback(of: task) }
         }
         return page.page
@@ -29,7 +31,10 @@ struct TaskPage {
         let tone = ConsoleParts.tone(ofState: object.state)
         let result = object.isWaiting ? nil : object.message.map { ConsoleParts.notice(tone, HTML($0)) }
         let layout = plan.layout(
-            above: [ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card],
+            above: [
+                task.status.grant.map { GrantCard(grant: $0, object: object, now: plan.now).html }
+                    ?? ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card
+            ],
             below: [progress.steps, progress.checks], side: [undo, request])
         return ConsolePage(
             title: plan.summary?.sentence ?? "Task \(metadata.name)",

@@ -89,14 +89,14 @@ struct SubmitCommand: AsyncParsableCommand {
             spec.agent = if let agent { agent } else { try await session.ownAgent() }
             guard !viaController else {
                 spec.changes = try ClusterSession.changes(for: manifests)
-                return try await follow(try await session.submit(spec), in: session)
+                return try await output.follow(try await session.submit(spec), for: wait, in: session)
             }
             let writes = try await predict(manifests, after: earlier, as: manager, in: session)
             guard !writes.isEmpty else {
                 return output.output == .text
                     ? output.terminal.line("No changes.") : output.write(["state": "Unchanged"])
             }
-            try await follow(try await session.submit(writes, as: spec), in: session)
+            try await output.follow(try await session.submit(writes, as: spec), for: wait, in: session)
             if apply { try await session.apply(writes, from: manifests, as: manager) { output.messages.line($0) } }
         }
     }
@@ -113,24 +113,6 @@ struct SubmitCommand: AsyncParsableCommand {
             throw CommandExit.error(
                 "\(ClientError(error).message); if you have no role for the objects, use --via-controller")
         }
-    }
-
-    /// Shows the plan as soon as there is one, and then waits as long as the user wants to.
-    private func follow(_ name: String, in session: ClusterSession) async throws {
-        let task = GuardedReference(kind: AgentTask.kind, name: name)
-        var object = try await output.whileShowing("waiting for the plan") {
-            try await session.awaitState(of: task, limit: .seconds(30)) {
-                RequestState($0) != .undecided || $0.isHeldByRule
-            }
-        }
-        output.messages.lines(RequestReport(object).planLines)
-        if let wait, !RequestState(object).isDecided {
-            output.messages.lines(Array(RequestReport(object).lines.prefix(1)))
-            object = try await output.whileShowing("waiting for a decision on \(name)") {
-                try await session.awaitState(of: task, limit: wait.duration) { RequestState($0).isDecided }
-            }
-        }
-        try output.finish(with: RequestReport(object))
     }
 
     private static func read(_ paths: [String]) throws -> SubmittedManifests {

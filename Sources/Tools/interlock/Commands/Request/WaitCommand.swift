@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockAPI
 import InterlockClient
 import InterlockReports
 import KubeCore
@@ -42,6 +43,24 @@ struct WaitCommand: AsyncParsableCommand {
 }
 
 extension OutputOptions {
+    /// Shows the plan of a new task as soon as there is one, and then waits as long as the user wants to.
+    func follow(_ name: String, for wait: DurationArgument?, in session: ClusterSession) async throws {
+        let task = GuardedReference(kind: AgentTask.kind, name: name)
+        var object: GuardedObject = try await whileShowing("waiting for the plan") {
+            try await session.awaitState(of: task, limit: .seconds(30)) {
+                RequestState($0) != .undecided || $0.isHeldByRule
+            }
+        }
+        messages.lines(RequestReport(object).planLines)
+        if let wait, !RequestState(object).isDecided {
+            messages.lines(Array(RequestReport(object).lines.prefix(1)))
+            object = try await whileShowing("waiting for a decision on \(name)") {
+                try await session.awaitState(of: task, limit: wait.duration) { RequestState($0).isDecided }
+            }
+        }
+        try finish(with: RequestReport(object))
+    }
+
     /// Prints how a request stands, and ends the command unless it is admitted.
     func finish(with report: RequestReport) throws {
         if output == .text { terminal.lines(report.lines) } else { write(report.json) }

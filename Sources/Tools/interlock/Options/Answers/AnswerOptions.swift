@@ -1,5 +1,7 @@
 import ArgumentParser
 import Differences
+import Gate
+import InterlockAPI
 import InterlockClient
 import InterlockReports
 import KubeCore
@@ -44,11 +46,11 @@ struct AnswerOptions: ParsableArguments {
         return consent == .ask || digest != nil ? address : address.withoutGuessing
     }
 
-    func give(_ verb: AnswerVerb) async throws {
+    func give(_ verb: AnswerVerb, on terms: ApproverTerms? = nil) async throws {
         let confirmation = Confirmation.standard()
         let consent = Consent.to(verb, yes: yes, names: digest, canAsk: confirmation.isPossible)
         if case .refused(let message) = consent { throw CommandExit.error(message) }
-        let justification = try message()
+        let justification: String = (terms.map { $0.text + " " } ?? "") + (try message())
         let report = AnswerReport(terminal: output.messages)
         try await connection.withObject(try address(consent)) { session, reference in
             let request = AnswerRequest(verb: verb, object: reference, justification: justification, digest: digest)
@@ -56,14 +58,22 @@ struct AnswerOptions: ParsableArguments {
             var differences: [ChangeDifference] = []
             if output.output == .text || consent == .ask {
                 if check.draft.summary != nil { differences = await session.differences(of: check.draft.object) }
-                report.terminal.lines(report.preview(check.draft, differences: differences))
+                report.terminal.lines(
+                    report.preview(check.draft, differences: differences) + (terms.map(report.preview) ?? []))
             }
             if let reason = check.reason, !check.isWritten { throw CommandExit.error(reason) }
             guard !needsQuestion(consent, verb, differences) || Self.confirms(check.draft, differences, confirmation)
             else {
                 throw CommandExit.error("nothing was written")
             }
-            let given = try await session.write(check.draft)
+            var draft: AnswerDraft = check.draft
+            if let terms {
+                draft = try await output.whileShowing("Waiting for the plan with your terms…") {
+                    try await session.draft(afterStating: terms, in: check.draft, request)
+                }
+                if output.output == .text { report.terminal.lines(RequestReport(draft.object).planLines) }
+            }
+            let given = try await session.write(draft)
             if let reason = check.reason { throw CommandExit.error(reason) }
             switch output.output {
             case .json, .yaml: output.write(given.json)
@@ -72,7 +82,7 @@ struct AnswerOptions: ParsableArguments {
             if let message = given.outdatedMessage {
                 throw output.output != .text ? CommandExit.error(message) : CommandExit(code: .error, message: nil)
             }
-            await showOutcome(of: check.draft.object, digest: check.draft.digest, session)
+            await showOutcome(of: draft.object, digest: draft.digest, session)
         }
     }
 

@@ -42,7 +42,10 @@ struct SigningOptions: ParsableArguments {
                 "--as is not supported, because you can approve or deny only as yourself; select another login with --context or --kubeconfig"
             )
         }
-        if key == nil, terms.isUsed { throw ValidationError("--principal and --valid-for require --sign-with") }
+        if key == nil, terms.isUsed {
+            throw ValidationError(
+                "--principal and --valid-for require --sign-with; to allow such changes for a time, approve with --for")
+        }
     }
 
     /// The statement that was signed elsewhere. A final line break is ignored, because editors add one.

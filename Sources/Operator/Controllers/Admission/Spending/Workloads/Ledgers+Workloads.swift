@@ -42,7 +42,9 @@ extension Ledgers {
             request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
         // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
         // could hide a workload. One that is listed is watched anyway. See `docs/decisions/0045`.
-        guard request.isWriteWithoutTask, !hold.addsWorkload, list.leases == ledger.status.leases, context.cluster.ledgerCache.isOwn(ledger) else {
+        guard request.isWriteWithoutTask, !hold.addsWorkload, list.leases == ledger.status.leases,
+            context.cluster.ledgerCache.isOwn(ledger)
+        else {
             try await write(list, to: ledger)
             return hold
         }

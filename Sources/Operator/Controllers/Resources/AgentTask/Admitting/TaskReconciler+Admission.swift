@@ -40,11 +40,15 @@ extension TaskReconciler {
             let version = task.metadata.resourceVersion
             if let change = request.change.changes.first, change.kind == .grant, let plan = result?.assessment.plan {
                 let grant = GrantStatus(
-                    try Grant(json: change.after ?? [:]), admitting: plan, for: request.change, after: earlier.grant, at: now)
+                    try Grant(json: change.after ?? [:]), admitting: plan, for: request.change, after: earlier.grant,
+                    at: now)
                 status?.grant = grant
                 status?.lease = nil
                 status?.enter(.applying, message: grant.phaseMessage, generation: task.metadata.generation, at: now)
-                return (status ?? earlier, .grant(task.key, uid: task.metadata.uid, version: version, GrantReserve(grant, of: task.key)))
+                return (
+                    status ?? earlier,
+                    .grant(task.key, uid: task.metadata.uid, version: version, GrantReserve(grant, of: task.key))
+                )
             }
             return (status ?? earlier, .task(task.key, uid: task.metadata.uid, version: version, targets: targets))
         } save: { status in
@@ -108,7 +112,8 @@ extension TaskReconciler {
         switch result.admission {
         case .admitted(let approvals):
             status.admit(result.assessment, approvals: approvals, spec: task.spec, targets: targets, at: now)
-            let lease: DurationString? = task.spec.isAppliedByRequester ? nil : status.approverTerms?.lease ?? task.spec.lease
+            let lease: DurationString? =
+                task.spec.isAppliedByRequester ? nil : status.approverTerms?.lease ?? task.spec.lease
             status.lease = lease.map { LeaseStatus(LeaseTerm(from: now, lasting: $0)) }
             status.record(result.breakGlass, generation: generation, at: now)
             let message =

@@ -8,7 +8,9 @@ extension TaskReconciler {
     ///
     /// The terms change the digest, so everyone who approves has seen them. If the gate would deny them, the request stays
     /// as it was, and the approvals with terms do not count for it.
-    func applyingTerms(in evidence: inout ApprovalEvidence, to request: ChangeRequest, of task: AgentTask, now: Timestamp)
+    func applyingTerms(
+        in evidence: inout ApprovalEvidence, to request: ChangeRequest, of task: AgentTask, now: Timestamp
+    )
         async throws -> (ApproverTerms, ChangeRequest)?
     {
         guard var terms = ApproverTerms(among: evidence.notes) else { return nil }
@@ -16,7 +18,8 @@ extension TaskReconciler {
         var changed: ChangeRequest = request
         var problem: String?
         if task.spec.grant != nil || request.changes.contains(where: \.kind.isOwn) {
-            problem = "only a request for workloads can get a lease or become a grant; ask the requester to edit the task"
+            problem =
+                "only a request for workloads can get a lease or become a grant; ask the requester to edit the task"
         } else if let length = terms.lease {
             changed.lease = length
             changed = try await admission.confirmingEnds(of: changed)
@@ -25,7 +28,8 @@ extension TaskReconciler {
             terms.grant = grant
             (changed.changes, changed.lease) = ([grant.change(for: task.spec.agent)], grant.duration)
             let isDirect: Bool = task.spec.isAppliedByRequester && task.spec.queuedJobStart == nil
-            let gap: String? = isDirect ? Gate.reason(against: grant, replacing: request, in: gate) : "it is no direct write"
+            let gap: String? =
+                isDirect ? Gate.reason(against: grant, replacing: request, in: gate) : "it is no direct write"
             problem = grant.problem ?? gap.map { "a grant does not cover this request: \($0)" }
         }
         if problem == nil {
@@ -34,7 +38,8 @@ extension TaskReconciler {
             if assessment.verdict.decision == .deny, !isPassing { problem = assessment.verdict.denialMessage }
         }
         guard let problem else { return (terms, changed) }
-        for index in evidence.notes.indices where evidence.notes[index].statesTerms && evidence.notes[index].form == .annotation {
+        for index in evidence.notes.indices
+        where evidence.notes[index].statesTerms && evidence.notes[index].form == .annotation {
             evidence.notes[index].authorCheck = .refused("its terms cannot be met: \(problem)")
         }
         return nil
@@ -44,14 +49,18 @@ extension TaskReconciler {
     func follow(_ grant: GrantStatus, of task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) -> Update {
         var status: AgentTaskStatus = earlier
         status.enter(
-            grant.endedAt == nil ? .applying : .succeeded, message: grant.phaseMessage, generation: task.metadata.generation, at: now)
+            grant.endedAt == nil ? .applying : .succeeded, message: grant.phaseMessage,
+            generation: task.metadata.generation, at: now)
         return Update(status: status)
     }
 }
 
 extension GrantStatus {
     var phaseMessage: String {
-        report ?? (stoppedAt == nil ? "admitted; agent \(agent) can work under the grant until \(until)" : "\(endText); ending its workloads")
+        report
+            ?? (stoppedAt == nil
+                ? "admitted; agent \(agent) can work under the grant until \(until)"
+                : "\(endText); ending its workloads")
     }
 }
 

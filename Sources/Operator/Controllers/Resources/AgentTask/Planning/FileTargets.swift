@@ -42,7 +42,8 @@ package struct FileTargets: TargetSource {
 
     /// Whether enough is known to plan a change, or to refuse it.
     func canPlan(_ change: TaskChange, isLease: Bool) -> Bool {
-        targets[change.name] != nil || change.operation == .run || isLease && change.target.kind.isOwn && LeasedChange.denial(of: change) != nil
+        targets[change.name] != nil || change.operation == .run
+            || isLease && change.target.kind.isOwn && LeasedChange.denial(of: change) != nil
     }
 
     func object(_ target: ChangeTarget) -> JSONValue? {

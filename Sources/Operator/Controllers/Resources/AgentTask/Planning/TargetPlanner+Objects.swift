@@ -31,7 +31,9 @@ extension TargetPlanner {
     func plan(_ requested: RequestedWrite) throws -> [PlannedTarget] {
         let target = requested.target
         if target.kind.isOwn { return [.denied("\(target.title): agents change pools and agents with spec.changes")] }
-        if target.kind != .node, !source.policies.opens(protected: target.kind), let reason = ProtectedKinds.reason(target.kind) {
+        if target.kind != .node, !source.policies.opens(protected: target.kind),
+            let reason = ProtectedKinds.reason(target.kind)
+        {
             return [.refused(.targetProtected(cause: "\(target.title): \(reason)"))]
         }
         return try explainingErrors(about: target) {

@@ -21,7 +21,9 @@ extension TaskReconciler {
         // Store the proof even if the task is waiting for something else, so that its requester stays verified when the
         // admission policies are replaced.
         status.remember(evidence.provenance.proof)
-        if task.spec.targets.isEmpty, task.spec.grant == nil, let proposed = ProposedTask(for: task, in: context.cluster) {
+        if task.spec.targets.isEmpty, task.spec.grant == nil,
+            let proposed = ProposedTask(for: task, in: context.cluster)
+        {
             return proposed.follow(status, generation: generation, now: now)
         }
         let hadTerms: Bool = status.approverTerms != nil
@@ -121,7 +123,9 @@ extension TaskReconciler {
         for change in agent.isDenied || estimate != nil ? [] : ordered {
             targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
         }
-        if let grant = task.spec.grant, !agent.isDenied { targets.append(.indirect(grant.change(for: task.spec.agent))) }
+        if let grant = task.spec.grant, !agent.isDenied {
+            targets.append(.indirect(grant.change(for: task.spec.agent)))
+        }
         for write in agent.isDenied ? [] : task.spec.writes {
             targets += try await ServerProtection(task: task, context: context, admission: admission)
                 .checked(try await self.targets(of: task).planning { try $0.plan(write) }, requestedBy: provenance)

@@ -32,7 +32,9 @@ struct HelmPlanner: Sendable {
             all.first { ChangeTarget(ofManifest: $0).isSameObject(as: ChangeTarget(ofManifest: manifest)) }
         }
         var writes: [ObjectWrite?] = []
-        for manifest in after { writes.append(try await write(of: manifest, after: counterpart(of: manifest, in: before))) }
+        for manifest in after {
+            writes.append(try await write(of: manifest, after: counterpart(of: manifest, in: before)))
+        }
         for manifest in before where counterpart(of: manifest, in: after) == nil {
             writes.append(try await deletion(of: manifest))
         }
@@ -48,7 +50,8 @@ struct HelmPlanner: Sendable {
     private func previous(to release: HelmRelease, prefersDeployed: Bool) async throws -> HelmRelease? {
         var latest: JSONValue?
         for revision in (max(1, release.revision - Self.longestSearch)..<release.revision).reversed() {
-            let key = ObjectKey(namespace: namespace, name: HelmRelease.secretName(of: release.name, revision: revision))
+            let key = ObjectKey(
+                namespace: namespace, name: HelmRelease.secretName(of: release.name, revision: revision))
             guard let secret = try await client.get(ResourceReference(kind: .secret, key: key)) else { continue }
             if !prefersDeployed || secret[path: "metadata", "labels", "status"] == "deployed" {
                 return try HelmRelease(secret: secret)
@@ -72,7 +75,9 @@ struct HelmPlanner: Sendable {
             let kind = try await client.resourceKind(target.kind.name, apiVersion: target.apiVersion ?? "v1"),
             !kind.isNamespaced || ["", namespace].contains(manifest[path: "metadata", "namespace"]?.stringValue ?? "")
         else { return .outside }
-        guard ProtectedKinds.reason(target.kind) == nil || policies.opens(protected: target.kind) else { return .closed }
+        guard ProtectedKinds.reason(target.kind) == nil || policies.opens(protected: target.kind) else {
+            return .closed
+        }
         let reference = ResourceReference(
             kind: kind, key: ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: target.name))
         do { return .found(reference, live: try await client.get(reference)) } catch let status as Status
@@ -98,7 +103,9 @@ struct HelmPlanner: Sendable {
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):
             // As Helm's own manager, so that the API server removes the fields that Helm 4 no longer applies.
-            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: live == nil ? nil : earlier) {
+            let result: JSONValue = try await ManifestPrediction.result(
+                of: manifest, after: live == nil ? nil : earlier
+            ) {
                 try await client.dryRun(reference, $0, as: "helm", isForced: true)
             } replace: {
                 try await client.dryRun(replacing: reference, with: $0)
@@ -114,14 +121,18 @@ struct HelmPlanner: Sendable {
         case .closed: live = Self.stored(manifest)
         case .found(_, let found): live = found
         }
-        let isKept: Bool = [live, manifest].contains { $0?[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep" }
+        let isKept: Bool = [live, manifest].contains {
+            $0?[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep"
+        }
         return isKept ? nil : live.map { ObjectWrite(deleting: $0) }
     }
 
     /// A Secret, service account, Role or RoleBinding with what the API server adds to it, and without what it drops.
     static func stored(_ manifest: JSONValue) -> JSONValue {
         var object: JSONValue = JSONValue.object([:]).merging(patch: manifest)
-        for field in ["secrets", "imagePullSecrets", "rules", "subjects"] where object[field] == [] { object[field] = nil }
+        for field in ["secrets", "imagePullSecrets", "rules", "subjects"] where object[field] == [] {
+            object[field] = nil
+        }
         if object["kind"] == "Secret" {
             var data: JSONObject = object["data"]?.objectValue ?? [:]
             for (key, text) in object["stringData"]?.objectValue ?? [:] {

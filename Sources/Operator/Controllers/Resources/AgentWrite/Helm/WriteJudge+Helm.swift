@@ -11,7 +11,8 @@ extension WriteJudge {
     func verdict(onHistory write: AgentWrite) async throws -> WriteVerdict {
         if let problem = problem(withAgentOf: write) { return problem }
         let review: WriteReview = write.review
-        let status: String = (review.object ?? review.oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? ""
+        let status: String =
+            (review.object ?? review.oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? ""
         let command: HelmRelease.Command? = HelmRelease.Command(rawValue: status)
         var verdict = WriteVerdict(.allowed)
         verdict.isCounted = false
@@ -20,7 +21,9 @@ extension WriteJudge {
                 left.contains(where: { $0.stored?[path: "metadata", "uid"] != nil })
             else { return verdict }
             return WriteVerdict(
-                .denied, because: "release \(release.name.prefix(53)) still has objects, and Helm needs this record to manage them",
+                .denied,
+                because:
+                    "release \(release.name.prefix(53)) still has objects, and Helm needs this record to manage them",
                 advice: ["To remove the release, run helm uninstall."])
         }
         guard let command, write.write.verb == (command == .uninstall ? .update : .create) else { return verdict }
@@ -49,7 +52,8 @@ extension WriteJudge {
             // The parser's message could quote a value of the chart.
             return .failure(Gap(message: "its record cannot be read"))
         }
-        let planner = HelmPlanner(client: context.client, policies: context.cluster.policySetNow, namespace: write.namespace)
+        let planner = HelmPlanner(
+            client: context.client, policies: context.cluster.policySetNow, namespace: write.namespace)
         do {
             let writes: [ObjectWrite] = try await planner.writes(of: command, release)
             guard writes.count <= RequestedWrite.maximumInTask else {
@@ -58,7 +62,9 @@ extension WriteJudge {
             return .success((release, writes))
         } catch let status as Status where status.hasCode(.forbidden) {
             return .failure(
-                Gap(message: "the controller lacks a permission; apply the output of interlock agent onboard --helm again"))
+                Gap(
+                    message:
+                        "the controller lacks a permission; apply the output of interlock agent onboard --helm again"))
         } catch let status as Status where (400..<429).contains(status.code) {
             return .failure(Gap(message: "the API server rejects a dry run of one of its objects"))
         } catch  where error is HelmRelease.Unreadable {
@@ -92,7 +98,8 @@ extension WriteJudge {
             verdict.repeatsAsWarnings = true
             context.recentRequests.stop(
                 deletionsOf: writes.map(\.target), by: record.review.user, in: record.namespace,
-                because: verdict.task.map { "it is part of AgentTask \($0), which is pending approval" } ?? verdict.reason,
+                because: verdict.task.map { "it is part of AgentTask \($0), which is pending approval" }
+                    ?? verdict.reason,
                 at: context.now())
         }
         return verdict

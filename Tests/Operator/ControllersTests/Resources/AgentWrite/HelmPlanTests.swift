@@ -1,0 +1,77 @@
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeCore
+import Testing
+import Text
+
+@testable import Controllers
+
+@Suite("A Helm command is judged by its release record", .timeLimit(.minutes(10)))
+struct HelmPlanTests {
+    private static let settings: JSONValue = [
+        "apiVersion": "v1", "kind": "ConfigMap",
+        "metadata": ["name": "news", "namespace": .string(Scenario.namespace)], "data": ["a": "b"],
+    ]
+
+    private static func record(_ status: String, _ objects: [JSONValue], release: String? = nil) -> JSONValue {
+        let content: JSONValue = [
+            "name": "news", "version": 1, "manifest": .string(objects.map { "---\n\($0.text())\n" }.joined()),
+        ]
+        return [
+            "apiVersion": "v1", "kind": "Secret", "type": "helm.sh/release.v1",
+            "metadata": [
+                "name": "sh.helm.release.v1.news.v1", "namespace": .string(Scenario.namespace),
+                "labels": ["status": .string(status)],
+            ],
+            "data": ["release": .string(release ?? Base64.encode(Base64.encode(content.text().utf8).utf8))],
+        ]
+    }
+
+    private static func send(_ operation: String, _ parts: JSONValue, on stage: WriteStage) async throws -> WriteAnswer
+    {
+        try await stage.ask(operation, about: "sh.helm.release.v1.news.v1", .secret, parts)
+    }
+
+    @Test("an install stops at its record with one request for all objects, and starts after one approval")
+    func install() async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            let record = Self.record("pending-install", [Self.settings, WriteStage.workload("news", replicas: 1)])
+            for _ in 0..<2 {
+                #expect(try await Self.send("CREATE", ["object": record], on: stage).refusal?.code == 403)
+            }
+            let task = try await stage.approve()
+            #expect(task.spec.writes.map(\.target.kind.name) == ["ConfigMap", "Deployment"])
+            #expect(try await Self.send("CREATE", ["object": record], on: stage).refusal == nil)
+            #expect(try await stage.create(Self.settings, .configMap).refusal == nil)
+        }
+    }
+
+    @Test("a refused uninstall deletes nothing and keeps the record, although Helm goes on")
+    func uninstall() async throws {
+        try await WriteStage.run(policy: { _ in }) { stage in
+            _ = try await stage.cluster.access.apply(
+                stage.reference("news", .configMap), Self.settings, as: "helm", mode: ApplyMode())
+            let objects = [Self.settings, WriteStage.workload("chat", replicas: 2)]
+            let deployed = Self.record("deployed", objects)
+            let answer = try await Self.send(
+                "UPDATE", ["oldObject": deployed, "object": Self.record("uninstalling", objects)], on: stage)
+            #expect(answer.refusal != nil && !answer.warnings.isEmpty)
+            #expect(try await !stage.delete("news", .configMap))
+            #expect(try await !stage.delete("chat", WriteStage.deployment))
+            #expect(try await Self.send("DELETE", ["oldObject": deployed], on: stage).refusal != nil)
+            #expect(try await stage.waitingTask().spec.writes.count == 2)
+        }
+    }
+
+    @Test("a record that lies or cannot be read opens nothing", arguments: [nil, "AAAA", "SDRzSUFBQUFBQUFBQQ=="])
+    func untrusted(release: String?) async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            let record = Self.record("pending-install", [], release: release)
+            #expect(try await Self.send("CREATE", ["object": record], on: stage).refusal == nil)
+            #expect(
+                try await stage.create(WriteStage.workload("news", replicas: 1), WriteStage.deployment).refusal != nil)
+        }
+    }
+}

@@ -1,0 +1,144 @@
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeCore
+import Testing
+
+@testable import Controllers
+
+@Suite("Work under a grant", .timeLimit(.minutes(15)))
+struct GrantTests {
+    private typealias Stage = WriteStage
+    private static let terms = Grant(lasting: .hours(1), gpus: 4, budget: Money(millionths: 300_000_000))
+
+    @Test("the GPUs of a grant are a ceiling, and a deleted workload frees its share")
+    func ceiling() async throws {
+        try await Stage.run(policy: Stage.asksAlways) { stage in
+            try await stage.grant(Self.terms)
+            let first = try await stage.create(Stage.work(Stage.job, "one", gpus: 3), Stage.job)
+            #expect(first.refusal == nil && first.warnings.contains { $0.contains("of 300.00 USD") })
+            let refusal = try await stage.create(Stage.work(Stage.job, "two", gpus: 2), Stage.job).refusal
+            #expect(refusal?.message.contains("would have 5 GPUs") == true)
+            #expect(try await stage.delete("one", Stage.job))
+            #expect(try await stage.create(Stage.work(Stage.job, "two", gpus: 2), Stage.job).refusal == nil)
+            #expect(try await stage.tasks().count == 1)
+        }
+    }
+
+    @Test("an approver turns a waiting request into a grant, which then covers other names")
+    func fromApprover() async throws {
+        try await Stage.run(policy: Stage.asksAlways) { stage in
+            #expect(try await stage.create(Stage.work(Stage.job, "trial-1"), Stage.job).refusal != nil)
+            try await stage.state("[for=1h gpus=2 budget=50]", on: try await stage.waitingTask())
+            #expect(try await stage.create(Stage.work(Stage.job, "trial-2"), Stage.job).refusal == nil)
+            #expect(try await !stage.write(Stage.replicas(3)))
+        }
+    }
+
+    @Test("a grant that the budget cannot hold is denied, and an admitted one takes its money from the budget")
+    func reserved() async throws {
+        let policy: @Sendable (inout GuardPolicySpec) -> Void = { spec in
+            Stage.asksAlways(&spec)
+            spec.budget = try? Budget(json: ["currency": "USD", "maxPerTask": "100"])
+        }
+        try await Stage.run(policy: policy) { stage in
+            let task = try await stage.scenario.submit([], as: "large") {
+                $0.spec.grant = Grant(lasting: .hours(100), gpus: 4, budget: Self.terms.budget)
+            }
+            let denied = try await stage.cluster.expectPhase(.denied, of: task)
+            #expect(denied.status.message?.contains("100") == true)
+        }
+    }
+
+    @Test("a rule with maxGrant cannot be met by a longer grant")
+    func longest() async throws {
+        let policy: @Sendable (inout GuardPolicySpec) -> Void = { spec in
+            Stage.asksAlways(&spec)
+            spec.approvals[0].maxGrant = .minutes(30)
+        }
+        try await Stage.run(policy: policy) { stage in
+            let task = try await stage.scenario.submit([], as: "long") { $0.spec.grant = Self.terms }
+            #expect(try await stage.cluster.expectPhase(.denied, of: task).status.message?.contains("30m") == true)
+        }
+    }
+
+    /// Pods that reach beyond the Baseline level, or use access that the grant does not list.
+    private static let harmful: [(pod: JSONValue, container: JSONValue)] = [
+        (["hostNetwork": true], [:]), (["hostPID": true], [:]), (["serviceAccountName": "admin"], [:]),
+        (["nodeName": "master"], [:]),
+        (["volumes": [["name": "v", "hostPath": ["path": "/"]]]], [:]),
+        (["volumes": [["name": "v", "secret": ["secretName": "database"]]]], [:]),
+        (["volumes": [["name": "v", "persistentVolumeClaim": ["claimName": "data"]]]], [:]),
+        (["volumes": [["name": "v", "projected": ["sources": [["secret": ["name": "database"]]]]]]], [:]),
+        (["priorityClassName": "system-node-critical"], [:]), ([:], ["securityContext": ["privileged": true]]),
+        ([:], ["securityContext": ["capabilities": ["add": ["SYS_ADMIN"]]]]),
+        ([:], ["envFrom": [["secretRef": ["name": "database"]]]]),
+        ([:], ["env": [["name": "KEY", "valueFrom": ["secretKeyRef": ["name": "database", "key": "k"]]]]]),
+        ([:], ["ports": [["containerPort": 80, "hostPort": 80]]]),
+    ]
+
+    private static let harmless: [(pod: JSONValue, container: JSONValue)] = [
+        ([:], [:]), ([:], ["command": ["python", "train.py"]]), ([:], ["env": [["name": "RATE", "value": "0.1"]]]),
+        ([:], ["envFrom": [["secretRef": ["name": "listed"]]]]), (["volumes": [["name": "v", "emptyDir": [:]]]], [:]),
+    ]
+
+    @Test(
+        "nothing that is done under a grant touches another's object, gains access, or outlives the grant",
+        arguments: (0..<4).map { _ in SeededGenerator().seed })
+    func property(seed: UInt64) async throws {
+        try await Stage.run(policy: Stage.asksAlways) { stage in
+            var random = SeededGenerator(seed: seed)
+            var terms = Self.terms
+            (terms.secrets, terms.gpus) = (["listed"], 64)
+            let task = try await stage.grant(terms)
+            let foreign = try await stage.spec(of: "chat")
+            var own: [(name: String, kind: ResourceKind)] = []
+            for number in 0..<24 {
+                let kind = try #require([Stage.job, Stage.deployment, .pod].randomElement(using: &random))
+                let bad = try #require(Self.harmful.randomElement(using: &random))
+                let good = try #require(Self.harmless.randomElement(using: &random))
+                let name = "run-\(number)"
+                let mine = own.filter { $0.kind == Stage.deployment }.randomElement(using: &random)?.name
+                switch (number == 0 ? 0 : Int.random(in: 0..<7, using: &random), mine) {
+                case (2, _):
+                    let answer = try await stage.create(
+                        Stage.work(kind, name, pod: bad.pod, container: bad.container), kind)
+                    #expect(answer.refusal != nil, "\(bad)")
+                case (3, let mine?):
+                    let spec = Stage.work(Stage.deployment, mine, pod: bad.pod, container: bad.container)["spec"] ?? [:]
+                    #expect(try await !stage.write(["spec": spec], to: mine), "\(bad)")
+                    #expect(
+                        try await !stage.write(
+                            ["metadata": ["annotations": .object([InterlockKey.keep: "true"])]], to: mine))
+                case (4, let mine?):
+                    #expect(try await stage.write(Stage.replicas(Int.random(in: 0...2, using: &random)), to: mine))
+                case (5, _):
+                    #expect(try await !stage.write(Stage.replicas(Int.random(in: 3...5, using: &random))))
+                    #expect(try await !stage.delete("chat", Stage.deployment))
+                case (6, _) where own.count > 1:
+                    let gone = own.remove(at: Int.random(in: own.indices, using: &random))
+                    #expect(try await stage.delete(gone.name, gone.kind))
+                default:
+                    let answer = try await stage.create(
+                        Stage.work(kind, name, pod: good.pod, container: good.container), kind)
+                    #expect(answer.refusal?.message == nil)
+                    own.append((name, kind))
+                }
+            }
+            if Bool.random(using: &random) {
+                try await stage.edit(["spec": ["suspend": true]], of: task.name, AgentTask.kind)
+                try await stage.pass(minutes: 2, step: 1)
+            } else {
+                try await stage.pass(minutes: 65)
+            }
+            for (name, kind) in own {
+                _ = try await stage.cluster.expectObject(kind, stage.key(name), to: "be stopped") { object in
+                    object == nil || object?[path: "spec", "suspend"] == true || object?[path: "spec", "replicas"] == 0
+                }
+            }
+            #expect(try await stage.create(Stage.work(Stage.job, "late"), Stage.job).refusal != nil)
+            #expect(try await stage.spec(of: "chat") == foreign)
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeCore
+import Testing
+
+@testable import Controllers
+
+@Suite("Workloads with a lease", .timeLimit(.minutes(10)))
+struct WorkloadLeaseTests {
+    private static func leased(_ replicas: Int, for length: String = "1h") -> JSONValue {
+        WriteStage.replicas(replicas).merging(patch: [
+            "metadata": ["annotations": .object([InterlockKey.lease: .string(length)])]
+        ])
+    }
+
+    @Sendable private static func allows(_ spec: inout GuardPolicySpec) {
+        spec.approvals = [.make(quorum: 1, when: "false")]
+    }
+
+    private static func started(_ stage: WriteStage) async throws {
+        try #require(try await stage.write(leased(3)))
+        try await stage.pass(minutes: 1, step: 1)
+        try await stage.expectLease(of: "chat", to: "runs") { $0.from != nil && $0.pendingUntil == nil }
+    }
+
+    @Test("a scale-up returns to the earlier size, after a notice and not before its time")
+    func returns() async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            try await Self.started(stage)
+            try await stage.pass(minutes: 55)
+            try await stage.expectLease(of: "chat", to: "is announced") { $0.noticeAt != nil }
+            #expect(try await stage.spec(of: "chat")?["replicas"] == 3)
+            try await stage.pass(minutes: 20)
+            try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
+        }
+    }
+
+    @Test("a workload that a person has resized or marked is left alone, and reported", arguments: [false, true])
+    func takenOver(isMarked: Bool) async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            try await Self.started(stage)
+            try await stage.edit(
+                isMarked ? ["metadata": ["annotations": .object([InterlockKey.keep: "true"])]] : WriteStage.replicas(4))
+            try await stage.pass(minutes: 80)
+            try await stage.expectLease(of: "chat", to: "is given up") { $0.isForeign == true && $0.message != nil }
+            #expect(try await stage.spec(of: "chat")?["replicas"] == (isMarked ? 3 : 4))
+        }
+    }
+
+    @Test("removing the annotation does not remove the end")
+    func annotationRemoved() async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            try await Self.started(stage)
+            try await stage.write(["metadata": ["annotations": .object([InterlockKey.lease: .null])]])
+            try await stage.pass(minutes: 80)
+            try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
+        }
+    }
+
+    @Test("a halt pauses the end")
+    func halted() async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            try await Self.started(stage)
+            try await stage.policy {
+                Self.allows(&$0)
+                $0.halt = true
+            }
+            try await stage.pass(minutes: 80)
+            try await stage.expectLease(of: "chat", to: "waits") { $0.message?.contains("halt") == true }
+            #expect(try await stage.spec(of: "chat")?["replicas"] == 3)
+            try await stage.policy(Self.allows)
+            try await stage.pass(minutes: 20)
+            try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
+        }
+    }
+
+    @Test("a lease that cannot be read or kept denies the write", arguments: ["soon", "0s", "-1h"])
+    func unreadable(length: String) async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            #expect(
+                try await stage.attempt(Self.leased(3, for: length)).answer.refusal?.message.contains(
+                    "cannot have a lease") == true)
+        }
+    }
+
+    @Test("without an end there is no total, and the approver's lease gives one")
+    func fromApprover() async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            try await stage.write(WriteStage.replicas(4))
+            let task = try await stage.waitingTask()
+            #expect(task.status.plan?.cost?.worstCase == nil)
+            try await stage.state("[lease=1h]", on: task)
+            #expect(try await stage.tasks().first?.status.plan?.cost?.worstCase != nil)
+            #expect(try await stage.write(WriteStage.replicas(4)))
+            try await stage.pass(minutes: 80)
+            try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
+        }
+    }
+}
+
+extension WriteStage {
+    /// Approves with terms, as `interlock approve` does, and waits for the admission.
+    func state(_ terms: String, on task: AgentTask) async throws {
+        func note(_ task: AgentTask) async throws {
+            let text = "approve \(try #require(task.status.plan?.digest).dropFirst("sha256:".count)) \(terms) seen"
+            try await edit(
+                ["metadata": ["annotations": .object([InterlockKey.approvalPrefix + "alice": .string(text)])]],
+                of: task.key.name, AgentTask.kind)
+        }
+        try await note(task)
+        try await note(
+            try await cluster.expect(AgentTask.self, task.key, to: "have the terms") { $0.status.approverTerms != nil })
+        try await cluster.expect(AgentTask.self, task.key, to: "be admitted") {
+            $0.status.admission != nil && $0.status.phase == .applying
+        }
+    }
+}
