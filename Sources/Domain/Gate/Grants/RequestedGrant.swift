@@ -45,9 +45,10 @@ struct RequestedGrant: Sendable {
 
     /// `16 GPUs and 300.00 USD for 8h`.
     var amountText: String {
-        let gpus: String = terms.gpus > 0 ? NumberText.count(terms.gpus, "GPU") : "no GPUs"
-        let money: String? = terms.gpus > 0 ? terms.budget.map { "\($0.text) \(currency)" } : nil
-        return [gpus, money, "\(terms.mostCPUs.groupedText) CPUs"].compactMap(\.self).inWords + " for \(terms.duration)"
+        let cpus: String = "\(terms.mostCPUs.groupedText) CPUs"
+        guard terms.gpus > 0 else { return "\(cpus) and no GPUs for \(terms.duration)" }
+        let parts: [String?] = [NumberText.count(terms.gpus, "GPU"), cpus, terms.budget.map { "\($0.text) \(currency)" }]
+        return parts.compactMap(\.self).inWords + " for \(terms.duration)"
     }
 
     /// What else the approver agrees to. No list is shortened, because each name is access.

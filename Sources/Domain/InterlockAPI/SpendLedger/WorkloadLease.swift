@@ -54,7 +54,7 @@ package struct WorkloadLease: SchemaObject {
         .optional("grant", \.grant, "ID of the grant with which the lease ends."),
         .optional("policy", \.policy, "GuardPolicy whose exhausted budget ends the workload."),
         .required("ending", \.ending, "How Interlock ends it."),
-        .optional("duration", \.duration, "Length of the lease."),
+        .optional("duration", \.duration.storedText, "Length of the lease."),
         .optional("lastingShare", \.lastingShare, "Thousandths of the workload's cost that remain after the lease."),
         .optional("size", \.size, "Under a grant: the most that its pods can request."),
         .optional(
@@ -102,4 +102,12 @@ package struct LeasedSize: SchemaObject {
         .observed("gpus", \.gpus, "GPUs."), .observed("milliCPUs", \.milliCPUs, "Thousandths of CPUs."),
         .observed("memoryMiB", \.memoryMiB, "Memory in MiB."), .observed("pods", \.pods, "Pods."),
     ]
+}
+
+extension DurationString? {
+    /// For a field in a long list of a status. The API server would refuse the cost of the rule that validates a duration.
+    var storedText: String? {
+        get { self?.description }
+        set { self = newValue.flatMap(DurationString.init(parsing:)) }
+    }
 }

@@ -15,6 +15,8 @@ enum ApprovalEvents {
             if !approval.counts, after?.used.contains(UsedApproval.mark(of: approval)) == true { continue }
             // The event BreakGlass reports it.
             if approval.counts, approval.answer == .breakGlass { continue }
+            // An approver's own terms change the plan, and the command then approves that plan.
+            if approval.outdated != nil, ApproverTerms(justification: approval.justification) != nil { continue }
             events.append(event(for: approval))
             if events.count == maximum { break }
         }
