@@ -190,7 +190,7 @@ let package = Package(
                 "Controllers", "DevCluster", "Differences", "Evidence", "Findings", "Gate", "InterlockAPI",
                 "InterlockClient",
                 "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Previews", "Summaries", "Terraform",
-                "Text", "YAML", system,
+                "Text", "YAML",
             ], settings: quickly),
         .target(
             name: "CConsoleFiles", path: "Sources/Tools/CConsoleFiles", exclude: ["console.js", "icon.svg", "style"]),
@@ -355,7 +355,7 @@ let package = Package(
             [
                 "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient",
                 "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Previews",
-                "RepositoryRoot", "Summaries", "ToolFixtures", "YAML",
+                "RepositoryRoot", "Seeds", "Summaries", "ToolFixtures", "YAML",
             ]),
         Layer.tools.tests(
             "InterlockClientTests",

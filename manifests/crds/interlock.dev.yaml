@@ -189,7 +189,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     verify:
                       description: 'Checks after this change. Later changes wait for them. Maximum: 4 entries.'
                       type: array
@@ -300,14 +300,14 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                           timeout:
                             description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         required:
                         - name
                         x-kubernetes-validations:
@@ -451,7 +451,7 @@ spec:
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                  message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               sandbox:
                 description: Sandbox in which the agent works on the task. It exists until the task has ended.
                 type: object
@@ -467,7 +467,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                 required:
                 - warmPool
               verify:
@@ -580,14 +580,14 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     timeout:
                       description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   required:
                   - name
                   x-kubernetes-validations:
@@ -616,7 +616,7 @@ spec:
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                  message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               suspend:
                 description: 'Pauses the task until the value is false again. Default: false.'
                 type: boolean
@@ -1531,7 +1531,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       onFailure:
                         description: What the task does after a failure. Omitted for a direct edit.
                         type: string
@@ -1557,7 +1557,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       rules:
                         description: Why CEL rules require approval, warn or deny.
                         type: array
@@ -2134,7 +2134,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   targets:
                     description: Content that each target can adopt.
                     type: array
@@ -2274,7 +2274,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 30m
                       action:
                         description: 'Hold keeps the changes and waits for data or a human. Rollback restores the earlier values. Default: Hold.'
@@ -3276,7 +3276,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   requireEncryptionAtRest:
                     description: Whether pools and retrieval indexes must be encrypted at rest.
                     type: boolean
@@ -3438,7 +3438,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   images:
                     description: Container images of Jobs and other objects that run pods.
                     type: object
@@ -3527,7 +3527,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   maxJobCost:
                     description: Maximum cost of a Job's GPUs. With this limit, a Job must name its pool.
                     pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
@@ -4253,7 +4253,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   query:
                     description: "Prometheus query that returns the GPU utilization of a pool as one number from 0 to 1. Interlock replaces $namespace, $pool, $nodes and $window. Default: the utilization from NVIDIA's DCGM exporter. Maximum: 4096 characters."
                     type: string
@@ -4578,7 +4578,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       default: 4h
                   required:
                   - name
@@ -4673,7 +4673,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     default: 15m
                   reviewWithin:
                     description: 'Time within which another user must review the change. From 1m to 720h. Default: 24h.'
@@ -4681,7 +4681,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     default: 24h
                 required:
                 - from
@@ -4733,7 +4733,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                 required:
                 - webhook
               autonomy:
@@ -4767,7 +4767,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   circuitBreaker:
                     description: Circuit breaker that pauses an agent whose tasks fail.
                     type: object
@@ -4784,7 +4784,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 1h
                       cooldown:
                         description: 'How long Interlock admits no task of the agent after the breaker opened. Then it admits one task at a time, until one succeeds. Default: 30m.'
@@ -4792,7 +4792,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 30m
                     required:
                     - failures
@@ -4839,7 +4839,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     required:
                     - webhook
               verification:
@@ -4956,14 +4956,14 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                           - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                            message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                            message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         timeout:
                           description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                           - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                            message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                            message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       required:
                       - name
                       x-kubernetes-validations:
@@ -4996,7 +4996,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 30m
                       action:
                         description: 'Hold keeps the changes and waits for data or a human. Rollback restores the earlier values. Default: Hold.'
@@ -5077,7 +5077,7 @@ spec:
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                  message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               retention:
                 description: When Interlock deletes finished tasks. It applies only with enforcement Enforce.
                 type: object
@@ -5088,7 +5088,7 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               evidence:
                 description: Required holds matching changes until their plan is in the controller's journal. It applies only with enforcement Enforce.
                 type: string
@@ -5146,7 +5146,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                        message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     timeZone:
                       description: 'IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. Maximum: 64 characters.'
                       type: string
@@ -5657,14 +5657,14 @@ spec:
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                  message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               retireAfterIdle:
                 description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                  message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                  message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               removal:
                 description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                 type: object
@@ -5682,14 +5682,14 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   deadline:
                     description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
               provider:
                 description: Provider that creates the nodes. Set exactly one field.
                 type: object
@@ -6097,14 +6097,14 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   retireAfterIdle:
                     description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   removal:
                     description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
@@ -6122,14 +6122,14 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       deadline:
                         description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   provider:
                     description: Provider that creates the nodes. Set exactly one field.
                     type: object
@@ -6529,14 +6529,14 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   retireAfterIdle:
                     description: The pool scales down to its floor after its GPUs have been idle for this long. An autoscaled pool keeps its size. GPUs without metrics do not count as idle.
                     type: string
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   removal:
                     description: 'How nodes are removed that are no longer admitted. Default: busy nodes are drained after a notice.'
                     type: object
@@ -6554,14 +6554,14 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       deadline:
                         description: "How long after the notice a pod can block the drain, before Interlock deletes the node's NodeClaim anyway. Default: the terminationGracePeriod of provider.karpenter, or no limit."
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   provider:
                     description: Provider that creates the nodes. Set exactly one field.
                     type: object
@@ -8122,7 +8122,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       onFailure:
                         description: What the task does after a failure. Omitted for a direct edit.
                         type: string
@@ -8148,7 +8148,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       rules:
                         description: Why CEL rules require approval, warn or deny.
                         type: array
@@ -9167,7 +9167,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       x-kubernetes-validations:
                       - rule: has(self.setWeight) != has(self.pause)
                         message: a step has either setWeight or pause
@@ -9259,7 +9259,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 1m
                       failureLimit:
                         description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
@@ -9274,7 +9274,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
             required:
             - owner
             - riskClass
@@ -9603,7 +9603,7 @@ spec:
                                   maxLength: 32
                                   x-kubernetes-validations:
                                   - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                    message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                    message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                           x-kubernetes-validations:
                           - rule: has(self.setWeight) != has(self.pause)
                             message: a step has either setWeight or pause
@@ -9689,7 +9689,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                             default: 1m
                           failureLimit:
                             description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
@@ -9704,7 +9704,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                 required:
                 - owner
                 - riskClass
@@ -10129,7 +10129,7 @@ spec:
                                   maxLength: 32
                                   x-kubernetes-validations:
                                   - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                    message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                    message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                           x-kubernetes-validations:
                           - rule: has(self.setWeight) != has(self.pause)
                             message: a step has either setWeight or pause
@@ -10215,7 +10215,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                             default: 1m
                           failureLimit:
                             description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
@@ -10230,7 +10230,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                 required:
                 - owner
                 - riskClass
@@ -10429,7 +10429,7 @@ spec:
                                     maxLength: 32
                                     x-kubernetes-validations:
                                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                             x-kubernetes-validations:
                             - rule: has(self.setWeight) != has(self.pause)
                               message: a step has either setWeight or pause
@@ -10515,7 +10515,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                               default: 1m
                             failureLimit:
                               description: 'Interlock rolls the revision back when a metric is outside its limits in more than this number of measurements. Default: 0. From 0 to 1000.'
@@ -10530,7 +10530,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     x-kubernetes-list-type: atomic
                     maxItems: 4
                   failed:
@@ -11427,7 +11427,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       onFailure:
                         description: What the task does after a failure. Omitted for a direct edit.
                         type: string
@@ -11453,7 +11453,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       rules:
                         description: Why CEL rules require approval, warn or deny.
                         type: array
@@ -13545,7 +13545,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                             verify:
                               description: 'Checks after this change. Later changes wait for them. Maximum: 4 entries.'
                               type: array
@@ -13656,14 +13656,14 @@ spec:
                                     maxLength: 32
                                     x-kubernetes-validations:
                                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                                   timeout:
                                     description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                                     type: string
                                     maxLength: 32
                                     x-kubernetes-validations:
                                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                      message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                                 required:
                                 - name
                                 x-kubernetes-validations:
@@ -13807,7 +13807,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       sandbox:
                         description: Sandbox in which the agent works on the task. It exists until the task has ended.
                         type: object
@@ -13823,7 +13823,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                              message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         required:
                         - warmPool
                       verify:
@@ -13936,14 +13936,14 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                             timeout:
                               description: 'The check fails if it has not passed after this time. Default: 10m longer than for. Maximum: 48h.'
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
                               - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                                message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                                message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                           required:
                           - name
                           x-kubernetes-validations:
@@ -13972,7 +13972,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
-                          message: must be a duration without spaces, such as 30s, 1h30m or 2d
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       suspend:
                         description: 'Pauses the task until the value is false again. Default: false.'
                         type: boolean

@@ -52,7 +52,7 @@ package struct CheckInput: Sendable {
         report.changes += uncounted.changes
         for plan in plans { report.changes.append(judge.judge(plan, from: source)) }
         report.remarks =
-            set.findings + set.skippedNotes(besides: judge.checkedWorkloads) + InputFiles.SkippedFile.notes(skipped)
+            set.findings + judge.findingsOfSkipped() + InputFiles.SkippedFile.notes(skipped)
             + (base?.remarks(on: set) ?? []) + uncounted.remarks + judge.remarks
         if !policies.isEmpty, judge.policyCount == 0, !set.findings.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.

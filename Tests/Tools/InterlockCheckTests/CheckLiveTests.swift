@@ -33,7 +33,7 @@ struct CheckLiveTests {
                 GPUNodePool.kind, namespace: "prod", name: "pool", patch: status, subresource: "status")
             let session = ClusterSession(client: client, namespace: "prod")
             for text in [CheckFixture.approvals, CheckFixture.prices] {
-                try await session.apply(try ManifestFile(bytes: Array(text.utf8), source: "f").documents[0].value)
+                try await session.apply(try ManifestFile(CheckFixture.text(text)).documents[0].value)
             }
             try await body(session)
         } catch {

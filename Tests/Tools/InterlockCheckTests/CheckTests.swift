@@ -82,8 +82,8 @@ struct CheckTests {
             policies: [CheckFixture.namespaces]),
         Case(
             "objects that Interlock does not guard are skipped, with a note",
-            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\napiVersion: apps/v1\nkind: Deployment\n", 0,
-            "pools.yaml: note: 2 objects skipped because Interlock does not govern them: ConfigMap, Deployment"),
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\napiVersion: v1\nkind: Service\n", 0,
+            "pools.yaml: note: 2 objects skipped because Interlock does not govern them: ConfigMap, Service"),
         Case(
             "the same object twice is an error", CheckFixture.pool() + "---\n" + CheckFixture.pool(), 1,
             "pools.yaml:13:18: error: GPUNodePool dev/pool is defined twice, first at pools.yaml:3:18"),

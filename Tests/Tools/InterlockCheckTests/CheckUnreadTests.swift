@@ -1,4 +1,5 @@
 import InterlockAPI
+import InterlockClient
 import JSON
 import Testing
 
@@ -134,7 +135,7 @@ struct CheckUnreadTests {
     func reports() throws {
         let plan = Self.plan(
             [Self.change("aws_instance.far", ["instance_type": "g5.xlarge", "availability_zone": "us-east-1a"])],
-            name: InputFiles.standardInput)
+            name: UserFile.standardInput)
         let policy = Self.policy("{bounds: {regions: {allow: ['eu-*']}}}")
         let report = CheckTerraformTests.report(plan, policies: [policy])
         let message = "aws_instance.far: us-east-1 is not allowed by regions of policy own"

@@ -77,12 +77,12 @@ struct ObjectIdentityTests {
     func planned() throws {
         let pool = CheckFixture.pool("listed").split(separator: "\n").map { "  \($0)" }.joined(separator: "\n")
         let text = CheckFixture.namespaces + "---\napiVersion: v1\nkind: List\nitems:\n-" + pool.dropFirst(1) + "\n"
-        let file = try ManifestFile(bytes: Array(text.utf8), source: "f.yaml")
+        let file = try PlanFiles([CheckFixture.text(text, name: "f.yaml")])
         #expect(file.objects.map(\.name) == ["listed"])
         #expect(file.objects.first?.place.description == "f.yaml:14:20")
-        #expect(file.skippedKinds == ["Namespace", "Namespace"])
+        #expect(file.notes == ["f.yaml: note: 2 objects skipped because Interlock does not govern them: Namespace"])
         let error = #expect(throws: ClientError.self) {
-            try ManifestFile(bytes: Array("kind: GPUNodePool\nmetadata: {name: a}\n".utf8), source: "f.yaml")
+            try PlanFiles([CheckFixture.text("kind: GPUNodePool\nmetadata: {name: a}\n", name: "f.yaml")])
         }
         #expect(
             error?.message == "f.yaml:1:1: apiVersion: is required; GPUNodePool has interlock.dev/v1alpha1")

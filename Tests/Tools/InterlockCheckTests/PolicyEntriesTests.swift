@@ -58,12 +58,15 @@ struct PolicyEntriesTests {
             ("freeze: [{name: night, schedule: \"5 * * *\", duration: 5m}]", "write the five fields minute, hour,"),
             (
                 "freeze: [{name: night, schedule: \"5 * * * *\", duration: 2 hours}]",
-                "spec.freeze[0].duration: Invalid value: \"2 hours\": must be a duration without spaces"
+                "spec.freeze[0].duration: Invalid value: \"2 hours\": must be a duration in whole numbers"
             ),
             (
                 "freeze: [{name: night, schedule: \"5 * * * *\", duration: 5m, timeZone: PST}]",
                 "spec.freeze[0].timeZone: Invalid value: \"PST\": write UTC or an IANA time zone"
             ),
+            ("freeze: [{name: a, schedule: \"5 * * * *\", duration: 1.5h}]", "whole numbers of d, h, m, s or ms"),
+            ("budget: {currency: USD, maxMonthly: \"5,000\"}", "Invalid value: \"5,000\": must be a plain number"),
+            ("budget: {currency: USD, maxMonthly: 5k}", "no currency, separator or suffix"),
             ("breakGlass: {from: {groups: [on-call]}, validFor: 1d}", "at most 1h"),
             ("budget: {currency: USD, maxHourly: 12.5}", "requires quotes around a number with a fraction"),
         ])

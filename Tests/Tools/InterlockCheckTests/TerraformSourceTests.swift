@@ -1,5 +1,6 @@
 import Foundation
 import Gate
+import InterlockClient
 import JSON
 import RepositoryRoot
 import Testing
@@ -119,7 +120,7 @@ struct TerraformSourceTests {
         let path = repositoryRoot.appending(path: "Tests/Domain/TerraformTests/Fixtures/create-a100/plan.json").path
         var input = CheckInput(policies: [CheckFixture.text(CheckFixture.noA100, name: "policy.yaml")])
         input.plans = [
-            PlanInput(SourceText(name: InputFiles.standardInput, bytes: try InputFiles.text(of: path).bytes))
+            PlanInput(SourceText(name: UserFile.standardInput, bytes: try InputFiles.text(of: path).bytes))
         ]
         let report = input.report(CheckFixture.settings { $0.namespaceLabels = ["env": "nonprod"] })
         let results = SARIFDocument.json(report)["runs"]?[0]?["results"]?.arrayValue ?? []

@@ -53,12 +53,12 @@ extension Timestamp: SchemaValue {
 extension DurationString: SchemaValue {
     public static var schema: Schema {
         Schema(["type": "string", "maxLength": 32]).with(
-            .rule(
-                SchemaRule(
-                    isWritten("self"),
-                    message: "must be a duration without spaces, such as 30s, 1h30m or 2d"
-                )))
+            .rule(SchemaRule(isWritten("self"), message: "must be \(form)")))
     }
+
+    /// How to write one, for messages. It names the units because users try `1.5h` and `1w`.
+    package static let form: String =
+        "a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d"
 
     /// A CEL expression: whether the text at `path` is a length of time.
     static func isWritten(_ path: String) -> String { "\(path).matches('\(pattern)')" }

@@ -25,6 +25,9 @@ public struct FixedDecimal: Sendable, Hashable, Comparable {
 
     /// The same for amounts that cannot be negative.
     public static let nonNegativePattern = #"^[0-9]{1,12}(\.[0-9]{1,6})?$"#
+    /// How to write one, for messages. Users try `5,000`, `$5000` and `5k`.
+    package static let form: String =
+        "a plain number such as 5000 or \"98.32\", with at most 6 decimal places and no currency, separator or suffix"
     /// The largest magnitude that the pattern can carry, in millionths.
     private static let largestWritten: UInt64 = 999_999_999_999_999_999
 

@@ -72,7 +72,7 @@ extension AgentTools {
         let end = ContinuousClock.now + .seconds(WaitingTime.usual)
         let justification = try ToolArguments.text("justification", in: call)
         guard let lease = DurationString(parsing: try ToolArguments.text("lease", in: call)) else {
-            throw ClientError(.invalid, "lease must be a duration such as 90m, 2h or 1d")
+            throw ClientError(.invalid, "lease must be \(DurationString.form)")
         }
         let user = try await caller().user
         let (task, isRepeated) = try await deciding(on: try ToolArguments.name(in: call)) { task -> (AgentTask, Bool) in

@@ -51,18 +51,24 @@ package struct ManifestApproval {
             "apiVersion": .string(GPUNodePool.kind.apiVersion), "kind": .string(change.kind),
             "metadata": ["name": .string(change.name), "namespace": .string(change.namespace)],
         ]
-        return identity.applying(Self.annotation(signed))
+        return identity.applying(Self.annotation(signed.text, by: signed.statement.principal))
     }
 
     /// Returns the name of the changed file.
     package func add(_ signed: SignedStatement, to edits: inout ManifestEdits) throws -> String {
-        try edits.change(change.kind, ObjectKey(namespace: change.namespace, name: change.name)) {
-            $0.applying(Self.annotation(signed))
-        }
+        try Self.add(
+            signed.text, by: signed.statement.principal, to: TargetKind(group: InterlockGroup.name, name: change.kind),
+            ObjectKey(namespace: change.namespace, name: change.name), in: &edits)
     }
 
-    private static func annotation(_ signed: SignedStatement) -> JSONValue {
-        let key = InterlockKey.signaturePrefix + AttachedSignature.key(for: signed.statement.principal)
-        return ["metadata": ["annotations": [key: .string(signed.text)]]]
+    static func add(
+        _ signature: String, by principal: String, to kind: TargetKind, _ key: ObjectKey, in edits: inout ManifestEdits
+    ) throws -> String {
+        try edits.change(kind, key) { $0.value.applying(annotation(signature, by: principal)) }
+    }
+
+    private static func annotation(_ signature: String, by principal: String) -> JSONValue {
+        let key = InterlockKey.signaturePrefix + AttachedSignature.key(for: principal)
+        return ["metadata": ["annotations": [key: .string(signature)]]]
     }
 }

@@ -1,7 +1,7 @@
 import InterlockAPI
 
 /// A result of a check, with its position.
-package struct CheckFinding: Sendable, Hashable {
+package struct CheckFinding: Error, Sendable, Hashable {
     package enum Level: String, Sendable, CaseIterable {
         /// The input is invalid.
         case invalid
@@ -30,6 +30,9 @@ package struct CheckFinding: Sendable, Hashable {
         guard let subject, !message.contains(subject) else { return message }
         return "\(subject): \(message)"
     }
+
+    /// For commands that print findings among other messages.
+    var line: String { "\(place.description): \(word): \(fullMessage)" }
 
     /// The level in the words of compilers.
     var word: String {

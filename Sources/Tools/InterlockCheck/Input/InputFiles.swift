@@ -1,14 +1,11 @@
 import FoundationEssentials
 import InterlockClient
-import SystemPackage
 
 /// Reads files, folders with all subfolders, and standard input (`-`).
 package struct InputFiles {
     /// The limit of one file. The output of kustomize for a large repository fits.
     static let maximumBytes = 16 << 20
     static let maximumFiles = 10_000
-    /// What `-` is called.
-    static let standardInput = "standard input"
     static let maximumDepth = 64
 
     package private(set) var texts: [SourceText] = []
@@ -62,18 +59,7 @@ package struct InputFiles {
 
     /// Reads one text, of at most `limit` bytes.
     package static func text(of path: String, limit: Int = maximumBytes) throws -> SourceText {
-        SourceText(name: name(of: path), bytes: try bytes(of: path, limit: limit))
-    }
-
-    package static func name(of path: String) -> String { path == "-" ? standardInput : path }
-
-    static func bytes(of path: String, limit: Int) throws -> [UInt8] {
-        if path == "-" { return try bytes(of: .standardInput, name: standardInput, limit: limit) }
-        guard let file = try? FileDescriptor.open(path, .readOnly, options: .closeOnExec) else {
-            throw ClientError(.invalid, "\(printable(path)): cannot be read; check the path and its permissions")
-        }
-        defer { try? file.close() }
-        return try bytes(of: file, name: path, limit: limit)
+        SourceText(name: UserFile.name(of: path), bytes: try UserFile.bytes(of: path, limit: limit))
     }
 
     package mutating func add(_ path: String) throws {
@@ -148,24 +134,6 @@ package struct InputFiles {
     private func hasRead(in folder: String) -> Bool {
         let prefix = Self.identity(of: folder) + "/"
         return read.contains { $0.hasPrefix(prefix) }
-    }
-
-    private static func bytes(of file: FileDescriptor, name: String, limit: Int) throws -> [UInt8] {
-        var bytes: [UInt8] = []
-        var buffer = [UInt8](repeating: 0, count: 64 << 10)
-        do {
-            while bytes.count <= limit {
-                let count = try buffer.withUnsafeMutableBytes { try file.read(into: $0) }
-                if count == 0 { break }
-                bytes += buffer[..<count]
-            }
-        } catch {
-            throw ClientError(.invalid, "\(printable(name)): cannot be read; check its permissions")
-        }
-        guard bytes.count <= limit else {
-            throw ClientError(.invalid, "\(printable(name)): is larger than the limit of \(limit >> 20) MiB")
-        }
-        return bytes
     }
 
     private static func isLink(_ path: String) -> Bool {

@@ -7,11 +7,15 @@ package struct ManifestObject: Sendable {
     let source: SourceText
     private let document: YAMLDocument
     /// The position of the object in its document.
-    private let root: JSONPointer
+    let root: JSONPointer
+    /// The position of its document in the file, from 0.
+    private(set) var documentNumber: Int = 0
 
     var apiVersion: String { value["apiVersion"]?.stringValue ?? "" }
     var kind: String { value["kind"]?.stringValue ?? "" }
     var name: String { value[path: "metadata", "name"]?.stringValue ?? "" }
+    /// Nil if the manifest leaves it to the tool that applies it.
+    var namespace: String? { value[path: "metadata", "namespace"]?.stringValue.flatMap { $0.isEmpty ? nil : $0 } }
 
     init(value: JSONValue, source: SourceText, document: YAMLDocument, root: JSONPointer) {
         self.value = value
@@ -24,8 +28,12 @@ package struct ManifestObject: Sendable {
     var place: SourcePlace { place(of: "metadata.name") }
 
     /// The object of a document, or the items of its list.
-    static func objects(of document: YAMLDocument, source: SourceText) -> [ManifestObject] {
-        objects(document.value, document, source, JSONPointer())
+    static func objects(of document: YAMLDocument, number: Int, source: SourceText) -> [ManifestObject] {
+        objects(document.value, document, source, JSONPointer()).map { object in
+            var object = object
+            object.documentNumber = number
+            return object
+        }
     }
 
     private static func objects(

@@ -3,8 +3,6 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
-import Text
-import YAML
 
 /// The objects of a check, with all errors of the input.
 package struct ManifestSet {
@@ -42,8 +40,10 @@ package struct ManifestSet {
     private(set) var others: [String: [JSONValue]] = [:]
     /// Those of them that the user gave to have them checked.
     private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
-    /// The kinds of the objects that are not Interlock's own, by file.
-    private var skipped: [(source: String, objects: [(title: String, kind: String)])] = []
+    /// The same, with those that have no name.
+    private(set) var foreign: [(object: ManifestObject, namespace: String)] = []
+    /// The objects that are skipped whatever the policies are.
+    private(set) var skipped: SkippedObjects = SkippedObjects()
     /// Labels by the namespace's name.
     package var namespaces: [String: [String: String]] = [:]
     package private(set) var findings: [CheckFinding] = []
@@ -80,21 +80,10 @@ package struct ManifestSet {
     }
 
     private mutating func add(_ text: SourceText, for purpose: Purpose) {
-        let documents: [YAMLDocument]
-        do throws(YAMLError) {
-            documents = try YAMLParser.documents(
-                in: text.bytes, source: text.name, limits: YAMLLimits(maximumBytes: InputFiles.maximumBytes))
-        } catch {
-            let place = SourcePlace(source: error.source, line: error.line, column: error.column)
-            return report(.invalid, "manifest/syntax", error.message, at: place)
-        }
-        if documents.isEmpty {
-            report(
-                text.isNamed ? .invalid : .note, "manifest/empty", "the file contains no object",
-                at: SourcePlace(source: text.name))
-        }
-        var foreign: [(title: String, kind: String)] = []
-        for object in documents.flatMap({ ManifestObject.objects(of: $0, source: text) }) {
+        let file: ManifestFile
+        do throws(CheckFinding) { file = try ManifestFile(text) } catch { return findings.append(error) }
+        if let emptiness = file.emptiness { findings.append(emptiness) }
+        for object in file.objects {
             switch (object.apiVersion, object.kind) {
             case ("v1", "Node"): machines.nodes.append(ClusterNode(PackedJSON(object.value)))
             case ("karpenter.sh/v1", "NodePool"): machines.nodePools.append(object.value)
@@ -102,25 +91,27 @@ package struct ManifestSet {
             }
             if let manifest = NodePoolManifest(object) {
                 if purpose == .subjects { nodePools.append(manifest) }
-            } else if let kind = add(object, for: purpose) {
-                let title = addOther(object, for: purpose)
+            } else if add(object, for: purpose) {
+                addOther(object, for: purpose)
+                let identity = ObjectIdentity(object.value)
                 // Folders with policies often contain tasks and pools, too.
-                let isOwn = [AgentTask.kind, GPUNodePool.kind, AgentConfig.kind].contains { $0.kind == kind }
-                if purpose == .subjects || !isOwn { foreign.append((title, kind)) }
+                let isOwn = [AgentTask.kind, GPUNodePool.kind, AgentConfig.kind].contains { $0.kind == object.kind }
+                if identity == .none {
+                    skipped.add(object, because: .notAnObject)
+                } else if purpose == .policies, !isOwn {
+                    skipped.add(object, because: .onlyForPolicies)
+                }
             }
         }
-        skipped.append((text.name, foreign))
     }
 
-    /// Adds an object of another kind than Interlock's own, and returns its title.
-    @discardableResult
-    mutating func addOther(_ object: ManifestObject, for purpose: Purpose) -> String {
+    /// Adds an object of another kind than Interlock's own.
+    mutating func addOther(_ object: ManifestObject, for purpose: Purpose) {
         var object = object
         // The API server would drop both, and a status could declare a workload finished.
         object.value = object.value.withoutNulls
         if purpose == .subjects { object.value["status"] = nil }
-        let given = object.value[path: "metadata", "namespace"]?.stringValue ?? ""
-        let namespace = given.isEmpty ? defaultNamespace : given
+        let namespace: String = object.namespace ?? defaultNamespace
         if let prefix = object.value[path: "metadata", "generateName"]?.stringValue,
             object.value[path: "metadata", "name"] == nil
         {
@@ -131,76 +122,46 @@ package struct ManifestSet {
         }
         // Files do not say which kinds have no namespace, but the names of those that workloads refer to do.
         others[object.kind.hasPrefix("Cluster") ? "" : namespace, default: []].append(object.value)
-        if purpose == .subjects, !object.name.isEmpty { candidates.append((object, namespace)) }
-        return WorkloadManifest.title(of: object.value, in: namespace)
+        guard purpose == .subjects else { return }
+        if !object.name.isEmpty { candidates.append((object, namespace)) }
+        if ObjectIdentity(object.value) != .none { foreign.append((object, namespace)) }
     }
 
-    /// A note for each file about the objects that were not checked.
-    ///
-    /// - Parameter checked: the titles of the workloads that were.
-    func skippedNotes(besides checked: Set<String>) -> [CheckFinding] {
-        skipped.compactMap { source, objects in
-            let kinds = objects.filter { !checked.contains($0.title) }.map(\.kind)
-            guard !kinds.isEmpty else { return nil }
-            let names = Set(kinds).sorted().joined(separator: ", ")
-            return CheckFinding(
-                level: .note, rule: "manifest/passed-over",
-                message:
-                    """
-                    \(NumberText.count(kinds.count, "object")) skipped because Interlock does not govern them: \
-                    \(names)
-                    """,
-                place: SourcePlace(source: source))
-        }
-    }
-
-    /// - Returns: the kind of a skipped object.
-    mutating func add(_ object: ManifestObject, for purpose: Purpose) -> String? {
-        guard case .object = object.value else {
-            report(
-                .invalid, "manifest/object", "expected an object, found \(object.value.typeName)",
-                at: object.place(of: ""))
-            return nil
+    /// - Returns: whether the object is of another kind, and so was not added.
+    mutating func add(_ object: ManifestObject, for purpose: Purpose) -> Bool {
+        if let fault = object.identityFault {
+            findings.append(fault)
+            return false
         }
         switch ObjectIdentity(object.value) {
         case .interlock: break
         case .namespace:
             addNamespace(object)
-            return nil
-        case .other(let kind): return kind
-        case .mistyped(let field, let message):
-            report(.invalid, "manifest/identity", message, at: object.keyPlace(of: field))
-            return nil
-        case .none:
-            // A folder can also contain values of charts and settings of tools.
-            guard object.source.isNamed else { return "not a Kubernetes object" }
-            let missing = object.apiVersion.isEmpty ? "apiVersion" : "kind"
-            report(.invalid, "manifest/\(missing)", "\(missing): is required", at: object.place(of: missing))
-            return nil
+            return false
+        default: return true
         }
-        guard let reading = Self.schemas.read(object.value) else {
+        guard let reading = Self.schemas.readExplaining(object.value) else {
             report(
                 .invalid, "manifest/kind",
                 """
                 \(object.apiVersion) \(object.kind) is not known; use a kind of \
                 \(InterlockGroup.name)/\(InterlockGroup.version)
                 """, at: object.place(of: "kind"))
-            return nil
+            return false
         }
-        guard isSound(object, reading) else { return nil }
+        guard isSound(object, reading) else { return false }
         do throws(DecodingFailure) {
             return try sort(object, reading.object, for: purpose)
         } catch {
             report(.invalid, "manifest/field", "\(error)", at: object.place(of: error.field))
-            return nil
+            return false
         }
     }
 
     /// Reports every reason why the API server would reject the object.
     private mutating func isSound(_ object: ManifestObject, _ reading: ManifestSchemas.Reading) -> Bool {
         guard !object.name.isEmpty else {
-            report(
-                .invalid, "manifest/field", "metadata.name: is required", at: object.place(of: "metadata.name"))
+            findings.append(object.missingName)
             return false
         }
         let title = "\(object.kind) \(object.name)"
@@ -239,15 +200,15 @@ package struct ManifestSet {
 
     private mutating func sort(
         _ object: ManifestObject, _ json: JSONValue, for purpose: Purpose
-    ) throws(DecodingFailure) -> String? {
+    ) throws(DecodingFailure) -> Bool {
         switch object.kind {
         case GuardPolicy.kind.kind:
             let policy = try GuardPolicy(json: json)
-            guard isFirst(object, "\(object.kind) \(policy.metadata.name)") else { return nil }
+            guard isFirst(object, "\(object.kind) \(policy.metadata.name)") else { return false }
             add(policy, object)
         case PriceBook.kind.kind:
             let book = try PriceBook(json: json)
-            guard isFirst(object, "\(object.kind) \(book.metadata.name)") else { return nil }
+            guard isFirst(object, "\(object.kind) \(book.metadata.name)") else { return false }
             books.append(book)
         case AgentTask.kind.kind where purpose == .subjects:
             try addSubject(object, json) { (json) throws(DecodingFailure) in .task(try AgentTask(json: json)) }
@@ -255,9 +216,9 @@ package struct ManifestSet {
             try addSubject(object, json) { (json) throws(DecodingFailure) in .pool(try GPUNodePool(json: json)) }
         case AgentConfig.kind.kind where purpose == .subjects:
             try addSubject(object, json) { (json) throws(DecodingFailure) in .agent(try AgentConfig(json: json)) }
-        default: return object.kind
+        default: return true
         }
-        return nil
+        return false
     }
 
     private mutating func add(_ policy: GuardPolicy, _ object: ManifestObject) {

@@ -6,6 +6,8 @@ package struct SourceText: Sendable {
     package let name: String
     /// In UTF-8 with line feeds. Other bytes stay as they are, for an error of the parser.
     package let bytes: [UInt8]
+    /// As the file has them, for edits.
+    let storedBytes: [UInt8]
     /// Whether the user named the file itself, and not its folder. Only then it must contain an object.
     var isNamed: Bool
     /// Nil if the bytes are no text.
@@ -14,6 +16,7 @@ package struct SourceText: Sendable {
     package init(name: String, bytes: [UInt8], isNamed: Bool = true) {
         self.name = name
         self.isNamed = isNamed
+        storedBytes = bytes
         do throws(TextDecodingError) {
             let text = try TextDecoder.utf8(bytes)
             self.bytes = text

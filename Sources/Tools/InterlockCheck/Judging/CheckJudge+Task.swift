@@ -97,7 +97,7 @@ extension CheckJudge {
                 "spec": .object(change.spec ?? [:]),
             ]
             let whole = before.map { ManifestSet.schemas.merge(applied, into: $0) } ?? applied
-            guard let reading = ManifestSet.schemas.read(whole) else { return nil }
+            guard let reading = ManifestSet.schemas.readExplaining(whole) else { return nil }
             let errors = reading.faults
             guard errors.isEmpty else {
                 if before == nil, errors.allSatisfy(\.isMissingField) {

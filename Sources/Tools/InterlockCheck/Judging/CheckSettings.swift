@@ -5,6 +5,8 @@ import KubeCore
 package struct CheckSettings: Sendable {
     /// For objects and Terraform plans without a namespace.
     package var namespace: String
+    /// Whether the user did not name that namespace. Objects without one may then be applied in any other.
+    package var isNamespaceAssumed: Bool = false
     /// Labels of this namespace, if no file contains them.
     package var namespaceLabels: [String: String]?
     /// The region of NodePools that name none.

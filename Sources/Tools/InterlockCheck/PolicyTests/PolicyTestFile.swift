@@ -35,11 +35,8 @@ package struct PolicyTestFile: Sendable {
 
     package init(_ source: SourceText) throws {
         let documents: [YAMLDocument]
-        do throws(YAMLError) {
-            documents = try YAMLParser.documents(
-                in: source.bytes, source: source.name, limits: YAMLLimits(maximumBytes: InputFiles.maximumBytes))
-        } catch {
-            throw ClientError(.invalid, "\(error)")
+        do throws(CheckFinding) { documents = try ManifestFile(source).documents } catch {
+            throw ClientError(finding: error)
         }
         guard let document = documents.first else { throw ClientError(.invalid, "\(source.name): the file is empty") }
         if documents.count > 1 {
@@ -71,7 +68,7 @@ package struct PolicyTestFile: Sendable {
             let text = inner.isEmpty ? message : "\(inner): \(message)"
             return ClientError(.invalid, "\(YAMLError(source: document.source, position: position, message: text))")
         }
-        guard let reading = schemas.read(wrapped) else {
+        guard let reading = schemas.readExplaining(wrapped) else {
             throw ClientError(.invalid, "\(document.source): is not a policy test file")
         }
         if let fault = reading.faults.first { throw fail(fault.field, fault.message, isUnknown: fault.isUnknownField) }

@@ -23,7 +23,7 @@ package struct PolicyTestRun {
         var set = ManifestSet(defaultNamespace: "default")
         set.add(file.policies, for: .policies)
         if let finding = set.findings.first(where: { $0.level == .invalid }) {
-            throw ClientError(.invalid, "\(finding.place.description): \(finding.message)")
+            throw ClientError(finding: finding)
         }
         guard !set.policies.isEmpty else {
             throw ClientError(.invalid, "\(file.source.name): the files in its policy contain no GuardPolicy")
@@ -46,19 +46,19 @@ package struct PolicyTestRun {
         var set = base
         for (offset, other) in test.given.others.enumerated() {
             let object = file.object(other, at: given.appending("others").appending(offset), namespace: namespace)
-            if existing.add(object, for: .subjects) != nil { set.addOther(object, for: .policies) }
+            if existing.add(object, for: .subjects) { set.addOther(object, for: .policies) }
         }
         // A workload changes as from one branch to another.
         var before = ManifestSet(defaultNamespace: "default")
         if let old = test.given.oldObject {
             let object = file.object(old, at: given.appending("oldObject"), namespace: namespace)
-            if existing.add(object, for: .subjects) != nil { before.addOther(object, for: .subjects) }
+            if existing.add(object, for: .subjects) { before.addOther(object, for: .subjects) }
         }
         for (name, labels) in existing.namespaces { set.namespaces[name] = labels }
         if let namespace = test.given.namespace { set.namespaces[namespace.name] = namespace.labels }
         if let new = test.given.object {
             let object = file.object(new, at: given.appending("object"), namespace: namespace)
-            if set.add(object, for: .subjects) != nil { set.addOther(object, for: .subjects) }
+            if set.add(object, for: .subjects) { set.addOther(object, for: .subjects) }
         }
         let findings = existing.findings + set.findings
         if let finding = findings.first(where: { $0.level == .invalid }) {

@@ -33,7 +33,7 @@ extension PlanFiles {
         var set = ManifestSet(defaultNamespace: "default")
         set.add(texts, for: .policies)
         if let finding = set.findings.first(where: { $0.level == .invalid }) {
-            throw ClientError(.invalid, "\(finding.place.description): \(finding.message)")
+            throw ClientError(finding: finding)
         }
         return set.policies.compactMap { policy in
             policy.spec.map { GuardPolicy(metadata: ObjectMeta(name: policy.name), spec: $0) }

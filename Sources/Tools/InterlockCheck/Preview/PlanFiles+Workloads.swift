@@ -10,9 +10,13 @@ extension PlanFiles {
     ///
     /// It needs no dry run, and so no right to write the workloads.
     ///
-    /// - Parameter onNote: is called with what was skipped, and with what the verdicts may miss.
+    /// - Parameters:
+    ///   - isNamespaceAssumed: whether the user did not name the session's namespace.
+    ///   - onNote: is called with what was skipped, and with what the verdicts may miss.
+    /// - Throws: if a workload was skipped by mistake.
     package func workloadPreviews(
-        in session: ClusterSession, for requester: PlanPreviewer.Requester, at now: Timestamp, onNote: (String) -> Void
+        in session: ClusterSession, isNamespaceAssumed: Bool, for requester: PlanPreviewer.Requester, at now: Timestamp,
+        onNote: (String) -> Void
     ) async throws -> [PlanPreview] {
         guard !others.isEmpty else { return [] }
         var set = ManifestSet(defaultNamespace: session.namespace)
@@ -20,6 +24,7 @@ extension PlanFiles {
         let live = try await LiveSide.read(session, for: set)
         var settings = CheckSettings(now: now)
         (settings.namespace, settings.explains) = (session.namespace, true)
+        settings.isNamespaceAssumed = isNamespaceAssumed
         switch requester {
         case .caller(let user): settings.requester = user
         case .other(let user, let groups): (settings.requester, settings.groups) = (user, groups)
@@ -28,15 +33,9 @@ extension PlanFiles {
         let changes = judge.judgeAll()
         if let caveat = live.caveat, !changes.isEmpty { onNote("interlock: warning: \(caveat)") }
         if judge.unchanged > 0 { onNote("note: workloads that are unchanged from the cluster: \(judge.unchanged)") }
-        let skipped = set.candidates.filter {
-            !judge.checkedWorkloads.contains(WorkloadManifest.title(of: $0.object.value, in: $0.namespace))
-        }
-        for (source, objects) in Dictionary(grouping: skipped.map(\.object), by: \.source.name).sorted(by: {
-            $0.key < $1.key
-        }) {
-            let kinds = Set(objects.map(\.kind)).sorted().joined(separator: ", ")
-            onNote("\(source): note: skipped, because no policy names these kinds for their namespace: \(kinds)")
-        }
+        let skipped: [CheckFinding] = judge.findingsOfSkipped()
+        if let mistake = skipped.first(where: { $0.level == .invalid }) { throw ClientError(finding: mistake) }
+        for finding in skipped { onNote(finding.line) }
         return changes.map { PlanPreview($0, at: now) }
     }
 }

@@ -1,4 +1,5 @@
 import Controllers
+import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
@@ -13,33 +14,49 @@ package struct PlanFiles: Sendable {
     /// The objects of other kinds. The cluster's policies decide which of them are workloads to plan.
     package private(set) var others: [ManifestObject] = []
     /// They name everything else in the files.
-    package private(set) var notes: [String]
+    package private(set) var notes: [String] = []
+
+    private static let planned: [String] = [AgentTask.kind.kind, GPUNodePool.kind.kind, AgentConfig.kind.kind]
 
     package init(reading paths: [String]) throws {
         let files = try InputFiles(reading: paths)
-        notes = InputFiles.SkippedFile.notes(files.skipped).map { "\($0.place.description): note: \($0.message)" }
-        let manifests = try files.texts.map { (text: $0, file: try ManifestFile($0)) }
-        objects = manifests.flatMap(\.file.objects)
-        others = manifests.flatMap(\.file.otherObjects)
-        try Self.requireValidFields(in: manifests.flatMap(\.file.ownObjects))
-        let withPolicies = manifests.filter { $0.file.skippedKinds.contains(GuardPolicy.kind.kind) }.map(\.text)
-        if objects.isEmpty { policies = try Self.policies(in: withPolicies) }
-        for (text, manifest) in manifests {
-            var kinds = Set(manifest.skippedKinds)
-            if kinds.remove(GuardPolicy.kind.kind) != nil, !objects.isEmpty {
-                notes.append(
-                    """
-                    \(text.name): note: skipped its policies; plan them separately, or use check to evaluate the \
-                    other objects against them
-                    """
-                )
+        try self.init(files.texts, notes: InputFiles.SkippedFile.notes(files.skipped))
+    }
+
+    init(_ texts: [SourceText], notes: [CheckFinding] = []) throws {
+        var (all, skipped): ([ManifestObject], SkippedObjects) = ([], SkippedObjects())
+        do throws(CheckFinding) {
+            for text in texts {
+                let file = try ManifestFile(text)
+                if let emptiness = file.emptiness, emptiness.level == .invalid { throw emptiness }
+                all += try file.clusterObjects(skipped: &skipped)
             }
-            // `workloadPreviews` names those that it skips.
-            if policies.isEmpty { kinds.subtract(manifest.otherObjects.map(\.kind)) }
-            guard !kinds.isEmpty else { continue }
-            let names = kinds.sorted().joined(separator: ", ")
-            notes.append("\(text.name): note: skipped because Interlock does not govern these kinds: \(names)")
+        } catch {
+            throw ClientError(finding: error)
         }
+        let own: [ManifestObject] = all.filter { ObjectIdentity($0.value) == .interlock }
+        try Self.requireValidFields(in: own.filter { $0.kind != GuardPolicy.kind.kind })
+        objects = own.filter { Self.planned.contains($0.kind) }
+        let withPolicies = Set(own.filter { $0.kind == GuardPolicy.kind.kind }.map(\.source.name))
+        if objects.isEmpty { policies = try Self.policies(in: texts.filter { withPolicies.contains($0.name) }) }
+        for object in all {
+            switch ObjectIdentity(object.value) {
+            case .interlock where Self.planned.contains(object.kind): break
+            case .interlock where object.kind == GuardPolicy.kind.kind:
+                if policies.isEmpty { skipped.add(object, because: .policyBesideChanges) }
+            case _ where !policies.isEmpty: skipped.add(object, because: .besidePolicies)
+            // `workloadPreviews` names those that it skips.
+            case .other where Self.mayBeWorkload(object): others.append(object)
+            default: skipped.add(object, because: .notGoverned)
+            }
+        }
+        self.notes = (notes + skipped.notes).map(\.line)
+    }
+
+    /// Kinds that a policy defines are not built in, and so may be.
+    private static func mayBeWorkload(_ object: ManifestObject) -> Bool {
+        WorkloadKinds.builtIn.mayRunPods(NamespaceObjects.target(of: object.value).kind)
+            || WorkloadKinds.builtIn.scaling(by: object.value) != nil
     }
 
     /// Throws the first unknown field, kind or version, as `check` reports it. The API server would drop some of them.
@@ -48,7 +65,7 @@ package struct PlanFiles: Sendable {
             var set = ManifestSet(defaultNamespace: "default")
             _ = set.add(object, for: .subjects)
             if let finding = set.findings.first(where: { $0.level == .invalid }) {
-                throw ClientError(.invalid, "\(finding.place.description): \(finding.message)")
+                throw ClientError(finding: finding)
             }
         }
     }

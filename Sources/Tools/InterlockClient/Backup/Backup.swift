@@ -1,7 +1,5 @@
-import Foundation
 import InterlockAPI
 import JSON
-import KubeClient
 import KubeCore
 import Text
 
@@ -20,7 +18,6 @@ package struct Backup: Sendable {
         .namespace, ScheduledTask.kind, AgentConfig.kind, GPUNodePool.kind, AgentTask.kind, SpendLedger.kind,
         PriceBook.kind, GuardPolicy.kind,
     ]
-    private static let maximumBytes: Int = 2 << 30
 
     private(set) var items: [Item] = []
 
@@ -41,23 +38,6 @@ package struct Backup: Sendable {
         }
         let used = Set(items.map(\.metadata.namespace))
         items.removeAll { $0.kind == .namespace && !used.contains($0.metadata.name) }
-    }
-
-    /// Reads a Kubernetes List in JSON, or the directory of an unpacked Velero backup.
-    package init(at path: String, namespace: String? = nil) throws {
-        var isDirectory: ObjCBool = false
-        _ = FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
-        let objects =
-            isDirectory.boolValue
-            ? try Self.files(ofVelero: path).map(Self.read) : try Self.read(path)["items"]?.arrayValue
-        try self.init(objects ?? [], namespace: namespace)
-        guard items.isEmpty else { return }
-        let place = namespace.map { " in namespace \($0)" } ?? ""
-        throw ClientError(
-            .invalid,
-            printable("\(path) contains no Interlock objects\(place)")
-                + "; specify a file from \(Invocation.command("backup")), or the directory of an unpacked Velero backup"
-        )
     }
 
     package var isEmpty: Bool { items.isEmpty }
@@ -91,30 +71,5 @@ package struct Backup: Sendable {
             )
         }
         return item
-    }
-
-    private static func read(_ path: String) throws -> JSONValue {
-        do {
-            return try JSONValue(parsing: try LocalFile.read(path, limit: maximumBytes))
-        } catch let error as JSONError {
-            throw ClientError(.invalid, printable("\(path) is not a complete JSON backup: \(error)"))
-        } catch {
-            throw ClientError(.invalid, printable("\(error)"))
-        }
-    }
-
-    /// Velero has one file for each object. The directories of API versions beside these repeat them.
-    private static func files(ofVelero root: String) throws -> [String] {
-        try kinds.flatMap { kind -> [String] in
-            let resource = kind.group.isEmpty ? kind.plural : "\(kind.plural).\(kind.group)"
-            let directory = "\(root)/resources/\(resource)/\(kind.isNamespaced ? "namespaces" : "cluster")"
-            guard FileManager.default.fileExists(atPath: directory) else { return [] }
-            do {
-                return try FileManager.default.subpathsOfDirectory(atPath: directory)
-                    .filter { $0.hasSuffix(".json") }.sorted().map { "\(directory)/\($0)" }
-            } catch {
-                throw ClientError(.invalid, "\(printable(directory)) cannot be read: \(systemReason(of: error))")
-            }
-        }
     }
 }

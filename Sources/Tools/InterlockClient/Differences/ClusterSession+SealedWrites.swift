@@ -43,6 +43,22 @@ extension ClusterSession {
         return task
     }
 
+    /// The objects that the writes update, by the name of the write, without those that are gone or that the user may not
+    /// read.
+    package func updatedTargets(of task: AgentTaskSpec) async throws -> [String: JSONValue] {
+        var targets: [String: JSONValue] = [:]
+        for write in task.writes where write.verb == .update {
+            do {
+                targets[write.name] = try await keyHolder(of: write)
+            } catch let status as Status where status.code == 403 {
+                continue
+            } catch let error as APIError where error.isForbidden {
+                continue
+            }
+        }
+        return targets
+    }
+
     private func keyHolder(of write: RequestedWrite) async throws -> JSONValue? {
         if write.verb == .create { return try await client.keyHolderOfCreations(in: namespace) }
         let access = APIClusterClient(client)

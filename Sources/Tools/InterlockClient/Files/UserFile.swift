@@ -1,5 +1,5 @@
-import FoundationEssentials
 import KubeClient
+import SystemPackage
 import Text
 
 /// Files that the user names in an option.
@@ -19,20 +19,37 @@ package enum UserFile {
         }
     }
 
-    /// Keeps Windows line ends and a symbolic link, so that version control shows only the changed lines.
-    package static func replaceText(of path: String, with text: String) throws {
-        let file = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
-        let hasCarriageReturns = FileManager.default.contents(atPath: file)?.contains(UInt8(ascii: "\r")) == true
-        try write(
-            Array((hasCarriageReturns ? text.replacingScalars { $0 == "\n" ? "\r\n" : nil } : text).utf8), to: file)
-    }
+    /// What messages call a path to read.
+    package static func name(of path: String) -> String { path == "-" ? standardInput : path }
 
-    /// Replaces the file whole, or not at all.
-    package static func write(_ bytes: [UInt8], to path: String) throws {
-        do {
-            try Data(bytes).write(to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw ClientError(.failed, "\(printable(path)) cannot be written: \(systemReason(of: error))")
+    /// What `-` is called.
+    package static let standardInput: String = "standard input"
+
+    /// All bytes of a file, of a pipe, or of standard input for `-`. Throws if there are more than `limit`.
+    package static func bytes(of path: String, limit: Int) throws -> [UInt8] {
+        let name: String = printable(name(of: path))
+        var bytes: [UInt8] = []
+        func read(_ file: FileDescriptor) throws {
+            var buffer = [UInt8](repeating: 0, count: 64 << 10)
+            while bytes.count <= limit {
+                let count: Int = try buffer.withUnsafeMutableBytes { try file.read(into: $0) }
+                if count == 0 { break }
+                bytes += buffer[..<count]
+            }
         }
+        do {
+            if path == "-" {
+                try read(.standardInput)
+            } else {
+                let file = try FileDescriptor.open(path, .readOnly, options: .closeOnExec)
+                try file.closeAfter { try read(file) }
+            }
+        } catch {
+            throw ClientError(.invalid, "\(name): cannot be read; check the path and its permissions")
+        }
+        guard bytes.count <= limit else {
+            throw ClientError(.invalid, "\(name): is larger than the limit of \(limit >> 20) MiB")
+        }
+        return bytes
     }
 }

@@ -1,6 +1,6 @@
 import FoundationEssentials
 import InterlockAPI
-import InterlockCheck
+import InterlockClient
 import JSON
 import KubeCore
 import Machines
@@ -39,7 +39,7 @@ package struct CloudPriceList {
         if path != "-", let date = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate] as? Date {
             written = min(written, Timestamp(seconds: Int64(min(max(0, date.timeIntervalSince1970), 1e11))))
         }
-        recording(InputFiles.name(of: path)) { list in
+        recording(UserFile.name(of: path)) { list in
             try ListInput.reading(path, progress: progress) { try list.read($0) }
         }
     }

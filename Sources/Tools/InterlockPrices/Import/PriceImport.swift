@@ -77,7 +77,7 @@ package struct PriceImport {
 
     /// Why the API server would reject the document, by field.
     var schemaErrors: [(field: String, message: String)] {
-        (ManifestSet.schemas.read(document)?.faults ?? []).map { ($0.field, $0.message) }
+        (ManifestSet.schemas.readExplaining(document)?.faults ?? []).map { ($0.field, $0.message) }
     }
 }
 

@@ -1,8 +1,9 @@
 import ArgumentParser
+import InterlockAPI
 import KubeCore
 
 /// A duration such as 90s, 2h or 1d.
-struct DurationArgument: ExpressibleByArgument, Sendable {
+struct DurationArgument: ExpressibleByArgument, CustomStringConvertible, Sendable {
     let duration: Duration
     let defaultValueDescription: String
 
@@ -14,6 +15,16 @@ struct DurationArgument: ExpressibleByArgument, Sendable {
         else { return nil }
         self.init(length)
     }
+
+    /// For the `transform` of an option, whose error can say what is wrong.
+    init(explaining argument: String) throws {
+        guard let parsed = Self(argument: argument) else {
+            throw ValidationError("use \(DurationString.form), and at most 366d")
+        }
+        self = parsed
+    }
+
+    var description: String { defaultValueDescription }
 }
 
 /// A number of seconds, or a duration such as 90s.

@@ -224,7 +224,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             """, [add("/spec/freeze/1/timeZone", "MST")]),
         BrokenRule(
             GuardPolicy.kind,
-            "must be a duration without spaces, such as 30s, 1h30m or 2d",
+            "must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d",
             [add("/spec/freeze/1/duration", "2 h")]),
     ]
 

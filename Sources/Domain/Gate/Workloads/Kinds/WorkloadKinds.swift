@@ -34,6 +34,11 @@ package struct WorkloadKinds: Sendable {
         }
     }
 
+    /// The kinds that have a definition, sorted by name.
+    package var definedKinds: [TargetKind] {
+        Set(Self.definitions.keys).union(declared.keys).sorted { $0.rawValue < $1.rawValue }
+    }
+
     /// The kinds whose definitions say what their objects scale, sorted by name.
     package var autoscalerKinds: [TargetKind] {
         let own = declared.filter { $0.value.contains { $0.kind.autoscaler != nil } }

@@ -42,7 +42,7 @@ extension ChangeTarget {
             "metadata": ["name": "read"],
             "spec": ["agent": "any", "objective": "read", "justification": "read", "changes": [change]],
         ]
-        if let fault = ManifestSet.schemas.read(task)?.faults.first {
+        if let fault = ManifestSet.schemas.readExplaining(task)?.faults.first {
             let field = fault.field.split(separator: ".").last.flatMap { $0 == "target" ? nil : "\($0): " } ?? ""
             throw ClientError(.invalid, printable(field + fault.message))
         }

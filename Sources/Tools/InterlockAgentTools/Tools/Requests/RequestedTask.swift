@@ -31,7 +31,7 @@ package struct RequestedTask {
             "apiVersion": .string(AgentTask.kind.apiVersion), "kind": .string(AgentTask.kind.kind),
             "metadata": .object(metadata), "spec": .object(spec),
         ]
-        let faults = ManifestSet.schemas.read(json)?.faults ?? []
+        let faults = ManifestSet.schemas.readExplaining(json)?.faults ?? []
         guard faults.isEmpty else {
             let sentences = faults.prefix(5).map { "\(Self.argument(at: $0.field)): \($0.message)" }
             throw ClientError(.invalid, printable(sentences.joined(separator: "; ")))

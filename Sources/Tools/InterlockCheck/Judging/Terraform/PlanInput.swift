@@ -1,3 +1,4 @@
+import InterlockClient
 import Terraform
 
 /// A Terraform plan, or the error of its parser.
@@ -8,7 +9,7 @@ struct PlanInput: Sendable {
 
     init(path: String) throws {
         self.init(
-            name: InputFiles.name(of: path), bytes: try InputFiles.bytes(of: path, limit: PlanLimits().maximumBytes))
+            name: UserFile.name(of: path), bytes: try UserFile.bytes(of: path, limit: PlanLimits().maximumBytes))
     }
 
     init(_ text: SourceText) {

@@ -16,6 +16,7 @@ extension CheckJudge {
     mutating func judgeUncounted() -> (changes: [CheckedChange], remarks: [CheckFinding]) {
         let kinds = policies.workloadKinds
         let search = GPURequestSearch(prices: market.prices)
+        let spelling = KindSpelling(kinds)
         let ofTasks = Set(WorkloadManifest.targetsOfTasks(in: set, kinds))
         let earlier = (base?.set.others ?? [:]).mapValues { NamespaceObjects($0, kinds) }
         var changes: [CheckedChange] = []
@@ -25,7 +26,7 @@ extension CheckJudge {
             let title = WorkloadManifest.title(of: object.value, in: namespace)
             guard kinds.mayRunPods(target.kind), !checkedWorkloads.contains(title), !ofTasks.contains(title),
                 kinds[target.kind] != nil || !GPURequestSearch.onlyDescribesGPUs(target.kind),
-                let field = search.field(in: object.value),
+                let field = search.field(in: object.value), spelling.corrections(of: target.kind).isEmpty,
                 mayGrow(target, from: earlier[namespace]?.object(target), to: object.value)
             else { continue }
             let limiting = policyLimitingWorkloads(in: namespace)

@@ -85,7 +85,7 @@ package struct GroupPool: Sendable {
     /// One pool that the API server refuses would fail the whole `kubectl apply`.
     private func checkAsTheClusterWill(_ catalog: MachineCatalog) throws(Obstacle) {
         let pool = GPUNodePool(metadata: ObjectMeta(name: "pool"), spec: spec)
-        if let fault = ManifestSet.schemas.read(pool.manifest)?.faults.first {
+        if let fault = ManifestSet.schemas.readExplaining(pool.manifest)?.faults.first {
             throw Obstacle("its pool would be invalid, so restrict the group: \(fault.field): \(fault.message)")
         }
         var filled = spec

@@ -29,11 +29,13 @@ struct JournalExportCommand: AsyncParsableCommand {
     @Option(name: [.customShort("n"), .long], help: ArgumentHelp("The namespace of the object.", valueName: "name"))
     var namespace: String?
 
-    @Option(help: ArgumentHelp("The file to write.", valueName: "file"), completion: .file())
+    @Option(
+        help: ArgumentHelp("The file or pipe to write, or - for standard output.", valueName: "file"),
+        completion: .file())
     var output: String
 
     func run() async throws {
-        let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        let terminal = Terminal.beside(output, environment: ConnectionOptions.environment)
         let (object, namespace) = (address.reference, try address.namespace(besides: namespace))
         let archive = try JournalFolderArgument.explaining {
             try EvidenceArchive(about: object.kind.kind, namespace: namespace, object.name, in: folder.journal)

@@ -23,7 +23,7 @@ struct CheckCommand: AsyncParsableCommand {
 
             GuardPolicies, PriceBooks and Namespaces take effect in whichever file they appear. A Karpenter NodePool \
             is evaluated at the worst case that its limits allow. A workload of a kind that a policy lists is \
-            evaluated as a task that applies it. Other objects are skipped. If a rule needs an unknown value, such as \
+            evaluated as a task that applies it; if it has no namespace, use -n. Other objects are skipped. If a rule needs an unknown value, such as \
             a value that Terraform knows only after apply or a target that is not in any file, the change is denied. \
             With --allow-unknown, it causes a warning instead.
 
@@ -180,17 +180,23 @@ extension ConnectionOptions {
     func report(on input: CheckInput, settings: (_ namespace: String, _ isLive: Bool) -> CheckSettings) async throws
         -> CheckReport
     {
+        func completed(_ settings: CheckSettings) -> CheckSettings {
+            var settings = settings
+            settings.isNamespaceAssumed = namespace == nil
+            return settings
+        }
         guard namesCluster else {
             let namespace = namespace ?? "default"
             return input.report(
-                input.manifests(defaultNamespace: namespace), live: nil, settings: settings(namespace, false))
+                input.manifests(defaultNamespace: namespace), live: nil, settings: completed(settings(namespace, false))
+            )
         }
         var report = CheckReport()
         try await withSession { session in
             let set = input.manifests(defaultNamespace: session.namespace)
             let live = try await LiveSide.read(session, for: set)
             if let caveat = live.caveat { Terminal.writeError("interlock: warning: \(caveat)") }
-            report = input.report(set, live: live, settings: settings(session.namespace, true))
+            report = input.report(set, live: live, settings: completed(settings(session.namespace, true)))
         }
         return report
     }

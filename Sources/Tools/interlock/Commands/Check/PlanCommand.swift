@@ -75,14 +75,16 @@ struct PlanCommand: AsyncParsableCommand {
         for note in input.notes { messages.line(printable(note)) }
         if !input.policies.isEmpty { return try await planPolicies(of: input, messages: messages) }
         guard !input.objects.isEmpty || !input.others.isEmpty else {
-            let names = files.map(InputFiles.name(of:)).joined(separator: ", ")
+            let names = files.map(UserFile.name(of:)).joined(separator: ", ")
             throw CommandExit.error(
                 "there is no AgentTask, GPUNodePool, AgentConfig, GuardPolicy or workload in \(printable(names))")
         }
         try await connection.withSession { session in
             let requester: PlanPreviewer.Requester =
                 if let user { .other(user, groups: groups) } else { .caller(try await session.caller().user) }
-            var previews = try await input.workloadPreviews(in: session, for: requester, at: .systemNow()) {
+            var previews = try await input.workloadPreviews(
+                in: session, isNamespaceAssumed: connection.namespace == nil, for: requester, at: .systemNow()
+            ) {
                 messages.line(printable($0))
             }
             if !input.objects.isEmpty {

@@ -148,7 +148,7 @@ struct PricesImportCommand: AsyncParsableCommand {
         if let csv {
             let text = try InputFiles.text(of: csv)
             result = PriceImport.reading(csv: text, name: name, currency: currency ?? "")
-            let file = InputFiles.name(of: csv).split(separator: "/").last.map(String.init)
+            let file = UserFile.name(of: csv).split(separator: "/").last.map(String.init)
             result.book.origin = PriceSource(name: file ?? "a table", date: date)
         } else {
             let client = try OpenCostClient(address: opencost ?? "", window: window)
@@ -171,7 +171,7 @@ struct PricesImportCommand: AsyncParsableCommand {
         defer { terminal.clearProgress() }
         var list = CloudPriceList(of: cloud, at: now)
         for path in paths {
-            list.read(path: path) { terminal.progress("\(printable(InputFiles.name(of: path))): \($0 >> 20) MiB read") }
+            list.read(path: path) { terminal.progress("\(printable(UserFile.name(of: path))): \($0 >> 20) MiB read") }
         }
         return list.book(of: request)
     }

@@ -12,15 +12,19 @@ struct BackupCommand: AsyncParsableCommand {
             file contains only the objects in that namespace, which excludes policies, prices and spend.
 
               interlock backup interlock.json
+              interlock backup - | gzip > interlock.json.gz
             """)
 
-    @Argument(help: ArgumentHelp("The file to write. An existing file is replaced.", valueName: "file"))
+    @Argument(
+        help: ArgumentHelp(
+            "The file or pipe to write, or - for standard output. An existing file is replaced, and keeps its mode.",
+            valueName: "file"))
     var file: String
 
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
+        let terminal = Terminal.beside(file, environment: ConnectionOptions.environment)
         try await connection.withSession { session in
             let backup = try await session.backup(of: connection.namespace)
             // A scheduled backup of a new cluster must not replace the file that is needed to restore it.

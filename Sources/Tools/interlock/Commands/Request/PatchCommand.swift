@@ -1,4 +1,5 @@
 import ArgumentParser
+import InterlockAPI
 import InterlockCheck
 import InterlockClient
 import InterlockReports
@@ -10,7 +11,8 @@ struct PatchCommand: AsyncParsableCommand {
         abstract: "Print a task's change as a patch for Git.",
         discussion: """
             A GitOps sync reverts a change that is not in Git. This command prints the change as a kustomize patch, or writes it into \
-            your manifests. It works for a task in any phase, including a denied one, and changes nothing in the cluster.
+            your manifests. It works for a task in any phase, including a denied one, and changes nothing in the cluster. Elements of lists, \
+            such as containers, are matched by name.
 
               interlock patch slow-down -n shop > overlays/prod/slow-down.yaml
               interlock patch slow-down -n shop --write deploy/
@@ -32,13 +34,17 @@ struct PatchCommand: AsyncParsableCommand {
     func run() async throws {
         try await connection.withObject(try target.address(accepting: [.task])) { session, reference in
             let object = try await session.guarded(reference)
-            guard let task = object.task else { throw CommandExit.error("\(object.title) is not a task") }
-            let patches = try TaskPatch.all(of: try await session.opened(task), in: object.metadata.namespace)
+            guard object.task != nil else { throw CommandExit.error("\(object.title) is not a task") }
+            var task = try AgentTask(json: try await session.named(AgentTask.kind, object.metadata.key))
+            task.spec = try await session.opened(task.spec)
+            let patches = try TaskPatch.all(of: task, targets: try await session.updatedTargets(of: task.spec))
             guard !write.isEmpty else { return print(patches.map(\.yaml).joined(separator: "---\n"), terminator: "") }
             var edits = ManifestEdits(try InputFiles.texts(of: write))
-            let lines = try patches.map { "\($0.title): \(printable(try $0.apply(to: &edits))) contains the change." }
+            let results = try patches.map { (title: $0.title, edit: try $0.apply(to: &edits)) }
             try edits.write()
-            Terminal.standardOutput(environment: ConnectionOptions.environment).lines(lines)
+            Terminal.standardOutput(environment: ConnectionOptions.environment).lines(
+                results.map { "\($0.title): \(printable($0.edit.file)) contains the change." })
+            for warning in results.flatMap(\.edit.warnings) { Terminal.writeError("interlock: warning: \(warning)") }
         }
     }
 }

@@ -36,7 +36,8 @@ struct SubmitCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "The previously applied manifests, such as the output of helm get manifest.",
-            discussion: "Objects and fields that appear only in these manifests are planned for removal.",
+            discussion:
+                "Objects and fields that appear only in these manifests are planned for removal. With this option, Helm's hooks for an upgrade are planned, and otherwise those for an installation.",
             valueName: "path"),
         completion: .file())
     var previous: String?
@@ -52,7 +53,9 @@ struct SubmitCommand: AsyncParsableCommand {
             discussion: "Default: helm for the output of helm template, and otherwise kubectl.", valueName: "name"))
     var fieldManager: String?
 
-    @Option(help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"))
+    @Option(
+        help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"),
+        transform: DurationArgument.init(explaining:))
     var wait: DurationArgument?
 
     @Flag(help: "After admission, apply the manifests with server-side apply, using your credentials.")
@@ -74,14 +77,18 @@ struct SubmitCommand: AsyncParsableCommand {
         if message.isEmpty || message.count > 1_024 {
             throw ValidationError("--message must have 1 to 1024 characters")
         }
+        if previous == "-", files.contains("-") {
+            throw ValidationError("standard input can be read only once, so use - only once")
+        }
         if viaController, apply || previous != nil {
             throw ValidationError("--via-controller cannot be used with --apply or --previous")
         }
     }
 
     func run() async throws {
-        let (manifests, earlier) = (try Self.read(files), try Self.read(previous.map { [$0] } ?? []))
-        guard !manifests.objects.isEmpty else { throw CommandExit.error("the files contain no objects") }
+        let input = try SubmitFiles(reading: files, previous: previous)
+        let (manifests, earlier) = (input.manifests, input.previous)
+        Terminal.standardError(environment: ConnectionOptions.environment).lines(input.notes.map { printable($0) })
         let manager = fieldManager ?? (manifests.isFromHelm ? "helm" : "kubectl")
         try await connection.withSession { session in
             var spec = AgentTaskSpec()
@@ -131,13 +138,5 @@ struct SubmitCommand: AsyncParsableCommand {
             }
         }
         try output.finish(with: RequestReport(object))
-    }
-
-    private static func read(_ paths: [String]) throws -> SubmittedManifests {
-        var manifests = SubmittedManifests()
-        for text in paths.isEmpty ? [] : try InputFiles.texts(of: paths) {
-            try manifests.add(text.bytes, from: text.name)
-        }
-        return manifests
     }
 }

@@ -17,7 +17,9 @@ struct WaitCommand: AsyncParsableCommand {
 
     @OptionGroup var target: ObjectArguments
 
-    @Option(help: ArgumentHelp("How long to wait, such as 90s or 2h.", valueName: "duration"))
+    @Option(
+        help: ArgumentHelp("How long to wait, such as 90s or 2h. Default: 10m.", valueName: "duration"),
+        transform: DurationArgument.init(explaining:))
     var timeout: DurationArgument = DurationArgument(.minutes(10))
 
     @Flag(help: "After admission, also wait until the changes are applied and verified.")

@@ -61,13 +61,15 @@ struct InitCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A group whose members can approve. Repeatable.", valueName: "group"))
     var approverGroup: [String] = []
 
-    @Option(help: ArgumentHelp("The monthly budget. Default: about twice the current cost.", valueName: "amount"))
+    @Option(
+        help: ArgumentHelp("The monthly budget. Default: about twice the current cost.", valueName: "amount"),
+        transform: AmountArgument.init(explaining:))
     var monthlyBudget: AmountArgument?
 
     @Option(
         help: ArgumentHelp(
             "A change that adds more than this per hour requires approval. Default: a tenth of the cost of the cheapest pool.",
-            valueName: "amount"))
+            valueName: "amount"), transform: AmountArgument.init(explaining:))
     var approvalAbove: AmountArgument?
 
     @OptionGroup var scanning: ScanOptions
@@ -124,11 +126,13 @@ struct SizeArgument: ExpressibleByArgument, Sendable {
 }
 
 /// Money from 0, without a currency.
-struct AmountArgument: ExpressibleByArgument, Sendable {
+struct AmountArgument: Sendable {
     let amount: Money
 
-    init?(argument: String) {
-        guard let amount = Money(parsing: argument), amount >= .zero else { return nil }
+    init(explaining argument: String) throws {
+        guard let amount = Money(parsing: argument), amount >= .zero else {
+            throw ValidationError("use \(Money.form), and not negative")
+        }
         self.amount = amount
     }
 }
