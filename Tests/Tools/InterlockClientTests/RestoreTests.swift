@@ -58,7 +58,7 @@ struct RestoreTests {
     ]
 
     /// With the admission policies, and without a controller.
-    private func withCluster(_ body: (_ admin: ClusterSession, _ approver: ClusterSession) async throws -> Void)
+    static func withCluster(_ body: (_ admin: ClusterSession, _ approver: ClusterSession) async throws -> Void)
         async throws
     {
         let server = DevCluster()
@@ -80,7 +80,7 @@ struct RestoreTests {
 
     @Test("only an admin restores leases, spend and results, without approvals and unproven requesters, and only once")
     func whole() async throws {
-        try await withCluster { admin, approver in
+        try await Self.withCluster { admin, approver in
             let backup = try Backup(Self.objects)
             let plan = try await admin.plan(restoring: backup)
             let refusal = await #expect(throws: ClientError.self) { try await approver.restore(plan) }
@@ -116,7 +116,7 @@ struct RestoreTests {
     func undelete() async throws {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
         defer { try? FileManager.default.removeItem(at: file) }
-        try await withCluster { admin, _ in
+        try await Self.withCluster { admin, _ in
             let held = Self.pool.merging(patch: ["metadata": ["finalizers": [.string(InterlockKey.capacityFinalizer)]]])
             _ = try await admin.restore(try await admin.plan(restoring: try Backup([Self.namespace, held])))
             await #expect(throws: ClientError.self) { try await admin.undelete(pool: "h100", savingTo: file.path) }
@@ -134,6 +134,51 @@ struct RestoreTests {
         let item = try Backup([Self.ledger(spent: "500")]).items[0]
         #expect(try RestoreAction(item, live: Self.ledger(spent: "501")) == .nothing)
         #expect(try RestoreAction(item, live: Self.ledger(spent: "1")) == .restoreStatus)
+    }
+
+    @Test("a new ledger that has counted more keeps its spend, and gets the accounts that only the backup has")
+    func measuredUsage() throws {
+        func status(_ accounts: [(String, Int64)]) -> JSONValue {
+            var status = SpendLedgerStatus()
+            status.accounts = accounts.map { name, amount in
+                var account = SpendAccount()
+                (account.namespace, account.pool, account.month.amount) = ("shop", name, Money(amount))
+                return account
+            }
+            status.spent = SpendMeter.spent(status).money
+            return status.json
+        }
+        let saved = status([("job/ended", 5), ("h100", 10)]).merging(patch: ["fieldOfALaterVersion": 1])
+        let live = status([("h100", 40)])
+        let item = try Backup([Self.ledger(spent: "0").merging(patch: ["status": saved])]).items[0]
+        func action(_ status: JSONValue) throws -> RestoreAction {
+            try RestoreAction(
+                item,
+                live: item.object.merging(patch: ["metadata": ["uid": "new"], "status": .null]).merging(patch: [
+                    "status": status
+                ]))
+        }
+        #expect(try action(live) == .restoreStatus)
+        let restored = try LedgerRestore(saved: saved, live: live).supplemented
+        #expect(restored == status([("h100", 40), ("job/ended", 5)]).merging(patch: ["fieldOfALaterVersion": 1]))
+        #expect(try action(restored) == .nothing)
+        // The controller has merged the accounts of the namespace.
+        #expect(try action(status([("", 45)])) == .nothing)
+        #expect(try LedgerRestore(saved: saved, live: [:]).replaced == saved)
+    }
+
+    @Test("the status of a task is restored as a whole, with new UIDs in its references but not in users' text")
+    func wholeStatus() throws {
+        func status(_ uid: JSONValue) -> JSONValue {
+            [
+                "fieldOfALaterVersion": [["taskUID": uid, "used": 3]],
+                "admission": ["targets": [["uid": uid, "spec": ["uid": "p"]]]],
+            ]
+        }
+        let item = try Backup([Self.task("t", requester: "agent-bot").merging(patch: ["status": status("p")])]).items[0]
+        #expect(
+            try item.status(for: [:], uids: ["p": "new"])
+                == item.status.merging(patch: status("new")).merging(patch: ["observedGeneration": 0]))
     }
 
     @Test("a damaged backup is refused before anything is written")

@@ -13,6 +13,19 @@ extension Backup.Item {
 
     var status: JSONValue { object["status"] ?? [:] }
 
+    /// The admitted spec of a pool or agent, without its leases.
+    var admittedSpec: JSONValue? { isGuarded ? status["base"] ?? status["admitted"] : nil }
+
+    /// The spec of a pool or agent in one form, whichever defaults were written. An invalid one stays as it is, and so
+    /// equals no valid one.
+    func normalized(_ spec: JSONValue) -> JSONValue {
+        switch kind {
+        case GPUNodePool.kind: (try? GPUNodePoolSpec(json: spec).json) ?? spec
+        case AgentConfig.kind: (try? AgentConfigSpec(json: spec).json) ?? spec
+        default: spec
+        }
+    }
+
     /// The object to create, without approvals. A pool, agent or task does nothing until it has its status.
     ///
     /// - Parameter uids: the new UIDs by those in the backup.
@@ -50,18 +63,19 @@ extension Backup.Item {
         return manifest
     }
 
-    /// The status to write to `live`. The controller adapts that of a task, as after any other restore.
+    /// The whole status with the new UIDs, so that it also has the fields that this version does not know.
+    func status(uids: [String: String]) -> JSONValue { Self.replacing(uids, in: status) }
+
+    /// The status of a pool, agent or task to write to `live`. The controller adapts that of a task, as after any other
+    /// restore.
     func status(for live: JSONValue, uids: [String: String]) throws -> JSONValue {
-        var restored = Self.replacing(uids, in: status)
+        var restored = status(uids: uids)
         let current = live["status"] ?? [:]
-        if kind == SpendLedger.kind {
-            return try ledger(SpendLedgerStatus(json: restored), over: SpendLedgerStatus(json: current)).json
-        }
         // Until the controller has seen it, an admission in it must not pass for one of this object.
         restored["observedGeneration"] = 0
         guard isGuarded else { return restored }
-        let wasSettled = object["spec"] == status["base"] ?? status["admitted"]
-        restored["admittedBy"]?["generation"] = wasSettled ? live[path: "metadata", "generation"] : 0
+        let isSettled: Bool = live["spec"].map(normalized) == admittedSpec.map(normalized)
+        restored["admittedBy"]?["generation"] = isSettled ? live[path: "metadata", "generation"] : 0
         for field in ["plan", "verdict", "needs", "leaving", "canceledDrains", "idle", "deletionApproved"] {
             restored[field] = nil
         }
@@ -80,16 +94,6 @@ extension Backup.Item {
         return restored
     }
 
-    private func ledger(_ saved: SpendLedgerStatus, over live: SpendLedgerStatus) -> SpendLedgerStatus {
-        var restored = saved
-        // Reservations belong to running tasks, and no restored task runs.
-        (restored.reservations, restored.reserved) = (live.reservations, live.reserved)
-        restored.workloads = live.workloads + saved.workloads(missingIn: live)
-        if !live.increases.isEmpty { restored.increases = live.increases }
-        if !live.operations.isEmpty { restored.operations = live.operations }
-        return restored
-    }
-
     /// Whether the earlier controller had proven the annotations that name the requester or the last editor.
     private var isAuthorProven: Bool {
         let annotations = metadata.annotations
@@ -104,28 +108,20 @@ extension Backup.Item {
         return status[path: "approvals", "proof", "requester"] == .string(digest)
     }
 
-    /// Replaces the references to other objects. Users' text can contain a UID, too, and must stay as it was admitted.
+    /// Users' text can contain a UID, too, and must stay as it was admitted. A plan must continue to match its digest.
+    private static let verbatimFields: Set<String> = ["admitted", "base", "spec", "earlier", "labels", "plan"]
+
+    /// Replaces the references to other objects.
     private static func replacing(_ uids: [String: String], in value: JSONValue) -> JSONValue {
         if let items = value.arrayValue { return .array(items.map { replacing(uids, in: $0) }) }
         guard var members = value.objectValue else { return value }
         for (key, member) in members {
             if key == "uid" || key == "taskUID", let uid = member.stringValue, let new = uids[uid] {
                 members[key] = .string(new)
-            } else if ["admittedBy", "overlays", "admission", "targets", "interrupted", "workloads"].contains(key) {
+            } else if !verbatimFields.contains(key) {
                 members[key] = replacing(uids, in: member)
             }
         }
         return .object(members)
-    }
-}
-
-extension SpendLedgerStatus {
-    func workloads(missingIn other: SpendLedgerStatus) -> [CountedWorkload] {
-        workloads.filter { entry in
-            entry.endedAt == nil
-                && !other.workloads.contains {
-                    $0.namespace == entry.namespace && $0.kind == entry.kind && $0.name == entry.name
-                }
-        }
     }
 }

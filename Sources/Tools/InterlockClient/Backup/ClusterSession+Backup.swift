@@ -19,10 +19,11 @@ extension ClusterSession {
     /// Writes statuses and tasks by impersonating the controller. So a restore needs no exception in the admission
     /// policies, and Kubernetes' audit log records who made it.
     ///
-    /// - Returns: why some tasks or schedules could not be restored. Any other failure is thrown.
-    package func restore(_ plan: RestorePlan) async throws -> [String] {
+    /// - Parameter progress: is called with a line about what happens.
+    /// - Returns: why the API server refused some tasks, schedules or fields of tasks. Any other failure is thrown.
+    package func restore(_ plan: RestorePlan, progress: (String) -> Void = { _ in }) async throws -> [String] {
         try await withRestoreWriter { writer in
-            try await writer.write(plan)
+            try await writer.write(plan, progress: progress)
             return writer.failures
         }
     }

@@ -72,10 +72,11 @@ extension ClusterSession {
             if let step = plan.steps.first, case .skip(let reason) = step.action {
                 throw ClientError(
                     .conflict,
-                    "the status of \(step.item.title) was not restored, because \(reason); set its spec to the one in the backup"
+                    "the status of \(step.item.title) was not restored, because \(printable(reason))"
                 )
             }
             try await writer.write(plan)
+            if let failure = writer.failures.first { throw ClientError(.conflict, failure) }
         }
     }
 }

@@ -2,14 +2,21 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// What a restore does with one object. It never changes a spec, replaces a newer decision, or lowers spend.
+/// What a restore does with one object. It never changes a field that has an owner in the cluster, replaces a newer
+/// decision, or lowers spend.
 enum RestoreAction: Sendable, Hashable {
     case create
     /// Another tool has created the object again, without its status.
     case restoreStatus
+    /// The same, and without fields that tasks had set. They come first, because the status admits them.
+    case restoreFields
     /// The cluster has what the backup has, or what followed from it.
     case nothing
-    /// Something in the backup is not restored, for this reason.
+    /// A manifest has given the object another content, and the backup has nothing besides.
+    case keep
+    /// It was being deleted at the time of the backup.
+    case omit
+    /// Something in the backup is not restored, for this reason. The restore then fails.
     case skip(String)
 
     /// - Parameter live: the object with the same name in the cluster.
@@ -20,25 +27,28 @@ enum RestoreAction: Sendable, Hashable {
             item.metadata.isBeingDeleted && item.kind != .namespace
             && (item.kind != GPUNodePool.kind || conditions.contains { $0["type"] == .string(ConditionType.draining) })
         guard !isGone, let live else {
-            self = isGone ? .skip("it was being deleted") : .create
+            self = isGone ? .omit : .create
             return
         }
         let metadata = try ObjectMeta(json: live["metadata"] ?? [:])
         let status = live["status"] ?? [:]
         if metadata.isBeingDeleted {
-            self = .skip("it is being deleted")
+            self = .skip("it is being deleted; run the restore again when it is gone")
         } else if item.kind == SpendLedger.kind, live["spec"] == item.object["spec"] {
-            let (saved, current) = (try SpendLedgerStatus(json: item.status), try SpendLedgerStatus(json: status))
-            let lacksWorkloads = metadata.uid != item.metadata.uid && !saved.workloads(missingIn: current).isEmpty
-            self = (saved.spent ?? .zero) > (current.spent ?? .zero) || lacksWorkloads ? .restoreStatus : .nothing
+            let ledger = try LedgerRestore(saved: item.status, live: status)
+            let isBehind: Bool = ledger.hasCountedLess || metadata.uid != item.metadata.uid && ledger.lacksEntries
+            self = isBehind ? .restoreStatus : .nothing
         } else if metadata.uid == item.metadata.uid || Self.continues(item, in: status) {
             self = .nothing
-        } else if !Self.hasSameContent(item, live, metadata) {
-            self = .skip("it exists with a different spec or different labels")
-        } else if item.isGuarded {
-            self = Self.action(ofGuarded: item, status)
+        } else if item.kind == AgentTask.kind {
+            self = Self.action(ofTask: item, RestoredContent(item, live: live), metadata, status)
+        } else if item.admittedSpec != nil {
+            self = Self.action(ofAdmitted: RestoredContent(item, live: live), status)
+        } else if item.object[path: "spec", "halt"] == true, live[path: "spec", "halt"] != true {
+            self = .skip(
+                "it halted agents, and the cluster's policy does not; start the halt again if it is still needed")
         } else {
-            self = item.kind == AgentTask.kind ? Self.action(ofTask: item, metadata, status) : .nothing
+            self = Self.action(ofConfiguration: RestoredContent(item, live: live), of: item.kind)
         }
     }
 
@@ -53,39 +63,47 @@ enum RestoreAction: Sendable, Hashable {
             && status["phase"] == item.status["phase"]
     }
 
-    /// Policies select by labels, so an admission is only valid with the same ones.
-    private static func hasSameContent(_ item: Backup.Item, _ live: JSONValue, _ metadata: ObjectMeta) -> Bool {
-        func labels(_ metadata: ObjectMeta) -> [String: String] {
-            metadata.labels.filter { !$0.key.hasPrefix("velero.io/") }
-        }
-        // A newer schema can add defaults to a task. Only the controller may mark one, which is not true of a pool.
-        if item.kind == AgentTask.kind, metadata.annotations[RestoreKey.restoredFrom] == item.metadata.uid {
-            return true
-        }
-        var spec = live["spec"]
-        if item.kind == ScheduledTask.kind { spec?["suspend"] = item.object[path: "spec", "suspend"] }
-        return spec == item.object["spec"] && labels(metadata) == labels(item.metadata)
+    /// For objects without a status to restore. Their specs take effect without an admission, so none is written.
+    private static func action(ofConfiguration content: RestoredContent, of kind: ResourceKind) -> RestoreAction {
+        let (saved, current) = (content.saved, content.current)
+        // Tools add labels of their own to the namespaces that they create.
+        if saved == current || kind == .namespace && current.merging(patch: saved) == current { return .nothing }
+        guard content.isFromManifest else { return differing(saved, current) }
+        guard content.merged != current else { return .keep }
+        let fields: String = RestoredContent.differences(content.merged, current)
+        return .skip("its manifest lacks \(fields), which the backup has; set that in the manifest or in the cluster")
     }
 
-    private static func action(ofGuarded item: Backup.Item, _ status: JSONValue) -> RestoreAction {
-        guard item.status["admitted"] != nil else { return .nothing }
+    private static func action(ofAdmitted content: RestoredContent, _ status: JSONValue) -> RestoreAction {
+        let isSame: Bool = content.current == content.saved
+        // Without a manifest, nothing says that an object with other content is the same pool or agent.
+        guard isSame || content.isFromManifest || content.merged == content.admitted else {
+            return differing(content.admitted, content.merged)
+        }
         let hasHistory = ["overlays", "breakGlass", "breakers"].contains { status[$0]?.arrayValue?.isEmpty == false }
-        let admitted = status["base"] ?? status["admitted"]
-        guard !hasHistory, admitted == nil || admitted == item.status["base"] ?? item.status["admitted"] else {
-            return .skip("this cluster has admitted other changes to it")
+        guard !hasHistory, (status["base"] ?? status["admitted"]).map(content.leadsToAdmitted) ?? true else {
+            return .skip("this cluster has admitted other changes to it; request what it lacks with a task")
         }
-        return .restoreStatus
+        return isSame || content.merged == content.current ? .restoreStatus : .restoreFields
     }
 
-    private static func action(ofTask item: Backup.Item, _ metadata: ObjectMeta, _ status: JSONValue) -> RestoreAction {
+    private static func differing(_ saved: JSONValue, _ current: JSONValue) -> RestoreAction {
+        .skip("it exists and differs in \(RestoredContent.differences(saved, current)); give it the backup's values")
+    }
+
+    private static func action(
+        ofTask item: Backup.Item, _ content: RestoredContent, _ metadata: ObjectMeta, _ status: JSONValue
+    ) -> RestoreAction {
+        // A newer schema can add defaults to a task. Only the controller may mark one, which is not true of a pool.
         let isOwnCopy = metadata.annotations[RestoreKey.restoredFrom] == item.metadata.uid
+        guard isOwnCopy || content.saved == content.current else { return differing(content.saved, content.current) }
         let requester = InterlockKey.requestedBy
         guard isOwnCopy || metadata.annotations[requester] == item.metadata.annotations[requester] else {
-            return .skip("it exists with a different requester")
+            return .skip("it exists with a different requester; delete it to restore the saved one")
         }
         guard item.status["session"] != nil else { return .nothing }
         let isBlank = metadata.generation == 1 && ["plan", "admission", "lease"].allSatisfy { status[$0] == nil }
         if isOwnCopy { return isBlank && status["approvals"] == nil ? .restoreStatus : .nothing }
-        return isBlank ? .restoreStatus : .skip("this cluster has planned it again")
+        return isBlank ? .restoreStatus : .skip("this cluster has planned it again; delete it to restore the saved one")
     }
 }

@@ -12,7 +12,8 @@ package struct RestorePlan: Sendable {
 
         /// Whether an interrupted restore has left the object waiting.
         var isUnfinished: Bool { item.isGuarded && live?.annotations[RestoreKey.restoredFrom] == item.metadata.uid }
-        var writes: Bool { action == .create || action == .restoreStatus || isUnfinished }
+        var writes: Bool { [.create, .restoreStatus, .restoreFields].contains(action) || isUnfinished && !isSkipped }
+        var isSkipped: Bool { if case .skip = action { true } else { false } }
     }
 
     let steps: [Step]
@@ -27,9 +28,7 @@ package struct RestorePlan: Sendable {
                 let live = existing[item.title]
                 let step = Step(item: item, live: live?.metadata, action: try RestoreAction(item, live: live?.object))
                 steps.append(step)
-                if case .skip(let reason) = step.action {
-                    details.append("\(item.title): skipped, because \(reason)")
-                } else if step.writes, let detail = try Self.detail(of: item, at: now) {
+                if let detail = try Self.detail(of: step, live: live?.object, at: now) {
                     details.append("\(item.title): \(printable(detail))")
                 }
             } catch {
@@ -41,15 +40,43 @@ package struct RestorePlan: Sendable {
 
     package var isEmpty: Bool { !steps.contains(where: \.writes) }
 
+    /// How many objects of the backup cannot be restored. `lines` has the reasons.
+    package var skipped: Int { steps.count(where: \.isSkipped) }
+
     package var lines: [String] {
-        let groups: [(String, RestoreAction)] = [
-            ("Create", .create), ("Restore the status of", .restoreStatus), ("Already in the cluster", .nothing),
+        let groups: [(String, (Step) -> Bool)] = [
+            ("Create", { $0.action == .create }), ("Restore the status of", { $0.action == .restoreStatus }),
+            ("Restore the fields and the status of", { $0.action == .restoreFields }),
+            ("Already in the cluster", { $0.action == .nothing || $0.action == .keep }), ("Skip", \.isSkipped),
         ]
-        let totals = groups.compactMap { heading, action -> String? in
-            let items = steps.filter { $0.action == action }.map(\.item)
+        let totals = groups.compactMap { heading, includes -> String? in
+            let items = steps.filter(includes).map(\.item)
             return items.isEmpty ? nil : "\(heading): \(Backup.summary(of: items))"
         }
         return totals + details.map { "  " + $0 }
+    }
+
+    private static func detail(of step: Step, live: JSONValue?, at now: Timestamp) throws -> String? {
+        switch step.action {
+        case .skip(let reason): return "skipped, because \(reason)"
+        case .omit: return "not needed, because it was being deleted"
+        case .keep: return "differs from the backup, and stays as its manifest has it"
+        default: break
+        }
+        guard step.writes, let detail = try detail(of: step.item, at: now) else { return nil }
+        guard let live, step.item.admittedSpec != nil else { return detail }
+        let content = RestoredContent(step.item, live: live)
+        guard content.current != content.saved else { return detail }
+        var parts: [String] = [detail]
+        if step.action == .restoreFields {
+            parts.append("gets \(RestoredContent.differences(content.current, content.merged)) from the backup")
+        }
+        if content.merged != content.admitted {
+            let fields: String = RestoredContent.differences(content.admitted, content.merged)
+            parts.append("its manifest changes \(fields), which is evaluated like any later sync")
+        }
+        if content.dropsPendingChange { parts.append("an edit that was not admitted must be made again") }
+        return parts.joined(separator: "; ")
     }
 
     /// What the user vouches for, and what needs a person afterwards.

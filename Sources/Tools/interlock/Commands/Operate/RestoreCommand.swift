@@ -1,6 +1,7 @@
 import ArgumentParser
 import InterlockClient
 import InterlockReports
+import Text
 
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -8,9 +9,10 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Restore admissions, leases, spend and task results from a backup.",
         discussion: """
             Creates missing objects, and restores the status of objects that Velero or a GitOps tool has recreated. \
-            The command does not change existing specs or restore approvals, and is safe to repeat. You need \
-            permission to impersonate the controller. With --namespace, it restores only the objects in that \
-            namespace.
+            A pool or agent from Git keeps the fields of its manifest, and gets the fields that tasks had set. The \
+            command does not restore approvals, and is safe to repeat. If it has to skip an object, it restores the \
+            others and exits with 1. You need permission to impersonate the controller. With --namespace, it restores \
+            only the objects in that namespace.
 
               interlock restore interlock.json --dry-run    # shows what it would write
               interlock restore interlock.json              # shows the same, and asks for confirmation
@@ -18,7 +20,8 @@ struct RestoreCommand: AsyncParsableCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "A file from interlock backup, or the directory of an unpacked Velero backup.", valueName: "path"))
+            "A file from interlock backup, - for standard input, or the directory of an unpacked Velero backup.",
+            valueName: "path"))
     var path: String
 
     @Flag(help: "Show what would be restored without writing anything.")
@@ -35,18 +38,29 @@ struct RestoreCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             let plan = try await session.plan(restoring: backup)
             terminal.lines(plan.lines)
-            guard !plan.isEmpty else { return terminal.line("Nothing to restore.") }
-            guard !dryRun else { return }
-            let question = "These admissions take effect without new approvals. Do you trust this backup?"
-            guard yes || Confirmation.standard().types("restore", after: question) else {
-                throw CommandExit.error("nothing was restored; use --yes to skip the confirmation")
-            }
-            let failures = try await session.restore(plan)
+            let failures: [String] = plan.isEmpty || dryRun ? [] : try await restore(plan, in: session)
             terminal.lines(failures)
-            guard failures.isEmpty else {
-                throw CommandExit.error("all other objects were restored; fix these errors, and run the restore again")
+            let missing: Int = plan.skipped + failures.count
+            guard missing == 0 else {
+                let objects: String = NumberText.count(missing, "object")
+                throw CommandExit.error(
+                    dryRun
+                        ? "\(objects) would be skipped; fix the causes above"
+                        : "the restore is incomplete: it skipped \(objects), and all others are restored; fix the causes above, and run it again"
+                )
             }
-            terminal.line("Restored. \(Invocation.command("status")) shows what needs attention.")
+            guard !plan.isEmpty else { return terminal.line("Nothing to restore.") }
+            if !dryRun { terminal.line("Restored. \(Invocation.command("status")) shows what needs attention.") }
         }
+    }
+
+    private func restore(_ plan: RestorePlan, in session: ClusterSession) async throws -> [String] {
+        let question = "These admissions take effect without new approvals. Do you trust this backup?"
+        guard yes || Confirmation.standard().types("restore", after: question) else {
+            throw CommandExit.error("nothing was restored; use --yes to skip the confirmation")
+        }
+        var progress = ProgressLine(.standardError(environment: ConnectionOptions.environment))
+        defer { progress.end() }
+        return try await session.restore(plan) { progress.show($0) }
     }
 }
