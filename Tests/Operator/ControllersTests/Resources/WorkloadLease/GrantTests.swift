@@ -3,6 +3,7 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import Seeds
 import Testing
 
 @testable import Controllers
