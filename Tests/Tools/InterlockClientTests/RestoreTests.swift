@@ -209,3 +209,20 @@ struct RestoreTests {
         #expect(throws: ClientError.self) { try Backup(at: root.path, namespace: "other") }
     }
 }
+
+extension RestoreTests {
+    @Test("the running lease of a workload survives beside those of the new cluster, with its end and without its UID")
+    func workloadLeases() throws {
+        func lease(_ name: String) -> JSONValue {
+            [
+                "namespace": "shop", "kind": "Deployment.apps", "apiVersion": "apps/v1", "name": .string(name), "uid": "old",
+                "ending": ["patch": ["replicas": 2]], "until": "2026-12-30T14:00:00Z",
+            ]
+        }
+        let ended = lease("web").merging(patch: ["endedAt": "2026-12-30T10:00:00Z"])
+        let ledger = try LedgerRestore(saved: ["leases": [lease("chat"), ended]], live: ["leases": [lease("new")]])
+        let restored = try SpendLedgerStatus(json: ledger.supplemented).leases
+        #expect(ledger.lacksEntries && restored.map(\.name) == ["new", "chat"] && restored.map(\.uid) == ["old", nil])
+        #expect(restored.last?.until == restored.first?.until)
+    }
+}

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import KubeRuntime
 
 /// Combines the status of a ledger in a backup with the one in the cluster. It never lowers spend, and never adds the
 /// two amounts of one pool or workload, because the new ledger may have counted the same time again.
@@ -29,7 +30,7 @@ struct LedgerRestore {
                 ["observedGeneration", "workloads"].contains($0.key) || $0.value == []
             }
         }
-        return !missingWorkloads.isEmpty || !largerPlaces.isEmpty || isBlank(json.live) && !isBlank(json.saved)
+        return !missingWorkloads.isEmpty || !missingLeases.isEmpty || !largerPlaces.isEmpty || isBlank(json.live) && !isBlank(json.saved)
     }
 
     /// The backup's whole status. The controller counts the time since then again.
@@ -61,7 +62,22 @@ struct LedgerRestore {
         let entries: [JSONValue] = json.saved["workloads"]?.arrayValue ?? []
         let all: [JSONValue] = (json.live["workloads"]?.arrayValue ?? []) + missingWorkloads.map { entries[$0] }
         status["workloads"] = all.isEmpty ? nil : .array(all)
+        let leases: [JSONValue] = (json.live["leases"]?.arrayValue ?? []) + missingLeases.map(\.json)
+        status["leases"] = leases.isEmpty ? nil : .array(leases)
         return status
+    }
+
+    /// A workload that was restored has a new UID, and may not exist yet. Its lease therefore waits for an object with the
+    /// name, which the controller leaves alone unless it is as the agent left it.
+    private var missingLeases: [WorkloadLease] {
+        saved.leases.filter { lease in
+            lease.endedAt == nil && !live.leases.contains { ($0.namespace, $0.kind, $0.name) == (lease.namespace, lease.kind, lease.name) }
+        }.map { lease in
+            var waiting: WorkloadLease = lease
+            (waiting.uid, waiting.version, waiting.from, waiting.noticeAt) = (nil, nil, nil, nil)
+            waiting.pendingUntil = .systemNow() + .seconds(3_600)
+            return waiting
+        }
     }
 
     private var missingWorkloads: [Int] {

@@ -27,7 +27,8 @@ extension AgentTask {
             fresh.enter(.planning, message: "restored from a backup; planned again", generation: generation, at: now)
             return fresh
         }
-        if status.phase?.isEnd == true {
+        // A grant runs no steps that could be repeated, and its workloads must still end.
+        if status.phase?.isEnd == true || status.admittedGrant != nil {
             var ended = status
             ended.session?.id = fresh.session?.id ?? ""
             (ended.observedGeneration, ended.restoredAt) = (generation, now)

@@ -50,7 +50,8 @@ struct HelmPlanTests {
 
     @Test("a refused uninstall deletes nothing and keeps the record, although Helm goes on")
     func uninstall() async throws {
-        try await WriteStage.run(policy: { _ in }) { stage in
+        let destructive: @Sendable (inout GuardPolicySpec) -> Void = { $0.approvals = [.make(quorum: 1, when: "plan.impact == 'Destructive'")] }
+        try await WriteStage.run(policy: destructive) { stage in
             _ = try await stage.cluster.access.apply(
                 stage.reference("news", .configMap), Self.settings, as: "helm", mode: ApplyMode())
             let objects = [Self.settings, WriteStage.workload("chat", replicas: 2)]
@@ -69,7 +70,8 @@ struct HelmPlanTests {
     func untrusted(release: String?) async throws {
         try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
             let record = Self.record("pending-install", [], release: release)
-            #expect(try await Self.send("CREATE", ["object": record], on: stage).refusal == nil)
+            let answer = try await Self.send("CREATE", ["object": record], on: stage)
+            #expect(answer.refusal == nil)
             #expect(
                 try await stage.create(WriteStage.workload("news", replicas: 1), WriteStage.deployment).refusal != nil)
         }

@@ -79,9 +79,8 @@ struct WorkloadLeaseTests {
     @Test("a lease that cannot be read or kept denies the write", arguments: ["soon", "0s", "-1h"])
     func unreadable(length: String) async throws {
         try await WriteStage.run(policy: Self.allows) { stage in
-            #expect(
-                try await stage.attempt(Self.leased(3, for: length)).answer.refusal?.message.contains(
-                    "cannot have a lease") == true)
+            let answer = try await stage.attempt(Self.leased(3, for: length)).answer
+            #expect(answer.refusal?.message.contains("cannot have a lease") == true)
         }
     }
 

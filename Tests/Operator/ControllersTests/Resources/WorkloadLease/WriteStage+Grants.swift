@@ -52,7 +52,7 @@ extension WriteStage {
     /// The webhook must see the UID that the object keeps, so the object is stored first, and removed if it is refused.
     @discardableResult
     func create(_ object: JSONValue, _ kind: ResourceKind) async throws -> WriteAnswer {
-        let name = ObjectKey(of: object).name
+        let name = try #require(object[path: "metadata", "name"]?.stringValue)
         _ = try await cluster.access.apply(reference(name, kind), object, as: "kubectl", mode: ApplyMode())
         var stored = try #require(try await cluster.access.get(reference(name, kind)))
         stored["metadata"]?["resourceVersion"] = nil
@@ -71,7 +71,8 @@ extension WriteStage {
     }
 
     private func remove(_ name: String, _ kind: ResourceKind) async throws {
-        try await cluster.access.delete(reference(name, kind), preconditions: DeletePreconditions())
+        let uid = try #require(try await cluster.access.get(reference(name, kind))?[path: "metadata", "uid"]?.stringValue)
+        _ = try await cluster.access.delete(reference(name, kind), uid: uid, resourceVersion: nil)
     }
 
     /// Lets time pass in steps, so that each notice and each end is seen at its time.
