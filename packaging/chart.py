@@ -106,11 +106,7 @@ def deployment(text):
         text, "spec:\n  replicas: 2\n",
         '  {{- with include "interlock.valueArgs" . | fromYamlArray }}\n'
         "  annotations:\n    interlock.dev/chart-args: {{ toJson . | quote }}\n  {{- end }}\n")
-    text = replace(
-        text, "  replicas: 2\n",
-        "  {{- if not (kindIs \"invalid\" .Values.replicas) }}\n  replicas: {{ .Values.replicas }}\n"
-        "  {{- else if hasKey $kept \"replicas\" }}\n  replicas: {{ $kept.replicas }}\n"
-        "  {{- else }}\n  replicas: 2\n  {{- end }}\n")
+    text = replace(text, "  replicas: 2\n", '  replicas: {{ include "interlock.replicas" . }}\n')
     return '{{- $kept := include "interlock.kept" . | fromYaml }}\n' + container(pod(text))
 
 

@@ -19,7 +19,7 @@ check_chart() {
     check "cert-manager issues the certificate that the pods mount, for the webhook's Service" chart_cert_manager
     check "the webhook's port moves everywhere, and avoids the kubelet's with hostNetwork" chart_ports
     check "the lists of the values reach the admission policies as JSON" chart_admission_settings
-    check "a PodDisruptionBudget selects the controller's pods" chart_disruption_budget
+    check "a PodDisruptionBudget selects the controller's pods, unless they can only move together" chart_disruption_budget
     check "the examples for Argo CD and Flux render" gitops_examples
     check "the webhook can use a certificate of the user" chart_own_certificate
     check "guardWrites is off by default, and brings its Service to every cluster" chart_writes_choice
@@ -39,6 +39,7 @@ check_chart_upgrades() {
     check "Pod Security restricted admits the pods of all parts" all_parts_are_admitted
     check "an upgrade keeps the CA bundle and the proof's secret that the controller set" trust_is_kept
     check "an upgrade keeps port 9443, and is refused if it forgets the policy editors" settings_are_kept
+    check "an upgrade that forgets the webhook for direct writes is refused" forgotten_guard
     check "an upgrade that forgets the journal or its bucket is refused" forgotten_journal
     check "a journal that was patched in stays, until values take it over" patched_journal
 }
@@ -188,7 +189,7 @@ networkPolicy.enabled mcp.enabled=true,networkPolicy.enabled=false,mcp.from[0].i
 webhook.existingSecret webhook.caBundle=-----BEGIN CERTIFICATE-----
 webhook.certManager webhook.certManager=true,webhook.existingSecret=mine
 kubelet hostNetwork=true,webhook.port=10250
-ReadWriteMany hostNetwork=true,$JOURNAL
+ReadWriteMany hostNetwork=true,replicas=2,$JOURNAL
 spans.from hostNetwork=true,spans.enabled=true,spans.from[0].ipBlock.cidr=192.0.2.0/24
 metricsPort webhook.port=8080
 webhook.port webhook.port=9000,extraArgs={--webhook-listen=0.0.0.0:9001}
@@ -255,7 +256,10 @@ chart_journal_volume() {
     local together='spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[*].topologyKey'
     same claim "keep 10Gi" "$(field journal PersistentVolumeClaim \
         '{.metadata.annotations.helm\.sh/resource-policy} {.spec.resources.requests.storage}' --set $JOURNAL)"
-    same "one node" kubernetes.io/hostname "$(pod "$together" --set $JOURNAL)"
+    replicas() { field controller Deployment '{.spec.replicas}' "$@"; }
+    same "one controller, which a drain can move" 1 "$(replicas --set $JOURNAL)$(pod "$together" --set $JOURNAL)"
+    same "one node" kubernetes.io/hostname "$(pod "$together" --set $JOURNAL,replicas=2)"
+    same "controllers on many nodes" 2 "$(replicas --set $JOURNAL,journal.volume.accessMode=ReadWriteMany)"
     same "many nodes" "" "$(pod "$together" --set $JOURNAL,journal.volume.accessMode=ReadWriteMany)"
     same group 65532 "$(pod spec.securityContext.fsGroup --set $JOURNAL)"
     same "group on OpenShift" "" "$(pod spec.securityContext.fsGroup --set $JOURNAL --api-versions security.openshift.io/v1)"
@@ -263,6 +267,7 @@ chart_journal_volume() {
     same "no group" "" "$(pod spec.securityContext.fsGroup --set $JOURNAL,journal.volume.fsGroup=false)"
     same "own claim" mine "$(pod 'spec.volumes[*].persistentVolumeClaim.claimName' --set $JOURNAL,journal.volume.existingClaim=mine)"
     same emptyDir 10Gi "$(pod 'spec.volumes[*].emptyDir.sizeLimit' --set $JOURNAL,journal.volume.emptyDir=true)"
+    pod 'spec.containers[0].args' --set $JOURNAL,journal.volume.emptyDir=true | grep -F -- --journal-capacity=10Gi
     refused "could not find template" render --show-only templates/journal.yaml --set $JOURNAL,journal.volume.existingClaim=mine
 }
 
@@ -270,6 +275,7 @@ patch_equals_values() {
     local path
     awk '/^---$/ { exit } { print }' manifests/deployment/controller.yaml |
         kubectl patch --local --filename - --type json --patch-file examples/journal/patch.yaml --output yaml >"$work/patched.yaml"
+    same replicas 1 "$(of_kind Deployment '{.spec.replicas}' <"$work/patched.yaml")"
     for path in 'spec.containers[0].args[*]' 'spec.containers[0].volumeMounts' 'spec.volumes[*].name' spec.affinity metadata.labels; do
         same "$path" "$(pod "$path" --values examples/journal/values.yaml | tr ' ' '\n' | sort)" \
             "$(of_kind Deployment "{.spec.template.$path}" <"$work/patched.yaml" | tr ' ' '\n' | sort)"
@@ -327,8 +333,12 @@ chart_admission_settings() {
 }
 
 chart_disruption_budget() {
-    same budget "1 $(field controller Deployment '{.spec.selector}')" \
-        "$(field poddisruptionbudget PodDisruptionBudget '{.spec.maxUnavailable} {.spec.selector}')"
+    local exemption='{.spec.selector.matchExpressions[0].key} {.spec.selector.matchExpressions[0].operator}'
+    same budget "1 $(field controller Deployment '{.spec.selector.matchLabels}')" \
+        "$(field poddisruptionbudget PodDisruptionBudget '{.spec.maxUnavailable} {.spec.selector.matchLabels}')"
+    same exemption "interlock.dev/journal DoesNotExist" "$(field poddisruptionbudget PodDisruptionBudget "$exemption")"
+    same "pods of one node" one-node "$(pod 'metadata.labels.interlock\.dev/journal' --set $JOURNAL,replicas=2)"
+    same "other pods" "" "$(pod 'metadata.labels.interlock\.dev/journal' --set $JOURNAL,journal.volume.accessMode=ReadWriteMany)"
 }
 
 gitops_examples() {
@@ -489,6 +499,13 @@ settings_are_kept() {
     refused policyEditorGroups upgrade --values "$(all_parts)"
     upgrade --values "$(all_parts)" --set-json 'policyEditorGroups=[]'
     same port 9443 "$(live deployment/interlock '{.spec.template.spec.containers[0].ports[1].containerPort}')"
+}
+
+forgotten_guard() {
+    refused guardWrites=false upgrade --set podAnnotations.v=two
+    kubectl get validatingwebhookconfiguration interlock-writes
+    upgrade --reset-then-reuse-values --set guardWrites=false
+    same webhook "" "$(kubectl get validatingwebhookconfiguration interlock-writes --ignore-not-found)"
 }
 
 forgotten_journal() {

@@ -1,4 +1,4 @@
-# The volume for patch.yaml. With ReadWriteMany, the controllers can run on different nodes: leave the affinity out of the patch then.
+# The volume for patch.yaml. With ReadWriteMany, two controllers can run: leave the replicas out of the patch then.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

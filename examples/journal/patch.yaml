@@ -1,4 +1,4 @@
-# Adds a journal to a controller that Helm did not install; for Helm, there is values.yaml. Each pod writes its own files to one
+# Adds a journal to a controller that Helm did not install; for Helm, there is values.yaml. The leader writes its files to a
 # volume, and they are copied to a bucket each minute:
 #   kubectl apply -f examples/journal/claim.yaml
 #   kubectl patch deployment interlock -n interlock-system --type json --patch-file examples/journal/patch.yaml
@@ -25,9 +25,4 @@
 # A new volume belongs to root. Leave this out on OpenShift, which assigns a group.
 - {op: add, path: /spec/template/spec/securityContext/fsGroup, value: 65532}
 # Only one node can mount a ReadWriteOnce volume.
-- {op: add, path: /spec/template/metadata/labels/interlock.dev~1journal, value: one-node}
-- op: add
-  path: /spec/template/spec/affinity/podAffinity
-  value:
-    requiredDuringSchedulingIgnoredDuringExecution:
-    - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {interlock.dev/journal: one-node}}}
+- {op: replace, path: /spec/replicas, value: 1}

@@ -10,9 +10,11 @@ from services import CONSOLE_URL
 from team import AGENT_GROUP, NAMESPACE
 
 JOURNAL = "/var/lib/interlock-journal"
+# With ReadWriteOnce, only one controller would run.
+VOLUME = {"existingClaim": "journal", "accessMode": "ReadWriteMany"}
 VALUES = {
     "agentGroups": [AGENT_GROUP],
-    "journal": {"enabled": True, "keySecret": "journal-key", "volume": {"existingClaim": "journal"}},
+    "journal": {"enabled": True, "keySecret": "journal-key", "volume": VOLUME},
     "console": {"enabled": True, "url": CONSOLE_URL},
     "mcp": {"enabled": True, "namespace": NAMESPACE},
 }
@@ -39,7 +41,7 @@ def prepare_journal(cluster):
     admin.run("kubectl", "create", "secret", "generic", "journal-key", "-n", SYSTEM, key)
     # The kubelet does not give a hostPath to the pod's group.
     cluster.on_node("install", "-d", "-o", "65532", "-g", "65532", JOURNAL)
-    size, access = {"storage": "1Gi"}, {"accessModes": ["ReadWriteOnce"], "storageClassName": ""}
+    size, access = {"storage": "1Gi"}, {"accessModes": [VOLUME["accessMode"]], "storageClassName": ""}
     admin.apply(
         {
             "apiVersion": "v1",

@@ -23,6 +23,8 @@
 {{- if $values.journal.enabled -}}
 {{- $_ := set $set "--journal" (include "interlock.journalFolder" .) -}}
 {{- $_ := set $set "--journal-retention" $values.journal.retention -}}
+{{- /* An emptyDir shows the free space of its node, but the kubelet evicts the pod at the limit. */ -}}
+{{- if $values.journal.volume.emptyDir }}{{ $_ := set $set "--journal-capacity" (toString $values.journal.volume.size) }}{{ end -}}
 {{- $bucket := $values.journal.bucket -}}
 {{- if $bucket.url -}}
 {{- $set = merge $set (dict "--journal-bucket" $bucket.url "--journal-region" $bucket.region "--journal-endpoint" $bucket.endpoint) -}}

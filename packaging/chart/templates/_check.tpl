@@ -19,7 +19,7 @@
 {{- if has 10250 $ports -}}
 {{- fail "with hostNetwork, port 10250 belongs to the kubelet; set another webhook.port or metricsPort" -}}
 {{- end -}}
-{{- if and (include "interlock.journalClaimOfOneNode" .) (not (has (toString $values.replicas) (list "0" "1"))) -}}
+{{- if include "interlock.sharedClaimOfOneNode" . -}}
 {{- fail "with hostNetwork, each controller needs its own node; set journal.volume.accessMode=ReadWriteMany, or replicas=1" -}}
 {{- end -}}
 {{- if or $values.networkPolicy.metricsFrom (and $values.spans.enabled $values.spans.from) -}}
@@ -35,6 +35,10 @@
 {{- fail (printf "only %s may edit policies now; set policyEditorGroups to these groups, or to [] to remove the restriction" .expression) -}}
 {{- end -}}
 {{- end -}}
+{{- end -}}
+
+{{- if and (kindIs "invalid" $values.guardWrites) (lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" "interlock-writes") -}}
+{{- fail "the webhook interlock-writes checks the direct writes of agents, and without it no policy or halt would; set guardWrites=true as before (--reset-then-reuse-values keeps it), or guardWrites=false" -}}
 {{- end -}}
 
 {{- $hasBucketKeys := and $values.journal.enabled $values.journal.bucket.url $values.journal.bucket.credentialsSecret -}}

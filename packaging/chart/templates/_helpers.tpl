@@ -21,6 +21,18 @@ They stay where no value is given. An image without a registry is the one of the
 {{- toYaml $kept -}}
 {{- end -}}
 
+{{/*
+A claim of one node gets one controller. Several would need a pod affinity, and after a drain the scheduler can take five minutes to
+notice that the pods which held their replacements to the old node are gone.
+*/}}
+{{- define "interlock.replicas" -}}
+{{- $kept := include "interlock.kept" . | fromYaml -}}
+{{- if not (kindIs "invalid" .Values.replicas) }}{{ .Values.replicas }}
+{{- else if hasKey $kept "replicas" }}{{ $kept.replicas }}
+{{- else if include "interlock.journalClaimOfOneNode" . }}1
+{{- else }}2{{ end -}}
+{{- end -}}
+
 {{- define "interlock.image" -}}
 {{- $image := .Values.image -}}
 {{- $kept := include "interlock.kept" . | fromYaml -}}

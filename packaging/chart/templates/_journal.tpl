@@ -12,6 +12,11 @@
 {{- if eq .Values.journal.volume.accessMode "ReadWriteOnce" }}{{ include "interlock.journalClaim" . }}{{ end -}}
 {{- end -}}
 
+{{/* The same, if several controllers share it. They must then run on one node, which a drain can only empty at once. */}}
+{{- define "interlock.sharedClaimOfOneNode" -}}
+{{- if gt (include "interlock.replicas" . | int) 1 }}{{ include "interlock.journalClaimOfOneNode" . }}{{ end -}}
+{{- end -}}
+
 {{/* A new volume belongs to root. OpenShift sets a group itself, and refuses those outside the range of the namespace. */}}
 {{- define "interlock.journalGroup" -}}
 {{- $group := .Values.journal.volume.fsGroup -}}
@@ -23,7 +28,7 @@
 {{- define "interlock.endedJournalFlags" -}}
 {{- $journal := .Values.journal -}}
 {{- $isOff := eq (toJson $journal.enabled) "false" -}}
-{{- $names := $isOff | ternary (list "--journal" "--journal-key" "--journal-retention") list -}}
+{{- $names := $isOff | ternary (list "--journal" "--journal-key" "--journal-retention" "--journal-capacity") list -}}
 {{- range $value, $name := dict "url" "--journal-bucket" "region" "--journal-region" "endpoint" "--journal-endpoint" -}}
 {{- if or $isOff (has "" (list $journal.bucket.url (index $journal.bucket $value))) }}{{ $names = append $names $name }}{{ end -}}
 {{- end -}}

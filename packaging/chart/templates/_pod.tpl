@@ -121,7 +121,7 @@ by their name, they would follow older pods to different nodes.
 {{- define "interlock.affinity" -}}
 {{- $root := index . 0 -}}
 {{- $affinity := $root.Values.affinity | default (index . 1) | deepCopy -}}
-{{- if include "interlock.journalClaimOfOneNode" $root -}}
+{{- if include "interlock.sharedClaimOfOneNode" $root -}}
 {{- $key := "requiredDuringSchedulingIgnoredDuringExecution" -}}
 {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "interlock.podLabels" $root | fromYaml)) -}}
 {{- $together := $affinity.podAffinity | default dict -}}
@@ -131,5 +131,5 @@ by their name, they would follow older pods to different nodes.
 {{- end -}}
 
 {{- define "interlock.podLabels" -}}
-{{- if include "interlock.journalClaimOfOneNode" . }}interlock.dev/journal: one-node{{ end -}}
+{{- if include "interlock.sharedClaimOfOneNode" . }}interlock.dev/journal: one-node{{ end -}}
 {{- end -}}

@@ -19,7 +19,7 @@ Every template begins with this, because any of them may be rendered first. It c
 {{- $policy := kindIs "invalid" .Values.mutation | ternary $isServed .Values.mutation -}}
 {{- $webhook := kindIs "invalid" .Values.webhook.enabled | ternary (not $policy) .Values.webhook.enabled -}}
 {{- $_ := set . "Stamps" (dict "policy" $policy "webhook" $webhook) -}}
-{{- $_ := set . "HasWebhook" (or $webhook .Values.guardWrites) -}}
+{{- $_ := set . "HasWebhook" (or $webhook (not (empty .Values.guardWrites))) -}}
 {{- $_ := set . "WebhookPort" (include "interlock.webhookPort" . | int) -}}
 {{- $secret := .Values.webhook.certManager | ternary "interlock-webhook-cert-manager" .Values.webhook.existingSecret -}}
 {{- $_ := set . "OwnCertificate" (.HasWebhook | ternary $secret "") -}}

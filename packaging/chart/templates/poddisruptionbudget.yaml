@@ -11,4 +11,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: interlock
+    # Pods that share a claim of one node can only move together: the replacement of the first waits until the last is gone.
+    matchExpressions:
+    - {key: interlock.dev/journal, operator: DoesNotExist}
 {{- end }}
