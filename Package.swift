@@ -236,10 +236,9 @@ let package = Package(
                 "AWS", "Controllers", "DevCluster", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer",
                 "InterlockAgentTools",
                 "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockDemo",
-                "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
-                "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", "YAML", arguments, lifecycle,
-                log,
-                metrics,
+                "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeCEL", "KubeClient", "KubeCore",
+                "KubeRuntime", "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", "YAML",
+                arguments, lifecycle, log, metrics,
             ], path: "Sources/Tools/interlock", swiftSettings: quickly),
 
         .executableTarget(
@@ -360,8 +359,9 @@ let package = Package(
         Layer.tools.tests(
             "InterlockClientTests",
             [
-                "Cryptography", "DevCluster", "Gate", "InterlockAPI", "InterlockClient", "InterlockReports",
-                "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "Providers", "Text", "ToolFixtures",
+                "ClusterAccess", "Cryptography", "DevCluster", "Gate", "InterlockAPI", "InterlockClient",
+                "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "Providers", "Summaries",
+                "Text", "ToolFixtures",
             ]),
         Layer.tools.tests(
             "InterlockConsoleTests",

@@ -108,7 +108,7 @@ def main():
                 for sent in sending:
                     sent.result()
             spent, after = time.monotonic() - start, usage(made.controller)
-        lines = sum(1 for name in os.listdir(journal) for _ in open(os.path.join(journal, name), "rb"))
+        lines = sum(1 for name in os.listdir(journal) if name.endswith(".jsonl") for _ in open(f"{journal}/{name}", "rb"))
         print(f"{tasks * CALLS_PER_TASK} calls received and recorded: {spent:.1f} s, {after[0] - before[0]:.1f} s of processor")
         print(f"peak memory of the controller: {before[1]:.0f} MB before, {after[1]:.0f} MB after")
         print(f"a task meanwhile, until its decision: {beside * 1000:.0f} ms, {alone * 1000:.0f} ms before")

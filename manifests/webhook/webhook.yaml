@@ -47,9 +47,9 @@ webhooks:
     resources: [agenttasks, gpunodepools, agentconfigs, scheduledtasks]
     scope: "*"
   matchConditions:
-  # The controller does not wait for itself.
+  # The controller does not wait for itself, except in the dry run that tests this webhook.
   - name: anybody-but-the-controller
-    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock'
+    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock' || (request.?dryRun.orValue(false) && request.?name.orValue('') == 'interlock-webhook-probe')
 # Does the work of admission/mutating/limits.yaml, and warns the client.
 - name: limits.interlock.dev
   admissionReviewVersions: [v1]

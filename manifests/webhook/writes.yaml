@@ -1,5 +1,6 @@
 # Optional: the controller judges the writes that agents send to the API server themselves (docs/guides/agents/direct-writes.md). The
-# controller sets the caBundle, and the path of the second webhook: /proof/ and a random secret.
+# controller sets the caBundle, and the path of the second webhook: /proof/ and a random secret. A dry run with the name
+# interlock-webhook-probe tests both webhooks.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -29,9 +30,9 @@ webhooks:
     scope: "*"
   matchConditions:
   - name: agents
-    expression: request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents'])
+    expression: request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents']) || (request.?dryRun.orValue(false) && request.?name.orValue('') == 'interlock-webhook-probe')
   - name: anybody-but-the-controller
-    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock'
+    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock' || (request.?dryRun.orValue(false) && request.?name.orValue('') == 'interlock-webhook-probe')
   # The admission policies guard Interlock's own kinds. Reviews and events change nothing.
   - name: judged-kinds
     expression: |-
@@ -58,9 +59,9 @@ webhooks:
     scope: "*"
   matchConditions:
   - name: agents
-    expression: request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents'])
+    expression: request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents']) || (request.?dryRun.orValue(false) && request.?name.orValue('') == 'interlock-webhook-probe')
   - name: anybody-but-the-controller
-    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock'
+    expression: request.userInfo.username != 'system:serviceaccount:interlock-system:interlock' || (request.?dryRun.orValue(false) && request.?name.orValue('') == 'interlock-webhook-probe')
   - name: judged-kinds
     expression: |-
       !(request.resource.group in ['interlock.dev', 'authentication.k8s.io', 'authorization.k8s.io', 'events.k8s.io']

@@ -45,6 +45,35 @@ groups:
     annotations:
       summary: A change has waited for approval for more than four hours.
       description: Run interlock pending -A.
+- name: interlock.guard
+  rules:
+  - alert: InterlockWebhookMissing
+    expr: max(interlock_stuck{reason="WebhookMissing"}) > 0
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: A webhook is missing or incomplete, so agents can write past policies and halts, or syncs are refused.
+      description: Run interlock doctor, which names the webhook and the next step.
+  - alert: InterlockWebhookUnreachable
+    expr: max(interlock_stuck{reason="WebhookUnreachable"}) > 0
+    for: 2m
+    labels: {severity: critical}
+    annotations:
+      summary: The API server gets no answer from a webhook, so the writes of agents or of GitOps tools are refused.
+      description: Run interlock doctor, and check the Service interlock-webhook, firewalls and NetworkPolicies.
+  - alert: InterlockWritesWithoutVerdict
+    expr: max(interlock_stuck{reason="WritesWithoutVerdict"}) > 0
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: At least a fifth of the direct writes of agents get no verdict, or the probe gets none.
+      description: Check that one controller stays the leader and has enough CPU, and that the other replicas reach it.
+  - alert: InterlockHaltLost
+    expr: max(interlock_stuck{reason="HaltLost"}) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: The cluster was restored to a time before a halt, so agents can make changes again.
+      description: Run interlock halt if the halt is still needed. The controller's log names the policies.
 - name: interlock.controller
   rules:
   - alert: InterlockDown
@@ -61,6 +90,12 @@ groups:
     annotations:
       summary: No controller holds the leader lock, so no lease ends and no budget is counted.
       description: Check the controller's logs. A slow or overloaded API server prevents the renewal of the lock.
+  - alert: InterlockLeaderUnstable
+    expr: sum(changes(leader_election_master_status{name="interlock-controller"}[10m])) > 8
+    labels: {severity: warning}
+    annotations:
+      summary: The leader keeps losing its lock, and nothing is admitted each time until one leads again.
+      description: Check whether the controller is short of CPU, and the latency of the API server.
   - alert: InterlockLeaderNotReconciling
     expr: max(interlock_stuck{reason="LeaderNotReconciling"}) > 0
     for: 1m
@@ -119,18 +154,28 @@ groups:
 - name: interlock.storage
   rules:
   - alert: InterlockJournalNotWritten
-    expr: max(interlock_journal_waiting_acts) > 0 or max(interlock_journal_uncopied_lines) > 0
+    expr: |-
+      max(interlock_stuck{reason="JournalNotWritten"}) > 0
+      or max(interlock_journal_waiting_acts) > 0 or max(interlock_journal_uncopied_lines) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: Audit events do not reach the volume or the bucket of the journal.
       description: Check the controller's logs.
+  - alert: InterlockJournalGap
+    expr: time() - max(interlock_journal_last_gap_timestamp_seconds > 0) < 3600
+    labels: {severity: warning}
+    annotations:
+      summary: The journal has recorded a gap within the last hour, so it may lack direct writes of agents.
+      description: Run interlock journal verify, which lists the time and the cause of each gap.
   - alert: InterlockJournalVolumeFilling
-    expr: min(interlock_journal_volume_available_bytes / interlock_journal_volume_capacity_bytes) < 0.2
+    expr: |-
+      min(interlock_journal_volume_available_bytes / interlock_journal_volume_capacity_bytes) < 0.2
+      or min(interlock_journal_volume_left_seconds >= 0) < 14 * 86400
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Less than a fifth of the volume of the journal is free.
+      summary: Less than a fifth of the volume of the journal is free, or it will be full within two weeks.
       description: Enlarge the volume, or set journal.retention.
   - alert: InterlockTooManyTasks
     expr: max(interlock_informer_objects{informer="agenttasks"}) > 40000

@@ -112,12 +112,27 @@ struct StuckItemTests {
     func report() {
         var report = ControllerReport()
         report.faults = [.noProgress: Self.start, .certificateLost: Self.start]
-        report.journalVolume = ControllerReport.Volume(available: 1, capacity: 2)
+        var (journal, volume) = (JournalReport(), JournalReport.Volume(available: 1, capacity: 2))
+        (volume.bytesPerDay, volume.daysLeft) = (3, 0)
+        (journal.volume, journal.hasBucket) = (volume, true)
+        (journal.history.leaders, journal.history.gaps, journal.history.lastGap) = (4, 1, Self.start)
+        (report.journal, report.writeGuard, report.hasUnprobedWebhook) = (journal, .incomplete, true)
         let lease: JSONValue = [
             "metadata": ["annotations": ["interlock.dev/health": .string(report.text(by: "a"))]],
             "spec": ["holderIdentity": "a"],
         ]
         #expect(ControllerReport(lease: lease) == report)
+    }
+
+    @Test("a halt reaches all direct writes only through a webhook that fails closed and misses no agent")
+    func writeGuard() {
+        let closed: JSONValue = ["webhooks": [["failurePolicy": "Fail"], ["failurePolicy": "Ignore"]]]
+        #expect(WriteGuard(closed, missesAgent: false) == .complete)
+        #expect(WriteGuard(closed, missesAgent: true) == .incomplete)
+        #expect(WriteGuard(["webhooks": [["failurePolicy": "Ignore"]]], missesAgent: false) == .incomplete)
+        #expect(WriteGuard(nil, missesAgent: false) == .absent)
+        let states: [WriteGuard?] = [.complete, .incomplete, .absent, nil]
+        #expect(states.map { WriteGuard.beyondHalt($0) == nil } == [true, false, false, false])
     }
 
     @Test("a task is stuck without a verdict or an answer, unless it is held or has ended")

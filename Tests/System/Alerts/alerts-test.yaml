@@ -15,6 +15,10 @@ tests:
     values: 0x9 1 0x19
   - series: interlock_webhook_certificate_left_seconds{job="interlock", instance="a"}
     values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+  - series: interlock_journal_volume_left_seconds{job="interlock", instance="a"}
+    values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+  - series: interlock_journal_last_gap_timestamp_seconds{job="interlock", instance="a"}
+    values: 0x30
   - series: rest_client_requests_total{code="200", job="interlock", instance="a"}
     values: 0+60x30
   - series: rest_client_requests_total{code="429", job="other", instance="x"}
@@ -203,3 +207,76 @@ tests:
     eval_time: 20m
     exp_samples:
     - {labels: '{alertname="InterlockDown"}', value: 1}
+- name: the webhooks fail
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: interlock_stuck{reason="WebhookMissing", job="interlock", instance="a"}
+    values: 0x4 1x25
+  - series: interlock_stuck{reason="WebhookUnreachable", job="interlock", instance="a"}
+    values: 0x4 1x25
+  - series: interlock_stuck{reason="WritesWithoutVerdict", job="interlock", instance="a"}
+    values: 0x4 1x25
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="InterlockWebhookMissing"}', value: 1}
+    - {labels: '{alertname="InterlockWebhookUnreachable"}', value: 1}
+    - {labels: '{alertname="InterlockWritesWithoutVerdict"}', value: 1}
+- name: a restore ends a halt, and people halt again at once
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: interlock_stuck{reason="HaltLost", job="interlock", instance="a"}
+    values: 0x4 1 0x24
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="InterlockHaltLost"}', value: 1}
+- name: a leader keeps losing its lock, but leads most of the time
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: leader_election_master_status{name="interlock-controller", job="interlock", instance="a"}
+    values: 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="InterlockLeaderUnstable"}', value: 1}
+- name: the journal fails while no audit event waits, and records a gap
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: interlock_stuck{reason="JournalNotWritten", job="interlock", instance="a"}
+    values: 0x4 1x25
+  - series: interlock_journal_last_gap_timestamp_seconds{job="interlock", instance="a"}
+    values: 0x17 1080x12
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="InterlockJournalNotWritten"}', value: 1}
+    - {labels: '{alertname="InterlockJournalGap"}', value: 1}
+- name: an almost empty volume will be full in ten days
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: interlock_journal_volume_available_bytes{job="interlock", instance="a"}
+    values: 90x30
+  - series: interlock_journal_volume_capacity_bytes{job="interlock", instance="a"}
+    values: 100x30
+  - series: interlock_journal_volume_left_seconds{job="interlock", instance="a"}
+    values: 864000x30
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="InterlockJournalVolumeFilling"}', value: 1}

@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import Summaries
 import Testing
 
 @testable import InterlockClient
@@ -69,6 +70,7 @@ struct HaltTests {
             "Halt GuardPolicy interlock-halt, which matches everything", "(2 tasks are in progress)",
             "running nodes", "because the admission policies are missing", "interlock install --apply",
             "pauses    the drains of busy nodes; those nodes continue to incur cost",
+            "misses    possibly the direct writes of agents",
         ] { #expect(text.contains(part), "\(text)") }
         #expect(text.split(separator: "\n").allSatisfy { $0.count <= 110 }, "\(text)")
     }
@@ -89,12 +91,14 @@ struct HaltTests {
             "interlock.dev/halted-at": "2026-01-01T12:00:00Z",
         ]
         let lines = HaltReport(terminal: RecordedOutput().terminal).status(
-            [HaltState(policy), HaltState(GuardPolicy.make("other") { _ in })], isEnforcedByServer: true)
+            [HaltState(policy), HaltState(GuardPolicy.make("other") { _ in })], isEnforcedByServer: true,
+            writeGuard: .absent)
         #expect(
             lines == [
                 "POLICY     SINCE                 BY     MATCHES     REASON",
                 "gpu-guard  2026-01-01T12:00:00Z  alice  everything  agents fight", "Not halted: other",
-                "While a policy is halted, the API server rejects requests from agents.",
+                "While a policy is halted, the API server rejects tasks from agents.",
+                "A halt misses the direct writes of agents, because no webhook checks them; remove their roles.",
             ])
     }
 }

@@ -111,7 +111,7 @@ struct TerminalSafetyTests {
         situation.others = [text]
         let report = HaltReport(terminal: RecordedOutput().terminal)
         var lines = report.halting(situation, name: text) + report.resuming(situation, HaltState(infested))
-        lines += report.status([HaltState(infested)], isEnforcedByServer: nil)
+        lines += report.status([HaltState(infested)], isEnforcedByServer: nil, writeGuard: nil)
         lines += documentLines(HaltState(infested).json)
         for line in lines { #expect(Infested.drivers(in: line).isEmpty, "\(line.debugDescription)") }
     }

@@ -25,7 +25,7 @@ extension JournalFolder {
         }
     }
 
-    private func end(of file: String) throws(EvidenceError) -> (other: Opening.Other, isSigned: Bool)? {
+    func end(of file: String) throws(EvidenceError) -> (other: Opening.Other, isSigned: Bool)? {
         // A copy from the bucket has no writer here. An empty file may not have its lock yet, which asking would prevent.
         var hasEnded = false
         if FileDescriptor.exists(path(of: file)) {

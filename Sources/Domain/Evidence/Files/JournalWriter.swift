@@ -50,6 +50,9 @@ public struct JournalWriter {
     /// The end of the current file.
     public var head: JournalHead? { current?.chain.head }
 
+    /// Makes the next lines begin a new file. Call it after a signed append.
+    package mutating func endFile() { current = nil }
+
     /// Why an old file was not removed; nil if there is no such file, or this was asked before.
     public mutating func takeRemovalProblem() -> EvidenceError? {
         defer { removalProblem = nil }

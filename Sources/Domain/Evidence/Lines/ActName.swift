@@ -20,6 +20,12 @@ package enum ActName {
     package static let writePassed = "WritePassed"
     package static let writeRefused = "WriteRefused"
 
+    // Of the journal itself.
+    package static let leaderStarted = "LeaderStarted"
+    package static let leaderStopped = "LeaderStopped"
+    package static let gap = "Gap"
+    package static let clusterRestored = "ClusterRestored"
+
     // Of other objects, and of agents.
     package static let policyChanged = "PolicyChanged"
     package static let pricesChanged = "PricesChanged"

@@ -53,6 +53,12 @@ public struct JournalObject: Sendable, Hashable {
     }
 }
 
+extension JournalObject {
+    /// The object of the acts about the journal itself.
+    package static let journal: JournalObject = JournalObject(
+        kind: "Journal", namespace: "", name: "interlock", uid: "journal")
+}
+
 extension JournalObject: CustomStringConvertible {
     public var description: String { kind + " " + (namespace.isEmpty ? name : "\(namespace)/\(name)") }
 }

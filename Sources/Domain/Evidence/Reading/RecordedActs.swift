@@ -6,9 +6,13 @@ extension JournalFolder {
     ///
     /// - Parameter objects: UIDs, with which the IDs begin.
     public func recordedActs(about objects: Set<String>) throws(EvidenceError) -> [String: Set<Int>] {
+        recordedActs(about: objects, in: try files())
+    }
+
+    package func recordedActs(about objects: Set<String>, in files: [String]) -> [String: Set<Int>] {
         var acts: [String: Set<Int>] = [:]
         var damage = JournalDamage()
-        for file in try files() {
+        for file in files {
             var reader = SalvagingReader(self, file, &damage)
             while let line = reader.next(&damage) {
                 guard let id = line.id, let end = id.firstIndex(of: "/") else { continue }

@@ -19,6 +19,7 @@ struct FileCheck {
     private var settled = 0
     private(set) var checkpoints = 0
     private(set) var notes: [JournalFinding] = []
+    private(set) var continuity = JournalContinuity()
     private var hasEnded = false
 
     /// - Parameter lateSignatures: from the first lines of other files, by the last line that each signs.
@@ -70,7 +71,7 @@ struct FileCheck {
         let before = chain.lines
         chain.follow(line)
         guard chain.lines > before else { return }
-        if line.isCheckpoint { check(line) }
+        if line.isCheckpoint { check(line) } else { continuity.follow(line, of: file) }
         if unsigned.count < Self.maximumUnsigned, let hash = chain.hash { unsigned.append(hash) }
         for other in known[line.number] ?? [] where other.head.hash != chain.hash {
             chain.report(

@@ -11,6 +11,8 @@ public struct JournalVerification: Sendable {
     public var findings: [JournalFinding] = []
     /// The ends of all files, to remember for the next time.
     public var heads: [JournalHead] = []
+    /// A journal with gaps is still intact: it says truthfully what it may lack.
+    package var continuity = JournalContinuity()
 
     public var isIntact: Bool { !findings.contains { $0.level == .problem } }
 }
@@ -76,6 +78,7 @@ extension JournalVerification {
         checkpoints += check.checkpoints
         unsignedLines += check.unsignedLines
         findings += check.findings
+        continuity.add(check.continuity)
         if let head = check.head { heads.append(head) }
     }
 }

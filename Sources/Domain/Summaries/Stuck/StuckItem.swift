@@ -4,10 +4,15 @@ import KubeCore
 
 /// Why something is stuck, the most urgent first. Metrics, JSON and alerts contain the raw values.
 package enum StuckReason: String, Sendable, Hashable, CaseIterable {
+    case haltLost = "HaltLost"
     case leaderNotReconciling = "LeaderNotReconciling"
+    case webhookMissing = "WebhookMissing"
     case limitNotLowered = "LimitNotLowered"
     case clockSetBack = "ClockSetBack"
     case certificateLost = "CertificateLost"
+    case webhookUnreachable = "WebhookUnreachable"
+    case writesWithoutVerdict = "WritesWithoutVerdict"
+    case journalNotWritten = "JournalNotWritten"
     case taskWithoutVerdict = "TaskWithoutVerdict"
     case deletionBlocked = "DeletionBlocked"
     case poolAboveAdmittedSize = "PoolAboveAdmittedSize"

@@ -33,6 +33,10 @@ extension InterlockController {
         package var policySettlingTime: Duration = .seconds(30)
         /// How often the list of what is stuck is computed.
         package var healthPeriod: Duration = .seconds(30)
+        /// Whether the webhooks are tested by dry runs, once in each `healthPeriod`.
+        package var probesWebhooks: Bool = false
+        /// The restore of etcd for which this process was started again.
+        package var seenRestore: SeenRestore?
         /// How long a provider may take to create a node. After that, missing nodes are scaled down.
         public var provisioningTimeout = Duration.seconds(1_800)
         /// Where to query the GPU use of pools. If nil, no pool is idle.

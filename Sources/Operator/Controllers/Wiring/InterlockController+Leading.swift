@@ -33,6 +33,8 @@ extension InterlockController {
     /// - Parameter client: must have the term as its fence.
     public func lead(_ term: LeaderTerm, of shard: Int = 0, through client: APIClient) async {
         guard let leadership, await confirmCaches(in: term, of: shard) else { return }
+        // First, so that the next leader knows of this term if it ends in a crash.
+        await journal?.beginTerm(admits: shard == 0)
         let leading = APIClusterClient(client)
         leadership.begin(Leadership.Lead(term: term, client: leading), shard: shard)
         if shard == 0 { escalations.begin(leading) }
@@ -42,6 +44,9 @@ extension InterlockController {
         _ = await term.waitUntilClosing()
         if shard == 0 { escalations.end() }
         leadership.end(shard: shard)
+        if shard == 0 { await writes.endTerm() }
+        // The election waits for this function, and must not wait for a volume or a bucket.
+        _ = await Waiting.atMost(.seconds(3)) { [journal] in await journal?.endTerm(admits: shard == 0) }
     }
 
     /// Why this process leads without reconciling; nil if it works or does not lead. For the readiness check.

@@ -24,7 +24,8 @@ public final class InterlockController: Service {
     let capacity: ProviderCache
     let writes: WriteEndpoint
     private let workloads: WorkloadWatcher
-    private let journal: Journal?
+    let journal: Journal?
+    let now: @Sendable () -> Timestamp
     private let traces: TraceExporter?
     /// Takes the spans of agents; fails if it cannot listen. Runs beside the controller.
     public let spanReceiver: (any Service)?
@@ -59,6 +60,7 @@ public final class InterlockController: Service {
     ) {
         self.logger = logger
         self.clock = clock
+        self.now = now
         self.leadership = leadership
         cluster = ClusterCache(
             sources: sources, staleAfter: configuration.staleAfter, namespace: configuration.namespace,
@@ -86,8 +88,7 @@ public final class InterlockController: Service {
         journal = configuration.journal.map { [context] settings in
             Journal(
                 settings, acts, context: context, heads: own, instance: configuration.instance,
-                namespace: configuration.namespace,
-                clock: clock)
+                namespace: configuration.namespace, seenRestore: configuration.seenRestore, clock: clock)
         }
         traces = configuration.traces.map { [cluster] in
             TraceExporter($0, tasks: cluster.tasks, leadership: leadership, now: now, clock: clock, logger: logger)
@@ -102,8 +103,13 @@ public final class InterlockController: Service {
             AgentCallReceiver(
                 settings, approvals: approvals, client: own, instance: configuration.instance, clock: clock)
         }
+        let probe = WebhookProbe(
+            context: reading, reviewer: services.reviewer, namespace: configuration.namespace,
+            agentGroups: services.agentGroups)
         health = HealthMonitor(
-            context: context, leadership: leadership, journal: journal, period: configuration.healthPeriod)
+            context: context, leadership: leadership, journal: journal,
+            probe: configuration.probesWebhooks ? probe : nil, period: configuration.healthPeriod)
+        if let seen = configuration.seenRestore { health.noteRestore(ofHalts: seen.halts, at: seen.at) }
         escalations = Escalations(
             context: context,
             source: EscalationSource(
@@ -112,8 +118,8 @@ public final class InterlockController: Service {
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
         services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
         writes = WriteEndpoint(
-            services: services, own: reading.client, leadership: leadership, configuration: configuration,
-            clock: ContinuousClock())
+            services: services, own: reading.client, leadership: leadership, health: health,
+            configuration: configuration, clock: ContinuousClock())
         controllers = Controllers(
             services: services, admission: monitor, leadership: leadership, configuration: configuration,
             clock: clock, logger: logger, factory: factory)
@@ -164,6 +170,8 @@ public final class InterlockController: Service {
 
     /// Runs until the service group shuts down or the task is cancelled.
     public func run() async {
+        // Not a child task: the journal must outlast everything that adds to it, however the controller is stopped.
+        let recording: Task<Void, Never>? = journal.map { journal in Task { await journal.run() } }
         await withDiscardingTaskGroup { group in
             group.addTask { await self.events.run() }
             group.addTask { await self.cluster.run() }
@@ -173,10 +181,18 @@ public final class InterlockController: Service {
             group.addTask { await self.escalations.run() }
             group.addTask { await self.health.run() }
             if let monitor { group.addTask { await monitor.run() } }
-            if let journal { group.addTask { await journal.run() } }
+            if let journal, leadership == nil {
+                group.addTask { if await self.waitUntilSynced() { await journal.beginTerm(admits: true) } }
+            }
             if let traces { group.addTask { await traces.run() } }
             group.addTask { await self.writes.run() }
             for controller in controllers.all { group.addTask { await controller.run() } }
         }
+        recording?.cancel()
+        await recording?.value
+        await finishJournal()
     }
+
+    /// Records what remains. The webhook answers a little longer than the controller runs, so call it again after that.
+    package func finishJournal() async { await journal?.finish() }
 }

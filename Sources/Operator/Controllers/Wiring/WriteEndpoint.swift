@@ -7,6 +7,8 @@ import KubeCore
 import KubeRuntime
 import Logging
 import Metrics
+import ServiceLifecycle
+import Synchronization
 
 /// Serves `WriteWebhook`. The Service can send a review to any replica, but only the leader may admit, so the other
 /// replicas forward it.
@@ -15,28 +17,86 @@ final class WriteEndpoint: Sendable {
     static let addressSeparator: Character = "@"
     /// Marks a forwarded review, which is never forwarded again.
     private static let forwardedHeader: String = "Interlock-Forwarded"
+    /// Has the `AnswerKind` of a review, for the replica that forwarded it.
+    private static let answerHeader: String = "Interlock-Answer"
+    /// `timeoutSeconds` of the webhook. The agent never sees a later answer.
+    private static let timeout: Duration = .seconds(15)
+    /// How long a stopping leader waits for the outcome of the writes that it has let through.
+    private static let drainLimit: Duration = .seconds(5)
+
+    private enum Phase {
+        case open
+        /// No new review is judged.
+        case draining
+        /// The journal may have ended, so no verdict leaves this process.
+        case closed
+    }
 
     private let services: ControllerServices
     private let leadership: Leadership?
     private let proofs: ReviewProofs
     private let configuration: InterlockController.Configuration
     private let clock: any Clock<Duration>
+    private let health: HealthMonitor
+    // A mutex: reviews are answered at the same time.
+    private let state: Mutex<(phase: Phase, judging: Int)> = Mutex((.open, 0))
 
     /// - Parameter own: a client that also works while this process does not lead.
     init(
-        services: ControllerServices, own: ReadingClient, leadership: Leadership?,
+        services: ControllerServices, own: ReadingClient, leadership: Leadership?, health: HealthMonitor,
         configuration: InterlockController.Configuration, clock: any Clock<Duration>
     ) {
         (self.services, self.leadership, self.configuration, self.clock) = (services, leadership, configuration, clock)
+        self.health = health
         proofs = ReviewProofs(client: own, clock: clock)
     }
 
-    /// Follows the writes that were let through, until the task is cancelled.
-    func run() async { await services.context.pendingWrites.run() }
+    /// Follows the writes that were let through. When it returns, each has its act, and no other will pass.
+    func run() async {
+        let pending: PendingWrites = services.context.pendingWrites
+        await withDiscardingTaskGroup { group in
+            group.addTask { await pending.run() }
+            // If the task is cancelled instead, nothing is waited for.
+            try? await gracefulShutdown()
+            state.withLock { $0.phase = .draining }
+            let end: ContinuousClock.Instant = .now + Self.drainLimit
+            while state.withLock({ $0.judging > 0 }) || !pending.isEmpty, .now < end {
+                do { try await Task.sleep(for: .milliseconds(20)) } catch { break }
+            }
+            state.withLock { $0.phase = .closed }
+            group.cancelAll()
+        }
+        await pending.stopWatching()
+    }
+
+    /// Gives each write of a term that is over its act.
+    func endTerm() async { await services.context.pendingWrites.stopWatching() }
 
     /// - Parameter peers: for requests to the leader.
     func answer(_ request: HTTPServer.Request, _ certificate: WebhookCertificate, peers: HTTPClient) async
         -> HTTPServer.Response
+    {
+        let start: ContinuousClock.Instant = .now
+        let (body, kind) = await reply(to: request, certificate, peers: peers)
+        guard let body else { return .text(400, "Send an AdmissionReview with a user and an operation.\n") }
+        var response = HTTPServer.Response(
+            status: 200, headers: ["Content-Type": "application/json"], body: .bytes(body))
+        guard let kind else { return response }
+        // Only the replica that the API server called knows what the agent gets.
+        guard request.headers[Self.forwardedHeader] == nil else {
+            response.headers[Self.answerHeader] = kind.rawValue
+            return response
+        }
+        health.count(.now - start < Self.timeout ? kind : .undecided)
+        if kind == .unjudged, (try? JSONValue(parsing: request.body)).flatMap(WriteReview.init)?.isDryRun == false {
+            services.context.journal?.noteUnjudgedWrite(at: services.context.now())
+        }
+        return response
+    }
+
+    /// The body is nil if the request is no review. The kind is nil for a proof or a probe, which no agent waits for.
+    private func reply(to request: HTTPServer.Request, _ certificate: WebhookCertificate, peers: HTTPClient) async
+        -> (body: [UInt8]?, kind: AnswerKind?)
     {
         var failure = "no controller is currently the leader"
         if let leadership, leadership.admitting == nil, request.headers[Self.forwardedHeader] == nil,
@@ -49,41 +109,52 @@ final class WriteEndpoint: Sendable {
                 failure = "this controller cannot reach the leader at \(identity[separator...].dropFirst())"
             }
         }
-        guard let review = (try? JSONValue(parsing: request.body)).flatMap(WriteReview.init) else {
-            return .text(400, "Send an AdmissionReview with a user and an operation.\n")
-        }
-        let answer: WriteAnswer
-        if request.path != WriteWebhook.path {
+        guard let review = (try? JSONValue(parsing: request.body)).flatMap(WriteReview.init) else { return (nil, nil) }
+        guard request.path == WriteWebhook.path else {
             if await proofs.isSecret(String(request.path.dropFirst(WriteWebhook.proofPath.count))) {
                 await proofs.add(review.digest)
             }
-            answer = WriteAnswer()
-        } else {
-            answer = await judge(review) ?? review.answer(undecidedBecause: failure, in: services.context.cluster)
+            return (review.response(WriteAnswer()).bytes(), nil)
         }
-        return HTTPServer.Response(
-            status: 200, headers: ["Content-Type": "application/json"], body: .bytes(review.response(answer).bytes()))
+        let answer: WriteAnswer = await judge(review) ?? undecided(review, because: failure)
+        return (review.response(answer).bytes(), review.isProbe ? nil : AnswerKind(answer))
     }
 
-    /// Nil if this process does not lead.
+    /// An audit must not hide from the probe that nothing is judged.
+    private func undecided(_ review: WriteReview, because reason: String) -> WriteAnswer {
+        review.isProbe ? .undecided(reason) : review.answer(undecidedBecause: reason, in: services.context.cluster)
+    }
+
+    /// Nil if this process does not lead, or is stopping.
     private func judge(_ review: WriteReview) async -> WriteAnswer? {
         let lead = leadership?.admitting
-        guard leadership == nil || lead != nil else { return nil }
+        guard leadership == nil || lead != nil, beginJudging() else { return nil }
+        defer { state.withLock { $0.judging -= 1 } }
         guard await proofs.take(review.digest) else {
-            return review.answer(
-                undecidedBecause:
-                    "the review cannot be verified as coming from the API server; if this persists, an administrator should run interlock doctor",
-                in: services.context.cluster)
+            return undecided(
+                review,
+                because:
+                    "the review cannot be verified as coming from the API server; if this persists, an administrator should run interlock doctor"
+            )
+        }
+        if review.isProbe {
+            return services.context.cluster.notReadyReason().map(WriteAnswer.undecided)
+                ?? WriteAnswer(refusal: WebhookProbeRequest.answer)
         }
         let judge = judge(through: lead?.client)
-        guard let lead else { return await judge.answer(review) }
-        do {
-            let answer = try await lead.term.perform { await judge.answer(review) }
-            // Check the term again. A write that reserves nothing never passes the client's fence, and a new leader may
-            // have seen a halt by now.
-            return lead.term.isValid ? answer : nil
-        } catch {
-            return nil
+        let answer: WriteAnswer? =
+            if let lead { try? await lead.term.perform { await judge.answer(review) } } else {
+                await judge.answer(review)
+            }
+        // Check the term again. A write that reserves nothing never passes the client's fence, and a new leader may
+        // have seen a halt by now.
+        return lead?.term.isValid != false && state.withLock { $0.phase != .closed } ? answer : nil
+    }
+
+    private func beginJudging() -> Bool {
+        state.withLock { state in
+            if state.phase == .open { state.judging += 1 }
+            return state.phase == .open
         }
     }
 
@@ -105,7 +176,7 @@ final class WriteEndpoint: Sendable {
 
     private func forward(
         _ request: HTTPServer.Request, to address: Substring, _ certificate: WebhookCertificate, with peers: HTTPClient
-    ) async throws -> HTTPServer.Response {
+    ) async throws -> (body: [UInt8]?, kind: AnswerKind?) {
         var forwarded = HTTPRequest(
             method: "POST", url: "https://\(address)\(request.path)",
             headers: ["Content-Type": "application/json", Self.forwardedHeader: "true"], body: request.body)
@@ -114,8 +185,11 @@ final class WriteEndpoint: Sendable {
             serverName: "interlock-webhook.\(configuration.namespace).svc")
         forwarded.limits = HTTPTimeLimits(connect: .seconds(2), idle: nil, total: .seconds(14))
         let response = try await peers.send(forwarded)
-        return HTTPServer.Response(
-            status: response.status, headers: ["Content-Type": "application/json"], body: .bytes(response.body))
+        guard response.status == 200 || response.status == 400 else {
+            throw Status(code: response.status, reason: "", message: "the leader did not answer the review")
+        }
+        let kind: AnswerKind? = response.headers[Self.answerHeader].flatMap(AnswerKind.init(rawValue:))
+        return (response.status == 200 ? response.body : nil, kind)
     }
 }
 

@@ -86,10 +86,4 @@ enum Diagnosis {
         }
         return .ok("\(holder) is the leader")
     }
-
-    static func journal(of deployment: ControllerDeployment) -> DoctorFinding {
-        func has(_ flag: String) -> Bool { deployment.arguments.contains { $0 == flag || $0.hasPrefix(flag + "=") } }
-        guard has("--journal") else { return .ok("off: history is available only as long as the objects exist") }
-        return .ok(has("--journal-bucket") ? "on, with a copy in a bucket" : "on, without a copy in a bucket")
-    }
 }

@@ -1,5 +1,6 @@
 import JSON
 import KubeCore
+import Summaries
 import Text
 
 /// How much the tasks take in etcd, and how quickly that grows.
@@ -34,6 +35,7 @@ extension Diagnosis {
     /// its default limit is 1 GiB.
     private static let taskBytesLimit = 256 << 20
     private static let warningDays = 90
+    private static let journalWarningDays: Int64 = 30
 
     static func taskStorage(_ tasks: TaskStorage, policies: [JSONValue]) -> DoctorFinding {
         let hasRetention = policies.contains {
@@ -59,9 +61,12 @@ extension Diagnosis {
             remedy: remedy)
     }
 
-    static func journalStorage(available: Int64, capacity: Int64) -> DoctorFinding {
-        let message = "the journal's volume has \(size(available)) of \(size(capacity)) free"
-        guard available < capacity / 5 else { return .ok(message) }
+    static func journalStorage(_ volume: JournalReport.Volume) -> DoctorFinding {
+        let isSoonFull: Bool = volume.daysLeft.map { $0 < journalWarningDays } ?? false
+        var message = "the journal's volume has \(size(volume.available)) of \(size(volume.capacity)) free"
+        if let daily = volume.bytesPerDay { message += ", and the journal grows by \(size(daily)) a day" }
+        if isSoonFull, let days = volume.daysLeft { message += ", which leaves \(NumberText.count(Int(days), "day"))" }
+        guard isSoonFull || volume.available < volume.capacity / 5 else { return .ok(message) }
         return .warning(
             "\(message); when it is full, changes that require the journal wait",
             remedy: "enlarge the volume, or remove old files with the controller's --journal-retention")

@@ -3,6 +3,7 @@ import Cryptography
 import InterlockAPI
 import JSON
 import KubeCore
+import Summaries
 import Text
 
 extension Diagnosis {
@@ -76,16 +77,22 @@ extension Diagnosis {
 }
 
 extension Doctor {
-    func webhook(in namespace: String, pools: [JSONValue]) async throws -> [DoctorFinding] {
+    func webhook(in namespace: String, pools: [JSONValue], report: ControllerReport?) async throws -> [DoctorFinding] {
         let configuration = try await session.find(
             ManifestKind.webhookConfiguration, namespace: nil, name: WebhookManifests.configurationName)
         let binding = try await session.find(
             ManifestKind.mutatingBinding, namespace: nil, name: AdmissionManifests.limitsPolicy)
-        return try await stamps(configuration, in: namespace)
+        let writes = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
+        let reported: [DoctorFinding]? = report.map {
+            Diagnosis.webhooks(in: $0, installed: (writes != nil, configuration != nil))
+        }
+        return try await (reported ?? []) + stamps(configuration, writes: writes, in: namespace)
             + Diagnosis.limits(of: pools, binding: binding, configuration: configuration)
     }
 
-    private func stamps(_ configuration: JSONValue?, in namespace: String) async throws -> [DoctorFinding] {
+    private func stamps(_ configuration: JSONValue?, writes: JSONValue?, in namespace: String) async throws
+        -> [DoctorFinding]
+    {
         let answer = await AdmissionProbe(client: session.client).stamps()
         if answer == .cannotTell {
             let message = """
@@ -95,7 +102,6 @@ extension Doctor {
             return [DoctorFinding(state: .unknown, message: message, remedy: "run it as a cluster admin")]
         }
         let deployment = try await session.controllerDeployment(in: namespace)
-        let writes = try await session.find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
         // A controller outside of the cluster is called by URL, and has no Secret.
         let callsPods = [configuration, writes].contains {
             $0?["webhooks"]?[0]?[path: "clientConfig", "service"] != nil

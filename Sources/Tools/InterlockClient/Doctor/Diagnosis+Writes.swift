@@ -58,8 +58,12 @@ extension Diagnosis {
             && webhooks.allSatisfy {
                 // The embedded API server also names its own agent.
                 let accepted: [[String]] = [groups, groups + [AdmissionManifests.group(ofUser: "agent-bot")]]
-                return accepted.map(WebhookManifests.condition).contains(
-                    $0["matchConditions"]?[0]?["expression"] ?? .null)
+                let found: JSONValue? = $0["matchConditions"]?[0]?["expression"]
+                // The configuration of version 0.3.0 has no probe.
+                return accepted.contains {
+                    found == WebhookManifests.condition(for: $0)
+                        || found == .string(AdmissionManifests.condition(for: $0))
+                }
             }
     }
 

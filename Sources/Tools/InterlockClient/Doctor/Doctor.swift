@@ -38,8 +38,9 @@ package struct Doctor: Sendable {
         var report: ControllerReport?
         try await check("leader") {
             let lease = try await session.find(.lease, namespace: namespace, name: "interlock-controller")
-            report = ControllerReport(lease: lease)
+            report = Diagnosis.report(in: lease, now: .systemNow())
             return Diagnosis.work(ofLeader: lease, in: namespace, now: .systemNow())
+                + (report?.stuck { $0.part == .restore } ?? []).map(DoctorFinding.init)
         }
         var tasks: TaskStorage?
         try await check("stuck") {
@@ -48,7 +49,9 @@ package struct Doctor: Sendable {
             return Diagnosis.stuck(found.stuck.items)
         }
         try await check("admission") { [try await admission(in: namespace)] }
-        try await check("webhook") { try await webhook(in: namespace, pools: try await list(GPUNodePool.kind)) }
+        try await check("webhook") {
+            try await webhook(in: namespace, pools: try await list(GPUNodePool.kind), report: report)
+        }
         var roles: RoleDiagnosis?
         try await check("roles") {
             let bindings = try await list(ManifestKind.roleBinding) + list(ManifestKind.clusterRoleBinding)
@@ -66,13 +69,13 @@ package struct Doctor: Sendable {
         try await check("editors") { try await policyEditors() }
         try await check("providers") { try await providers() }
         try await check("journal") {
-            try await session.controllerDeployment(in: namespace).map { [Diagnosis.journal(of: $0)] } ?? []
+            Diagnosis.journal(report, of: try await session.controllerDeployment(in: namespace), now: .systemNow())
         }
         try await check("storage") {
             let policies = try await list(GuardPolicy.kind)
             return [
                 tasks.map { Diagnosis.taskStorage($0, policies: policies) },
-                report?.journalVolume.map { Diagnosis.journalStorage(available: $0.available, capacity: $0.capacity) },
+                report?.journal?.volume.map(Diagnosis.journalStorage),
             ].compactMap(\.self)
         }
         return all

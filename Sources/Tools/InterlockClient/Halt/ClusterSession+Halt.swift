@@ -3,6 +3,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Summaries
 
 /// The cluster before a halt starts or ends.
 package struct HaltSituation: Sendable {
@@ -21,6 +22,8 @@ package struct HaltSituation: Sendable {
     package var others: [String] = []
     /// Whether the API server rejects requests of agents during a halt; nil if the caller may not read that.
     package var isEnforcedByServer: Bool?
+    /// Nil if the caller cannot find out.
+    package var writeGuard: WriteGuard?
 
     /// Nil unless the policy is halted.
     package var halt: HaltState? { HaltState.all(of: [policy, keeper].compactMap(\.self)).first(where: \.isHalted) }
@@ -63,6 +66,7 @@ extension ClusterSession {
         situation.others = HaltState.all(of: all).filter { $0.isHalted && $0.policy != wanted }.map(\.policy)
         situation.applying = try await applyingTasks()
         situation.isEnforcedByServer = try await isHaltEnforcedByServer()
+        situation.writeGuard = await writeGuard(now: .systemNow())
         return situation
     }
 

@@ -49,19 +49,21 @@ struct WebhookManifests: Sendable {
         }
     }
 
-    /// The match condition for the members of these groups.
+    /// The match condition for the members of these groups, and for the controller's probe.
     static func condition(for agentGroups: [String]) -> JSONValue {
-        .string(AdmissionManifests.condition(for: agentGroups))
+        .string(AdmissionManifests.condition(for: agentGroups) + WebhookProbeRequest.condition)
     }
 
     /// The configuration comes last, so that the API server calls nothing that is not there.
     var all: [JSONValue] { [service, configuration] }
 
     private static func shipped(in namespace: String) throws -> [JSONValue] {
-        func condition(_ user: String) -> JSONValue { .string("request.userInfo.username != '\(user)'") }
-        return Manifests.moved(try Manifests.documents(ofWebhook: true), to: namespace).map {
-            $0.replacing(
-                condition(AdmissionManifests.controllerUser), with: condition(Manifests.controllerUser(in: namespace)))
+        let users: [String] = [AdmissionManifests.controllerUser, Manifests.controllerUser(in: namespace)]
+        return Manifests.moved(try Manifests.documents(ofWebhook: true), to: namespace).map { document in
+            ["", WebhookProbeRequest.condition].reduce(document) { document, ending in
+                let conditions: [JSONValue] = users.map { .string("request.userInfo.username != '\($0)'\(ending)") }
+                return document.replacing(conditions[0], with: conditions[1])
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Summaries
 
 /// Whether Interlock works, as far as the role interlock-reader can tell. `Doctor` looks closer, and needs an admin.
 extension ClusterSession {
@@ -13,16 +14,46 @@ extension ClusterSession {
         }
     }
 
-    /// The findings `controller` and `admission`.
+    /// The findings `controller` and `admission`, and one for each other fault that the leader reports.
     package func health(now: Timestamp) async throws -> [DoctorFinding] {
-        var (controller, admission) = (try await controllerHealth(now: now), try await admissionHealth())
-        (controller.check, admission.check) = ("controller", "admission")
-        return [controller, admission]
-    }
-
-    private func controllerHealth(now: Timestamp) async throws -> DoctorFinding {
         let place = try await namespaceOfController()
         let lease = try await unlessForbidden { try await find(.lease, namespace: place, name: "interlock-controller") }
+        var (controller, admission) = (
+            try await controllerHealth(lease, in: place, now: now), try await admissionHealth()
+        )
+        (controller.check, admission.check) = ("controller", "admission")
+        let report: ControllerReport? = Diagnosis.report(in: lease ?? nil, now: now)
+        let others: [DoctorFinding] = ControllerReport.Part.allCases.filter { $0 != .controller }.flatMap { part in
+            (report?.stuck { $0.part == part } ?? []).map { item in
+                var finding = DoctorFinding(item)
+                finding.check = part.rawValue
+                return finding
+            }
+        }
+        return [controller, admission] + others
+    }
+
+    /// Whether the direct writes of agents reach Interlock; nil if the user cannot find out. It never fails, because a
+    /// halt must not.
+    package func writeGuard(now: Timestamp) async -> WriteGuard? {
+        var reported: WriteGuard?
+        do {
+            let place = try await namespaceOfController()
+            let lease = try await unlessForbidden {
+                try await find(.lease, namespace: place, name: "interlock-controller")
+            }
+            reported = Diagnosis.report(in: lease ?? nil, now: now)?.writeGuard
+            // Only admins may read the configuration. It is more recent than the report, and needs no controller.
+            let configuration = try await find(WriteWebhook.kind, namespace: nil, name: WriteWebhook.name)
+            return WriteGuard(configuration, missesAgent: reported == .incomplete)
+        } catch {
+            return reported
+        }
+    }
+
+    /// - Parameter lease: nil if the user may not read it.
+    private func controllerHealth(_ lease: JSONValue??, in place: String, now: Timestamp) async throws -> DoctorFinding
+    {
         let leader = lease.map { Diagnosis.leader($0, in: place, now: now) }
         if let lease, let first = Diagnosis.work(ofLeader: lease, in: place, now: now).first,
             leader?.state == .ok || first != leader

@@ -12,6 +12,8 @@ package struct Overview {
     /// Whether the user asked for all namespaces, and may not read all.
     package var isLimited: Bool = false
     package var health: [DoctorFinding] = []
+    /// Nil if it is unknown, or nothing is halted.
+    package var writeGuard: WriteGuard?
     /// Among the objects that could be read; the most urgent first.
     package var stuck: [StuckItem] = []
     package var policies: Result<[GuardPolicy], ClientError>
@@ -91,6 +93,9 @@ extension ClusterSession {
         var overview = Overview(
             server: client.configuration.server, user: try await caller().user, policies: policies, costs: costs)
         overview.health = try await health(now: now)
+        if case .success(let all) = policies, all.contains(where: \.spec.halt) {
+            overview.writeGuard = await writeGuard(now: now)
+        }
         let scope = try await part { try await PendingScope(of: self).namespaces }
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
         overview.isLimited = namespace.isEmpty && scope != .success([""])

@@ -14,6 +14,8 @@ struct ReadableActs {
     mutating func act(of entry: JournalEntry) -> ObjectAct? {
         // The gate's input is kept for replays. What it decided is an act of its own.
         if entry.act == ActName.judged { return nil }
+        // Leaders, gaps and restores are no changes of an object that has a page.
+        if entry.object == .journal { return nil }
         if entry.act == ActName.admitted, entry.object.kind == GPUNodePool.kind.kind {
             // Each lease and scale-down records the last admission again, with its author, who did nothing then.
             let admission = "\(entry.digest ?? "") \(entry.message)"

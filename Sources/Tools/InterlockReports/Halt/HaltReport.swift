@@ -1,6 +1,7 @@
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 
 /// What a halt stops, before it starts or ends.
 package struct HaltReport {
@@ -20,6 +21,9 @@ package struct HaltReport {
             "  stops     all changes that it matches: pending changes are held, agents cannot request new ones,")
         lines.append("            and admitted changes start no further steps" + applying(situation))
         lines += enforcement(situation).map { "            " + $0 }
+        if let missed = WriteGuard.beyondHalt(situation.writeGuard) {
+            lines.append("  " + terminal.styled("misses    \(missed)", .yellow))
+        }
         lines.append("  pauses    the drains of busy nodes; those nodes continue to incur cost until the halt ends")
         lines.append("  keeps     running nodes, delivered configurations and finished writes; users can still edit")
         lines.append("            objects, but Interlock holds the changes")
@@ -36,13 +40,13 @@ package struct HaltReport {
     /// Whether the API server stops agents, too.
     private func enforcement(_ situation: HaltSituation) -> [String] {
         switch situation.isEnforcedByServer {
-        case true?: ["the API server rejects requests from agents, even if the controller is down"]
+        case true?: ["the API server rejects tasks from agents, even if the controller is down"]
         case false?:
             [
                 terminal.styled(Self.missingPolicies, .yellow),
                 "(\(Invocation.command("install --apply")) installs them); the controller still stops the changes",
             ]
-        case nil: ["(you do not have permission to check whether the API server rejects requests from agents)"]
+        case nil: ["(you do not have permission to check whether the API server rejects tasks from agents)"]
         }
     }
 
@@ -62,7 +66,7 @@ package struct HaltReport {
         return lines + ["  " + terminal.styled("still halted by \(names)", .yellow)]
     }
 
-    package func status(_ states: [HaltState], isEnforcedByServer: Bool?) -> [String] {
+    package func status(_ states: [HaltState], isEnforcedByServer: Bool?, writeGuard: WriteGuard?) -> [String] {
         var lines: [String] = []
         let halted = states.filter(\.isHalted)
         if halted.isEmpty {
@@ -77,15 +81,18 @@ package struct HaltReport {
         let others = states.filter { !$0.isHalted }.map(\.policy)
         if !others.isEmpty { lines.append("Not halted: \(printable(others.joined(separator: ", ")))") }
         switch isEnforcedByServer {
-        case true?: lines.append("While a policy is halted, the API server rejects requests from agents.")
+        case true?: lines.append("While a policy is halted, the API server rejects tasks from agents.")
         case false?: lines.append(terminal.styled(Self.missingPolicies, .yellow))
         case nil: break
+        }
+        if let missed = WriteGuard.beyondHalt(writeGuard) {
+            lines.append(terminal.styled("A halt misses \(missed).", .yellow))
         }
         return lines
     }
 
     private static let missingPolicies =
-        "the API server does not reject requests from agents, because the admission policies are missing"
+        "the API server does not reject tasks from agents, because the admission policies are missing"
 
     /// For a halted policy that only warns or audits.
     package static func unenforced(_ halt: HaltState) -> String {

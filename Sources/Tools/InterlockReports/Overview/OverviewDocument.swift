@@ -30,6 +30,9 @@ package enum OverviewDocument {
         switch overview.policies {
         case .success(let policies):
             document.add("halts", .array(HaltState.all(of: policies).filter(\.isHalted).map(\.json)))
+            if policies.contains(where: \.spec.halt) {
+                document.add("writeGuard", .string(overview.writeGuard?.rawValue ?? "Unknown"))
+            }
             document.add("audits", .array(AgentAudit.all(of: policies).map(\.json)))
             document.add("budgets", .array(policies.compactMap(budget)))
         case .failure(let error): unreadable["policies"] = .string(error.message)

@@ -33,9 +33,10 @@ package struct OverviewReport {
 
     private func health(_ finding: DoctorFinding) -> [String] {
         let text = finding.message + (finding.remedy.map { "; \($0)" } ?? "")
+        let isEvent: Bool = finding.check == ControllerReport.Part.restore.rawValue
         return switch finding.state {
         case .ok: facts.lines(finding.check, "up: \(text)", style: .green)
-        case .warning, .problem: facts.lines(finding.check, "DOWN: \(text)", style: .red)
+        case .warning, .problem: facts.lines(finding.check, isEvent ? text : "DOWN: \(text)", style: .red)
         case .unknown: facts.lines(finding.check, "unknown: \(text)", style: .yellow)
         }
     }
@@ -56,7 +57,9 @@ package struct OverviewReport {
             let mode = halt.enforcement == .enforce ? "halts" : "is not enforced, and would halt"
             return "\(halt.policy) \(mode) \(halt.scope)" + (halt.reason.map { ": \($0)" } ?? "")
         }
-        return halted.isEmpty ? facts.lines("halts", "none") : facts.lines("halts", halted, style: .red)
+        guard !halted.isEmpty else { return facts.lines("halts", "none") }
+        let missed: [String] = WriteGuard.beyondHalt(overview.writeGuard).map { ["but a halt misses \($0)"] } ?? []
+        return facts.lines("halts", halted + missed, style: .red)
     }
 
     private var audits: [String] {

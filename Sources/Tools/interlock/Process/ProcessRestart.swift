@@ -3,7 +3,10 @@ import Glibc
 /// Replaces the process by a new run of the same command, so that a restart needs no supervisor and has no back-off.
 enum ProcessRestart {
     /// Returns only if it fails, with the reason.
-    static func run() -> String {
+    ///
+    /// - Parameter variable: of the environment. It is all that the new run knows of this one.
+    static func run(setting variable: String, to value: String) -> String {
+        setenv(variable, value, 1)
         guard let program = realpath("/proc/self/exe", nil) else { return String(cString: strerror(errno)) }
         defer { free(program) }
         fflush(nil)

@@ -35,6 +35,13 @@ struct JournalOptionsTests {
         }
     }
 
+    @Test("a capacity is a positive size", arguments: ["0", "-1Gi", "ten", "10GB", "1e400"])
+    func capacity(_ text: String) throws {
+        let journal: [String] = ["--journal", "j", "--journal-key", "k"]
+        _ = try JournalOptions.parse(journal + ["--journal-capacity=1.5Gi"])
+        #expect(throws: (any Error).self) { try JournalOptions.parse(journal + ["--journal-capacity=\(text)"]) }
+    }
+
     @Test("a file with the tokens of agents has no other lines, and no token twice")
     func tokens() async throws {
         let files = try await OpenSSH()

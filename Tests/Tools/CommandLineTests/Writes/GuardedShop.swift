@@ -84,14 +84,14 @@ struct GuardedShop: Sendable {
 
     func key(_ name: String) -> ObjectKey { ObjectKey(namespace: "shop", name: name) }
 
-    func startController(_ name: String, port: Int) async throws -> ControllerUnderTest {
+    func startController(_ name: String, port: Int, _ more: [String] = []) async throws -> ControllerUnderTest {
         try await ControllerUnderTest(
             name, kubeconfig: folder.appending(path: "kubeconfig-controller"),
             log: folder.appending(path: "\(name).log"),
             arguments: [
                 "--leader-elect", "--admission-grace", "1", "--webhook-dir", certificate, "--webhook-listen",
                 "127.0.0.1:\(port)",
-            ])
+            ] + more)
     }
 
     /// Nil if the agent's patch passes.

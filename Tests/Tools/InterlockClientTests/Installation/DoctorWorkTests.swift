@@ -1,5 +1,6 @@
 import JSON
 import KubeCore
+import Summaries
 import Testing
 
 @testable import InterlockClient
@@ -40,9 +41,36 @@ struct DoctorWorkTests {
         #expect(tasks(perDay: 2_000, days: 30, under: ["retention": retention]).state == .warning)
     }
 
-    @Test("it warns when less than a fifth of the journal's volume is free")
+    @Test("it warns when less than a fifth of the journal's volume is free, or it is full within a month")
+    func journalVolume() {
+        var volume = JournalReport.Volume(available: 3 << 30, capacity: 10 << 30)
+        #expect(Diagnosis.journalStorage(volume).state == .ok)
+        #expect(Diagnosis.journalStorage(.init(available: 1 << 30, capacity: 10 << 30)).state == .warning)
+        (volume.bytesPerDay, volume.daysLeft) = (120 << 20, 25)
+        let finding: DoctorFinding = Diagnosis.journalStorage(volume)
+        #expect(finding.state == .warning && finding.message.contains("120 MiB a day, which leaves 25 days"))
+    }
+
+    @Test("a journal that cannot be written is a problem, and a gap or a restore is a warning for a week")
     func journal() {
-        #expect(Diagnosis.journalStorage(available: 3 << 30, capacity: 10 << 30).state == .ok)
-        #expect(Diagnosis.journalStorage(available: 1 << 30, capacity: 10 << 30).state == .warning)
+        var report = ControllerReport()
+        report.journal = JournalReport()
+        func states(afterDays days: Int = 0) -> [DoctorFinding.State] {
+            Diagnosis.journal(report, of: nil, now: now + .seconds(days * 86_400)).map(\.state)
+        }
+        #expect(states() == [.ok])
+        report.journal?.history.lastGap = now
+        report.journal?.history.lastRestore = now
+        #expect(states() == [.ok, .warning, .warning] && states(afterDays: 7) == [.ok])
+        report.faults = [.journalNotWritten: now]
+        #expect(states(afterDays: 7) == [.problem])
+    }
+
+    @Test("a webhook that the leader reports as missing is a problem only until it is installed")
+    func webhooks() {
+        var report = ControllerReport()
+        report.faults = [.guardMissing: now]
+        #expect(Diagnosis.webhooks(in: report, installed: (writes: false, stamps: true)).map(\.state) == [.problem])
+        #expect(Diagnosis.webhooks(in: report, installed: (writes: true, stamps: true)).isEmpty)
     }
 }

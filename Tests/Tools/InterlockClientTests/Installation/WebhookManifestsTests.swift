@@ -1,3 +1,4 @@
+import ClusterAccess
 import InterlockAPI
 import JSON
 import Testing
@@ -13,6 +14,16 @@ struct WebhookManifestsTests {
         let hook = try #require(webhook.configuration["webhooks"]?[0])
         #expect(hook[path: "clientConfig", "caBundle"] == nil)
         #expect(hook["matchConditions"]?[0]?["expression"]?.stringValue?.contains(":platform:interlock'") == true)
+    }
+
+    @Test("the conditions of both webhooks for direct writes have the groups and the namespace, and let the probe in")
+    func probe() throws {
+        let writes: JSONValue = try WebhookManifests(namespace: "platform").writes(of: ["bots"])
+        #expect(!writes.text().contains("interlock-system") && !writes.text().contains("ai-agents"))
+        let conditions: [String] = (writes["webhooks"]?.arrayValue ?? []).flatMap {
+            ($0["matchConditions"]?.arrayValue ?? []).prefix(2).compactMap { $0["expression"]?.stringValue }
+        }
+        #expect(conditions.count { $0.hasSuffix(WebhookProbeRequest.condition) } == 4)
     }
 
     @Test("printed manifests are the same each time, and contain no secret")

@@ -1,8 +1,8 @@
 import JSON
 import Text
 
-/// A write that the API server shows to the webhook. The webhook never refuses one: that is left to the validating
-/// policies.
+/// A write that the API server shows to the webhook. The webhook refuses only its probe: all else is left to the
+/// validating policies.
 struct AdmissionReview {
     let user: String
     let groups: [String]

@@ -13,6 +13,7 @@ struct CertificateKeeper: Sendable {
     private static let days: Int = 3_650
     /// How long the API server trusts the previous CA, too.
     private static let overlap: Duration = .seconds(600)
+    static let stampsName: String = "interlock-stamps"
     static let stampsKind: ResourceKind = ResourceKind(
         group: "admissionregistration.k8s.io", version: "v1", kind: "MutatingWebhookConfiguration",
         plural: "mutatingwebhookconfigurations", isNamespaced: false)
@@ -37,7 +38,7 @@ struct CertificateKeeper: Sendable {
     private func attempt(mounted: WebhookCertificate?) async throws -> WebhookCertificate? {
         // Read before the Secret, so that a patch for an outdated certificate conflicts.
         var configurations: [(kind: ResourceKind, name: String, object: JSONValue)] = []
-        for (kind, name) in [(Self.stampsKind, "interlock-stamps"), (WriteWebhook.kind, WriteWebhook.name)] {
+        for (kind, name) in [(Self.stampsKind, Self.stampsName), (WriteWebhook.kind, WriteWebhook.name)] {
             if let object = try await find(kind, name: name) { configurations.append((kind, name, object)) }
         }
         guard !configurations.isEmpty else { return nil }

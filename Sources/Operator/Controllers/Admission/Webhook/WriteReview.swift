@@ -1,3 +1,4 @@
+import ClusterAccess
 import Gate
 import InterlockAPI
 import JSON
@@ -62,6 +63,8 @@ struct WriteReview: Sendable {
         request["dryRun"] == true && object?[path: "metadata", "annotations", TaskOrigin.previewAnnotation] != nil
     }
 
+    var isProbe: Bool { WebhookProbeRequest.matches(request) }
+
     /// Equal for all webhooks that the API server calls for one write.
     var digest: String { ContentDigest.sha256(request.merging(patch: ["uid": .null])) }
 
@@ -84,6 +87,8 @@ struct WriteAnswer: Sendable, Hashable {
     /// Nil if the write passes.
     var refusal: Status?
     var warnings: [String] = []
+    /// Whether an audit lets the write pass although it was neither judged nor recorded.
+    var isUnjudged: Bool = false
 
     static func refused(_ message: String) -> WriteAnswer {
         WriteAnswer(refusal: Status(code: 403, reason: "Forbidden", message: message))

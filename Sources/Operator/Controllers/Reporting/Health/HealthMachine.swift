@@ -15,6 +15,10 @@ struct HealthMachine: Sendable {
         /// The reconciles that have succeeded; nil where they are not counted, or none is expected.
         var reconciles: Int?
         var hasLostCertificate = false
+        /// Those that the probes, the journal and a restore show.
+        var reported: [ControllerReport.Fault] = []
+        /// Since the last observation.
+        var answers: AnswerCounts = AnswerCounts()
         var objects: [StuckItem] = []
     }
 
@@ -28,6 +32,8 @@ struct HealthMachine: Sendable {
     /// The leader counts spend every minute, even in an empty cluster, so a longer silence means that it is stuck.
     static let longestSilence = Duration.seconds(150)
     static let clockTolerance = Duration.seconds(30)
+    /// The share of answers without a verdict is computed over this many observations.
+    static let answerPeriods: Int = 6
 
     private(set) var report = ControllerReport()
     private(set) var stuck: [StuckItem] = []
@@ -35,6 +41,7 @@ struct HealthMachine: Sendable {
     private var suspectedObjects: Set<Identity> = []
     private var progress: (reconciles: Int, at: Duration)?
     private var latestTime: Timestamp?
+    private var answers: [AnswerCounts] = []
 
     mutating func observe(_ observation: Observation) {
         let found = faults(in: observation)
@@ -50,7 +57,8 @@ struct HealthMachine: Sendable {
         }
         let latest = max(latestTime ?? observation.now, observation.now)
         latestTime = latest
-        var faults: [ControllerReport.Fault] = []
+        answers = answers.suffix(Self.answerPeriods - 1) + [observation.answers]
+        var faults: [ControllerReport.Fault] = observation.reported
         if observation.isLeading, !observation.areCachesUsable {
             faults.append(.cachesUnusable)
         } else if let progress, observation.uptime - progress.at >= Self.longestSilence {
@@ -58,6 +66,7 @@ struct HealthMachine: Sendable {
         }
         if latest - observation.now > Self.clockTolerance { faults.append(.clockSetBack) }
         if observation.hasLostCertificate { faults.append(.certificateLost) }
+        if answers.lacksVerdicts { faults.append(.writesWithoutVerdict) }
         return faults
     }
 }

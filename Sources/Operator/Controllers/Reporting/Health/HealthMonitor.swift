@@ -8,8 +8,8 @@ import Synchronization
 
 /// Keeps the list of what is stuck, and publishes it as gauges and to listeners.
 ///
-/// It runs in every process, reads only memory, and uses neither a work queue nor the admission lock. So it still
-/// reports when the leader, the API server or the reconcilers do not work.
+/// It runs in every process. Its observations read only memory, and use neither a work queue nor the admission lock. So
+/// it still reports when the leader, the API server or the reconcilers do not work.
 final class HealthMonitor: Sendable {
     typealias Listener = @Sendable (_ report: ControllerReport, _ changed: Set<StuckItem>) -> Void
 
@@ -17,11 +17,16 @@ final class HealthMonitor: Sendable {
         var machine = HealthMachine()
         var listeners: [Listener] = []
         var hasLostCertificate: @Sendable () -> Bool = { false }
+        var webhooks: WebhookHealth = WebhookHealth()
+        var answers: AnswerCounts = AnswerCounts()
+        var lostHalts: LostHalts = LostHalts()
+        var loggedHalts: [String] = []
     }
 
     private let cluster: ClusterCache
     private let leadership: Leadership?
     private let journal: Journal?
+    private let probe: WebhookProbe?
     private let now: @Sendable () -> Timestamp
     private let metrics: InterlockMetrics
     private let logger: Logger
@@ -29,10 +34,17 @@ final class HealthMonitor: Sendable {
     // A mutex: the monitor's task writes it, and the notifications read it.
     private let state = Mutex(State())
 
-    init(context: ControllerContext, leadership: Leadership?, journal: Journal?, period: Duration) {
+    /// - Parameter probe: nil tests no webhook.
+    init(context: ControllerContext, leadership: Leadership?, journal: Journal?, probe: WebhookProbe?, period: Duration)
+    {
         (cluster, now, metrics, logger) = (context.cluster, context.now, context.metrics, context.logger)
-        (self.leadership, self.journal, self.period) = (leadership, journal, period)
+        (self.leadership, self.journal, self.probe, self.period) = (leadership, journal, probe, period)
         metrics.publishClock(now)
+        metrics.publishAnswers()
+        journal?.terms.onStart { [weak self] lost in
+            self?.noteRestore(ofHalts: lost, at: context.now())
+            self?.publish(changed: [])
+        }
     }
 
     /// The most urgent first.
@@ -43,17 +55,76 @@ final class HealthMonitor: Sendable {
 
     func watchCertificate(isLost: @escaping @Sendable () -> Bool) { state.withLock { $0.hasLostCertificate = isLost } }
 
+    func count(_ answer: AnswerKind) {
+        metrics.count(answer)
+        state.withLock { $0.answers.add(answer) }
+    }
+
+    /// - Parameter policies: those that halted before the cluster was restored.
+    func noteRestore(ofHalts policies: [String], at time: Timestamp) {
+        state.withLock { $0.lostHalts.add(policies, at: time) }
+    }
+
     func run() async {
-        let start = ContinuousClock.now
         await cancelWhenGracefulShutdown { [self] in
-            var pools = PoolMetrics(factory: metrics.factory)
-            while true {
-                observe(uptime: .now - start)
-                let shown = cluster.pools.store.objects.sorted { $0.key < $1.key }.prefix(PoolMetrics.mostPools)
-                pools.record(shown.compactMap(\.value))
-                do { try await Task.sleep(for: period) } catch { return }
+            await withDiscardingTaskGroup { group in
+                group.addTask { await self.probeRegularly() }
+                group.addTask { await self.observeRegularly() }
             }
         }
+    }
+
+    private func observeRegularly() async {
+        let start = ContinuousClock.now
+        var pools = PoolMetrics(factory: metrics.factory)
+        while true {
+            observe(uptime: .now - start)
+            let shown = cluster.pools.store.objects.sorted { $0.key < $1.key }.prefix(PoolMetrics.mostPools)
+            pools.record(shown.compactMap(\.value))
+            do { try await Task.sleep(for: period) } catch { return }
+        }
+    }
+
+    private func probeRegularly() async {
+        guard var probe else { return }
+        for cache in cluster.caches where await !cache.waitUntilSynced() { return }
+        var failures: Int = 0
+        while true {
+            let found: WebhookHealth = await probe.look()
+            if Task.isCancelled { return }
+            state.withLock { $0.webhooks = found }
+            metrics.record(found)
+            publish(changed: [])
+            failures = found.faults.isEmpty ? 0 : failures + 1
+            // Sooner after the first failures, so that two observations do not see the same one. Not for longer, or the
+            // probes would look like an API server that fails.
+            do { try await Task.sleep(for: (1...6).contains(failures) ? period / 3 : period) } catch { return }
+        }
+    }
+
+    /// The halts are compared only with caches that have been read since the restore.
+    private func hasLostHalt(at now: Timestamp) -> Bool {
+        guard cluster.policies.hasSynced else { return false }
+        let halted: Set<String> = cluster.haltedPolicies
+        let (lost, isNews) = state.withLock { state in
+            let lost: [String] = state.lostHalts.remaining(halted: halted, at: now)
+            defer { state.loggedHalts = lost }
+            return (lost, !lost.isEmpty && lost != state.loggedHalts)
+        }
+        if isNews {
+            logger.error(
+                "a restore of the cluster has ended a halt; run interlock halt if it is still needed",
+                metadata: ["policies": "\(lost.joined(separator: ", "))"])
+        }
+        return !lost.isEmpty
+    }
+
+    private func publish(changed: Set<StuckItem>) {
+        var (report, webhooks, listeners) = state.withLock { ($0.machine.report, $0.webhooks, $0.listeners) }
+        report.writeGuard = webhooks.writeGuard
+        report.hasUnprobedWebhook = webhooks.writes == .unknown || webhooks.stamps == .unknown
+        report.journal = journal?.measure()
+        for listener in listeners { listener(report, changed) }
     }
 
     private func observe(uptime: Duration) {
@@ -66,17 +137,17 @@ final class HealthMonitor: Sendable {
         observation.objects =
             stuck(in: cluster.tasks, at: observation.now) + stuck(in: cluster.pools, at: observation.now)
             + stuck(in: cluster.agents, at: observation.now)
-        let (before, machine, listeners) = state.withLock { state in
+        observation.reported = (journal?.faults ?? []) + (hasLostHalt(at: observation.now) ? [.haltLost] : [])
+        let (before, after) = state.withLock { state in
             let before = state.machine.stuck
+            observation.reported += state.webhooks.faults
+            (observation.answers, state.answers) = (state.answers, AnswerCounts())
             state.machine.observe(observation)
-            return (before, state.machine, state.listeners)
+            return (before, state.machine.stuck)
         }
-        var report = machine.report
-        report.journalVolume = journal?.measure()
-        metrics.record(machine.stuck, at: observation.now)
-        if observation.isLeading { log(machine.stuck, after: before, cacheProblem: cacheProblem) }
-        let changed = Set(before).symmetricDifference(machine.stuck)
-        for listener in listeners { listener(report, changed) }
+        metrics.record(after, at: observation.now)
+        if observation.isLeading { log(after, after: before, cacheProblem: cacheProblem) }
+        publish(changed: Set(before).symmetricDifference(after))
     }
 
     private func stuck<Resource: CustomResource>(in informer: Informer<Resource>, at now: Timestamp) -> [StuckItem] {

@@ -1,18 +1,35 @@
 import Evidence
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
 import Logging
-import ServiceLifecycle
 import Summaries
 import Synchronization
 
 /// Records what happened to tasks, pools, agents, policies and prices.
 ///
-/// The audit events are derived from the objects (`ObjectActs`), so a controller that restarts after a crash finds the
-/// missing ones. Reconcilers do not wait for the journal. See `docs/decisions/0034`.
-final class Journal: Service {
+/// The audit events are derived from the objects (`ObjectActs`), so a leader finds those that its predecessor missed.
+/// For all others, it records a gap. Reconcilers do not wait for the journal. See `docs/decisions/0034`.
+final class Journal: Sendable {
+    /// A direct write is recorded when its outcome is known, which is at most this long after it passed.
+    private static let longestDelay: Duration = WorkloadList.writeTime * 3
+    /// A follower reads what the leader has recorded after this many checkpoint periods, so that a takeover reads little.
+    private static let catchUpPeriods: Int = 5
+
+    private struct State {
+        /// Whether other processes may have recorded acts that this one has not read.
+        var isBehind: Bool = true
+        var hasFailed: Bool = false
+        var isCheckpointDue: Bool = false
+        /// The last checkpoint that is not published yet, and the time up to which it has all acts.
+        var checkpoint: (head: JournalHead, through: Timestamp)?
+        /// The time of the last write that took all waiting acts.
+        var lastWrite: Timestamp?
+    }
+
+    let terms: JournalTerms
     private let files: JournalFiles
     private let publisher: JournalPublisher
     private let checkpointPeriod: Duration
@@ -25,8 +42,14 @@ final class Journal: Service {
     private let tasks: JournaledObjects
     /// The objects on which later decisions depend.
     private let lasting: [JournaledObjects]
-    private let hasReadRecord = Atomic(false)
-    private let isCheckpointDue = Atomic(false)
+    private let growth: JournalGrowth
+    private let hasBucket: Bool
+    // A mutex: the health monitor reads it, and must not wait for the disk.
+    private let state: Mutex<State> = Mutex(State())
+    /// Held for each write, because the end of a term writes, too.
+    private let writing: AsyncLock = AsyncLock()
+    /// Held for the whole end of a term, which the next term and the end of the process wait for.
+    private let ending: AsyncLock = AsyncLock()
 
     /// - Parameters:
     ///   - queue: reconcilers add to it, too.
@@ -35,7 +58,7 @@ final class Journal: Service {
     ///   - namespace: the controller's own.
     init(
         _ settings: JournalSettings, _ queue: JournalQueue, context: ControllerContext, heads client: any ClusterClient,
-        instance: String, namespace: String,
+        instance: String, namespace: String, seenRestore: SeenRestore?,
         clock: any Clock<Duration>
     ) {
         self.queue = queue
@@ -43,9 +66,16 @@ final class Journal: Service {
         files = JournalFiles(
             folder: settings.folder,
             writer: JournalWriter(folder: settings.folder, key: settings.key, name: instance, retention: retention))
+        let heads = JournalHeads(client: client, namespace: namespace)
+        (growth, hasBucket) = (
+            JournalGrowth(capacity: settings.capacity, retention: settings.retention), settings.bucket != nil
+        )
+        terms = JournalTerms(
+            store: HandoverStore(folder: settings.folder, heads: heads, logger: context.logger), queue: queue,
+            context: context, instance: instance, hasBucket: hasBucket, seenRestore: seenRestore)
         publisher = JournalPublisher(
             files: files, copies: settings.bucket.map { [files] in JournalCopies(bucket: $0, files: files) },
-            heads: JournalHeads(client: client, namespace: namespace), context: context)
+            heads: heads, context: context)
         checkpointPeriod = settings.checkpointPeriod
         cluster = context.cluster
         self.clock = clock
@@ -77,88 +107,200 @@ final class Journal: Service {
         }
     }
 
-    /// Updates the gauges, also while a write hangs, and returns the size of the volume.
-    func measure() -> ControllerReport.Volume? {
+    // MARK: Health
+
+    /// Updates the gauges, also while a write hangs.
+    func measure() -> JournalReport {
+        var report = JournalReport()
+        (report.volume, report.hasBucket, report.history) = (files.volume, hasBucket, terms.history)
         metrics.journalWaiting(queue.count)
-        let volume = files.volume
-        if let volume { metrics.journalVolume(available: volume.available, capacity: volume.capacity) }
-        return volume
+        metrics.record(report)
+        return report
     }
 
-    func run() async {
-        await cancelWhenGracefulShutdown { [self] in
-            for cache in cluster.caches where await !cache.waitUntilSynced() { return }
-            // Flush immediately: the first line of the new file signs whatever a crash left unsigned.
-            _ = await flush(signed: true)
-            let checkpoints = AsyncStream.makeStream(of: JournalHead?.self, bufferingPolicy: .bufferingNewest(1))
-            await withDiscardingTaskGroup { group in
-                group.addTask { await self.tick() }
-                group.addTask { for await head in checkpoints.stream { await self.publisher.publish(head) } }
-                await self.write(checkpoints: checkpoints.continuation)
-                group.cancelAll()
-            }
+    var faults: [ControllerReport.Fault] {
+        let isFailing: Bool = files.isFailing || state.withLock { $0.hasFailed }
+        return (isFailing ? [.journalNotWritten] : []) + (publisher.isFailing ? [.journalNotCopied] : [])
+    }
+
+    // MARK: Terms
+
+    /// Makes this process record what objects show. It waits neither for the disk nor for long: a leader must work.
+    ///
+    /// - Parameter admits: false for the leader of another shard, which judges no direct writes and so leaves no gaps.
+    func beginTerm(admits: Bool) async {
+        _ = await Waiting.atMost(.seconds(5)) { [self] in
+            state.withLock { $0.isBehind = true }
+            queue.beginLeading()
+            if admits { await ending.withLock { await terms.begin() } }
         }
-        queue.end()
-        // Record all remaining events before the process exits.
-        await publisher.publish(await flush(signed: true), isLast: true)
     }
 
-    /// Finds out once which acts of the existing objects are on record. Before that, nothing is written.
-    private func readRecord() async throws(EvidenceError) {
-        guard !hasReadRecord.load(ordering: .relaxed) else { return }
-        queue.know(try await files.recorded(about: Set(collections.flatMap { $0.uids() })))
-        hasReadRecord.store(true, ordering: .relaxed)
+    /// Call it when no direct write of the term is open. It does nothing if the term has ended before.
+    ///
+    /// - Parameter isLast: whether the process ends.
+    func endTerm(admits: Bool, isLast: Bool = false) async {
+        guard admits else { return queue.endLeading() }
+        await ending.withLock {
+            guard await terms.announceEnd() else { return }
+            queue.endLeading()
+            let end: Timestamp = now()
+            let isWritten: Bool = await flush(signed: true, endsFile: true)
+            terms.update { handover in
+                handover.isComplete = isWritten
+                if isWritten { handover.completeThrough = end }
+            }
+            // The bucket can be gone for longer than the process may take to stop.
+            if hasBucket { await terms.save() }
+            await publish(isLast: isLast, through: end)
+            await terms.end()
+        }
+    }
+
+    // MARK: Writing
+
+    /// Writes until the task is cancelled. Call `finish` afterwards.
+    func run() async {
+        for cache in cluster.caches where await !cache.waitUntilSynced() { return }
+        files.measure(growth, at: now())
+        // The first line of a new file signs whatever a crash left unsigned.
+        await flush(signed: await files.endsUnsigned())
+        let (checkpoints, halts) = (Self.signals(), Self.signals())
+        await withDiscardingTaskGroup { group in
+            group.addTask { await self.tick() }
+            // The bucket and the API server can be gone for long, so the writer waits for neither.
+            group.addTask {
+                for await _ in checkpoints.stream {
+                    await self.publish()
+                    await self.terms.save()
+                }
+            }
+            group.addTask { for await _ in halts.stream { await self.terms.save() } }
+            for await _ in queue.arrivals {
+                let isDue: Bool = state.withLock { $0.isCheckpointDue }
+                if await flush(signed: isDue && queue.isLeading), isDue {
+                    state.withLock { $0.isCheckpointDue = false }
+                }
+                if terms.hasNewHalts { halts.continuation.yield() }
+                if isDue { checkpoints.continuation.yield() }
+                if Task.isCancelled { break }
+            }
+            group.cancelAll()
+        }
+    }
+
+    /// Records all that remains. Call it after everything that adds acts has stopped, and again if more has come.
+    func finish() async {
+        queue.end()
+        await endTerm(admits: true, isLast: true)
+        await flush(signed: queue.isLeading)
+        if state.withLock({ $0.checkpoint != nil }) { await publish(isLast: true) }
+    }
+
+    private static func signals() -> (stream: AsyncStream<Void>, continuation: AsyncStream<Void>.Continuation) {
+        AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
     private func tick() async {
-        while true {
+        for period in 1... {
             do { try await clock.sleep(for: checkpointPeriod) } catch { return }
-            isCheckpointDue.store(true, ordering: .relaxed)
+            let catchesUp: Bool = period.isMultiple(of: Self.catchUpPeriods) && !queue.isLeading
+            if catchesUp { queue.ageHeld() }
+            state.withLock { ($0.isCheckpointDue, $0.isBehind) = (true, $0.isBehind || catchesUp) }
+            recordUnjudgedWrites()
+            files.measure(growth, at: now())
             queue.wake()
         }
     }
 
-    /// - Parameter checkpoints: gets the result of each attempt to sign. The bucket can be gone for long, so nothing
-    ///   here waits for it.
-    private func write(checkpoints: AsyncStream<JournalHead?>.Continuation) async {
-        for await _ in queue.arrivals {
-            if queue.takeDropped() { collections.forEach { queue.add($0.shown()) } }
-            let isDue = isCheckpointDue.exchange(false, ordering: .relaxed)
-            let head = await flush(signed: isDue)
-            if isDue {
-                if head == nil { isCheckpointDue.store(true, ordering: .relaxed) }
-                checkpoints.yield(head)
-            }
-            if Task.isCancelled { return }
-        }
+    /// - Parameter through: the time up to which the last checkpoint has all acts, if it is later than usual.
+    private func publish(isLast: Bool = false, through: Timestamp? = nil) async {
+        let checkpoint = state.withLock { $0.checkpoint.take() }
+        let isCopied: Bool = await publisher.publish(checkpoint?.head, isLast: isLast)
+        guard hasBucket, isCopied, let time = checkpoint.map({ through ?? $0.through }) else { return }
+        terms.update { $0.copiedThrough = min(max(time, $0.started), $0.completeThrough) }
+    }
+
+    private func recordUnjudgedWrites() {
+        guard let (times, count) = queue.takeUnjudgedWrites() else { return }
+        // The API server stores a write a little after the answer.
+        terms.record(
+            JournalGap(
+                cause: .unjudgedWrites, from: times.lowerBound, to: times.upperBound + .seconds(1),
+                explanation: "an audit let \(count) of the direct writes pass without a verdict"))
     }
 
     /// Writes all waiting acts. After an error they wait for the next call.
     ///
-    /// - Returns: the end of the file; nil if nothing was written.
-    private func flush(signed: Bool) async -> JournalHead? {
-        var batch = JournalQueue.Batch()
-        defer { metrics.journalWaiting(queue.count) }
-        do throws(EvidenceError) {
-            try await readRecord()
-            batch = queue.take()
-            guard signed || !batch.isEmpty else {
-                batch.end()
-                return nil
+    /// - Returns: whether all are written.
+    @discardableResult
+    private func flush(signed: Bool, endsFile: Bool = false) async -> Bool {
+        await writing.withLock {
+            defer { metrics.journalWaiting(queue.count) }
+            if endsFile || queue.hasEnded { recordUnjudgedWrites() }
+            do throws(EvidenceError) {
+                let start: Timestamp = now()
+                repeat {
+                    try await catchUp()
+                    if queue.takeDropped() { collections.forEach { queue.addShown($0.shown()) } }
+                    try await write(signed: signed)
+                    guard queue.takeLost() else { continue }
+                    terms.record(
+                        JournalGap(
+                            cause: .bufferFull, from: terms.completeThrough ?? state.withLock { $0.lastWrite },
+                            to: now(),
+                            explanation: "more were waiting for the volume than memory holds"))
+                    try await write(signed: signed)
+                } while queue.hasDropped
+                terms.update { $0.completeThrough = max(start + (.zero - Self.longestDelay), $0.completeThrough) }
+                if endsFile { files.endFile() }
+                state.withLock { ($0.hasFailed, $0.lastWrite) = (false, start) }
+                terms.update { $0.unwritten = 0 }
+                return true
+            } catch {
+                queue.endWaiting(error)
+                state.withLock { $0.hasFailed = true }
+                terms.update { [count = queue.count] in $0.unwritten = Int64(count) }
+                logger.error(
+                    "the journal cannot be written; audit events are buffered in memory",
+                    metadata: ["error": "\(error)"])
+                return false
             }
-            let head = try await files.append(batch.entries, signed: signed, at: now()) { self.inForce() }
+        }
+    }
+
+    /// Finds out which acts other processes have recorded. Before that, nothing is written.
+    private func catchUp() async throws(EvidenceError) {
+        let isBehind: Bool = state.withLock { state in
+            defer { state.isBehind = false }
+            return state.isBehind
+        }
+        guard isBehind else { return }
+        do {
+            let existing = Set(collections.flatMap { $0.uids() })
+            queue.know(try await files.newlyRecorded(about: existing.union(queue.objects)), existing: existing)
+        } catch {
+            state.withLock { $0.isBehind = true }
+            throw error
+        }
+    }
+
+    private func write(signed: Bool) async throws(EvidenceError) {
+        // A follower writes seldom and has no checkpoints, so it signs at once.
+        let (batch, start) = (queue.take(), now())
+        guard signed || !batch.isEmpty else { return batch.end() }
+        let signs: Bool = signed || !queue.isLeading
+        do {
+            let head = try await files.append(batch.entries, signed: signs, at: start) { self.inForce() }
+            if signs, let head { state.withLock { $0.checkpoint = (head, start + (.zero - Self.longestDelay)) } }
             batch.end()
-            if let problem = files.takeRemovalProblem() {
-                logger.warning("cannot remove old journal files", metadata: ["error": "\(problem)"])
-            }
-            return head
         } catch {
             queue.putBack(batch)
             batch.end(error)
-            queue.endWaiting(error)
-            logger.error(
-                "the journal cannot be written; audit events are buffered in memory", metadata: ["error": "\(error)"])
-            return nil
+            throw error
+        }
+        if let problem = files.takeRemovalProblem() {
+            logger.warning("cannot remove old journal files", metadata: ["error": "\(problem)"])
         }
     }
 }

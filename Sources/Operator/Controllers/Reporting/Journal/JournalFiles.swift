@@ -12,7 +12,11 @@ final class JournalFiles: Sendable {
     // A mutex only to satisfy `Sendable`: appends never run concurrently.
     private let writer: Mutex<JournalWriter>
     // A mutex: the health monitor reads it, and must not wait for the disk.
-    private let measured = Mutex<ControllerReport.Volume?>(nil)
+    private let measured = Mutex<JournalReport.Volume?>(nil)
+    // A mutex, for the same reason.
+    private let appending = Mutex<(since: ContinuousClock.Instant?, hasFailed: Bool)>((nil, false))
+    // A mutex only to satisfy `Sendable`. The sizes of the files when their acts were last read.
+    private let read = Mutex<[String: Int]>([:])
 
     init(folder: JournalFolder, writer: sending JournalWriter) {
         self.folder = folder
@@ -24,32 +28,58 @@ final class JournalFiles: Sendable {
         _ entries: [JournalEntry], signed: Bool, at now: Timestamp,
         inForce: @escaping @Sendable () -> [JournalEntry] = { [] }
     ) async throws(EvidenceError) -> JournalHead? {
-        try await run { () throws(EvidenceError) in
-            defer { if signed { self.measureVolume() } }
-            return try self.writer.withLock { writer throws(EvidenceError) in
+        appending.withLock { $0.since = .now }
+        var hasFailed: Bool = true
+        defer { appending.withLock { [hasFailed] in $0 = (nil, hasFailed) } }
+        let head: JournalHead? = try await run { () throws(EvidenceError) in
+            try self.writer.withLock { writer throws(EvidenceError) in
                 try writer.append(entries, signed: signed, at: now, inForce: inForce)
                 return writer.head
             }
         }
+        hasFailed = false
+        return head
     }
+
+    /// Whether the last append has failed, or the running one has taken far too long.
+    var isFailing: Bool {
+        appending.withLock { state in state.hasFailed || state.since.map { .now - $0 > .seconds(20) } == true }
+    }
+
+    /// Call it between appends, after a signed one.
+    func endFile() { writer.withLock { $0.endFile() } }
+
+    func endsUnsigned() async -> Bool { (try? await run { self.folder.endsUnsigned }) ?? false }
 
     /// Call it between appends, which hold the lock while the disk works.
     func takeRemovalProblem() -> EvidenceError? { writer.withLock { $0.takeRemovalProblem() } }
 
-    /// The IDs of the acts on record about these objects.
-    func recorded(about objects: Set<String>) async throws(EvidenceError) -> [String: Set<Int>] {
-        try await run { () throws(EvidenceError) in try self.folder.recordedActs(about: objects) }
+    /// The IDs of the acts about these objects, in the files that have changed since the last call.
+    func newlyRecorded(about objects: Set<String>) async throws(EvidenceError) -> [String: Set<Int>] {
+        try await run { () throws(EvidenceError) in
+            let sizes: [String: Int] = try self.folder.sizes()
+            let changed: [String] = self.read.withLock { read in
+                defer { read = sizes }
+                return sizes.keys.filter { read[$0] != sizes[$0] }
+            }
+            return self.folder.recordedActs(about: objects, in: changed)
+        }
     }
 
-    /// The size of the file system after the last signed append; nil if it is unknown.
-    var volume: ControllerReport.Volume? { measured.withLock { $0 } }
+    /// As last measured; nil if it is unknown.
+    var volume: JournalReport.Volume? { measured.withLock { $0 } }
 
-    private func measureVolume() {
-        var info = statvfs()
-        guard statvfs(folder.path, &info) == 0, info.f_blocks > 0 else { return }
-        func bytes(_ blocks: fsblkcnt_t) -> Int64 { Int64(clamping: UInt128(blocks) * UInt128(info.f_frsize)) }
-        let volume = ControllerReport.Volume(available: bytes(info.f_bavail), capacity: bytes(info.f_blocks))
-        measured.withLock { $0 = volume }
+    /// Returns at once, because the disk may hang.
+    func measure(_ growth: JournalGrowth, at now: Timestamp) {
+        queue.async { [self] in
+            var info = statvfs()
+            guard statvfs(folder.path, &info) == 0, info.f_blocks > 0, let sizes = try? folder.sizes() else {
+                return measured.withLock { $0 = nil }
+            }
+            func bytes(_ blocks: fsblkcnt_t) -> Int64 { Int64(clamping: UInt128(blocks) * UInt128(info.f_frsize)) }
+            let disk = JournalReport.Volume(available: bytes(info.f_bavail), capacity: bytes(info.f_blocks))
+            measured.withLock { $0 = growth.volume(on: disk, sizes: sizes, at: now) }
+        }
     }
 
     func lock() async throws(EvidenceError) -> JournalLock? {

@@ -4,6 +4,7 @@ import KubeCore
 import KubeRuntime
 import Logging
 import Providers
+import Synchronization
 
 /// Publishes signed lines outside the journal's directory: to the bucket, and to the cluster's record of the file's
 /// end.
@@ -19,7 +20,7 @@ actor JournalPublisher {
     private var waiting: [JournalHead] = []
     /// The last checkpoint that was in the bucket at the previous call.
     private var copied: JournalHead?
-    private var isFailing = false
+    private let hasFailed = Atomic(false)
 
     /// After an outage of a day, older checkpoints are of no use.
     private static let maximumWaiting = 1_440
@@ -31,13 +32,18 @@ actor JournalPublisher {
         self.context = context
     }
 
+    /// Whether the last attempt to copy has failed.
+    nonisolated var isFailing: Bool { hasFailed.load(ordering: .relaxed) }
+
     /// - Parameters:
     ///   - head: the end of the file after a checkpoint; nil if none could be written.
     ///   - isLast: whether the process ends. No later call can name the end of its file.
-    func publish(_ head: JournalHead?, isLast: Bool = false) async {
+    /// - Returns: whether the bucket has all lines up to `head`; true without a bucket.
+    @discardableResult
+    func publish(_ head: JournalHead?, isLast: Bool = false) async -> Bool {
         guard let copies else {
             if let head { await heads.remember(head, context.logger) }
-            return
+            return true
         }
         if let head { waiting = waiting.suffix(Self.maximumWaiting) + [head] }
         let settled = copied
@@ -45,9 +51,10 @@ actor JournalPublisher {
         do { try await copies.update() } catch { failure = error }
         do { try await findCopied() } catch { failure = failure ?? error }
         // A copy that the shutdown interrupts is made again at once.
-        if Task.isCancelled, !isLast { return }
+        if Task.isCancelled, !isLast { return false }
         report(failure)
         await heads.remember(isLast ? copied : settled, context.logger)
+        return head != nil && copied == head
     }
 
     /// Asks the folder, because another process that shares it may have copied the lines.
@@ -61,7 +68,7 @@ actor JournalPublisher {
     }
 
     private func report(_ failure: (any Error)?) {
-        defer { isFailing = failure != nil }
+        defer { hasFailed.store(failure != nil, ordering: .relaxed) }
         if let failure {
             context.logger.error("cannot copy the journal; will retry", metadata: ["error": "\(failure)"])
             record(

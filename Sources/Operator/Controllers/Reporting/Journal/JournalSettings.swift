@@ -10,6 +10,8 @@ public struct JournalSettings: Sendable {
     public var bucket: Bucket?
     /// Files are removed this long after their last line, if the bucket has them. Nil keeps all.
     public var retention: Duration?
+    /// How many bytes the files may take, if that is less than their file system has.
+    package var capacity: Int64?
     /// Checkpoints are signed this often, also when nothing happened.
     public var checkpointPeriod = Duration.seconds(60)
 

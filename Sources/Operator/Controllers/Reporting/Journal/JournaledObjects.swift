@@ -24,11 +24,11 @@ struct JournaledObjects: Sendable {
         informer.onChange { change in
             // An object that cannot be read changes nothing until it is corrected.
             guard let object = change.object.value else { return }
-            queue.add(acts(object, now()))
+            queue.observe(acts(object, now()))
             guard case .deleted = change else { return }
             var deletion = ObjectActs(Object.kind, object.metadata, now: now())
             deletion.add(ActName.deleted, key: "", message: "the object was deleted")
-            queue.add(deletion.entries)
+            queue.observe(deletion.entries)
             queue.forget(object.metadata.uid)
         }
     }

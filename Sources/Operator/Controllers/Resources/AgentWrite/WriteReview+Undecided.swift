@@ -9,7 +9,7 @@ extension WriteReview {
     /// nothing.
     func answer(undecidedBecause reason: String, in cluster: ClusterCache) -> WriteAnswer {
         isOnlyAudited(in: cluster)
-            ? WriteAnswer(warnings: [WriteVerdict.unevaluated(because: reason)]) : .undecided(reason)
+            ? WriteAnswer(warnings: [WriteVerdict.unevaluated(because: reason)], isUnjudged: true) : .undecided(reason)
     }
 
     func isOnlyAudited(in cluster: ClusterCache) -> Bool {

@@ -75,6 +75,9 @@ actor PendingWrite {
     /// Gives back what it holds, because another attempt stands for it.
     func giveUp() { conclude(.lost) }
 
+    /// Records it as unconfirmed, unless its outcome is known.
+    func stopWatching() { conclude(.unknown) }
+
     /// Reads the target until the attempt is settled. Most writes are stored before the first reading.
     func watch() async {
         var pause: Duration = .milliseconds(20)

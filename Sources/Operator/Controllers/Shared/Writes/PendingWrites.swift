@@ -1,5 +1,4 @@
 import KubeCore
-import ServiceLifecycle
 import Synchronization
 
 /// The direct writes that the webhook has let through, until it is known whether the API server stored them.
@@ -25,15 +24,18 @@ final class PendingWrites: Sendable {
 
     func isWatching(_ task: ObjectKey) -> Bool { open.withLock { $0.contains { $0.task == task } } }
 
-    /// Watches each write until it is settled.
+    var isEmpty: Bool { open.withLock { $0.isEmpty } }
+
+    /// Records the open writes as unconfirmed, because the term in which they passed is over.
+    func stopWatching() async { for write in open.withLock({ $0 }) { await write.stopWatching() } }
+
+    /// Watches each write until it is settled, or the task is cancelled.
     func run() async {
-        await cancelWhenGracefulShutdown {
-            await withDiscardingTaskGroup { group in
-                for await write in self.arrivals.stream {
-                    group.addTask {
-                        await write.watch()
-                        self.open.withLock { $0.removeAll { $0 === write } }
-                    }
+        await withDiscardingTaskGroup { group in
+            for await write in arrivals.stream {
+                group.addTask {
+                    await write.watch()
+                    self.open.withLock { $0.removeAll { $0 === write } }
                 }
             }
         }

@@ -3,6 +3,7 @@ import HTML
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Summaries
 import Text
 
 /// The switch that stops changes: what is halted now, and what a halt would stop.
@@ -16,6 +17,8 @@ struct HaltPage {
     let allowed: Set<String>
     /// Whether the API server itself refuses agents during a halt; nil if the visitor may not read that.
     var isEnforcedByServer: Bool?
+    /// What a halt does not stop; nil if it stops every write of agents.
+    var missed: String?
     /// Nil without a journal.
     var history: HaltHistory?
     let scope: String
@@ -42,6 +45,7 @@ struct HaltPage {
             policies: policies, tasks: try await visit.taskOutlines(),
             labels: try await session.namespaceLabels(), allowed: allowed,
             isEnforcedByServer: try await session.isHaltEnforcedByServer(),
+            missed: WriteGuard.beyondHalt(await session.writeGuard(now: visit.now)),
             history: try visit.journal.map { try HaltHistory($0) }, scope: visit.scope, now: visit.now
         ).page
     }
@@ -73,6 +77,7 @@ struct HaltPage {
                     ConsoleParts.lines(HTML($0), "Self-reported; the API server's audit log has the verified user.")
                 } ?? ConsoleParts.unknown
             ),
+            ("Misses", halt.enforcement == .enforce ? missed.map { HTML($0) } : nil),
             ("Drains", halt.enforcement == .enforce ? Self.pausedDrains : nil),
         ])
         let form = ConsoleForm.form(
@@ -141,6 +146,7 @@ struct HaltPage {
             "Agents could not request changes, no change would be admitted, and no further step would start.",
             "Nothing would be rolled back: nodes keep running, and leases still expire.",
             "Drains of busy nodes would pause, and those nodes would continue to incur costs.",
+            missed.map { "The halt would miss \($0)." },
             isEnforcedByServer == false
                 ? "The admission policies are missing, so only the controller would refuse requests from agents." : nil,
         ]

@@ -4,6 +4,7 @@ import FoundationEssentials
 import InterlockClient
 import InterlockReports
 import KubeClient
+import KubeCore
 import SSHSignature
 
 struct JournalVerifyCommand: AsyncParsableCommand {
@@ -24,7 +25,10 @@ struct JournalVerifyCommand: AsyncParsableCommand {
 
               interlock journal verify triple-h100.tar --key journal.pub
 
-            Exit codes: 1 if the journal or the export was modified.
+            The command also lists the gaps and the restores of the cluster that the journal records. A journal with \
+            gaps still verifies, unless you pass --fail-on-gaps.
+
+            Exit codes: 1 if the journal or the export was modified; 4 with --fail-on-gaps, if it records a gap.
             """)
 
     @OptionGroup var folder: JournalFolderArgument
@@ -43,6 +47,9 @@ struct JournalVerifyCommand: AsyncParsableCommand {
 
     @Option(help: ArgumentHelp("Files from before this time may be missing.", valueName: "time"))
     var since: SinceArgument?
+
+    @Flag(help: "Exit with 4 if the journal records a gap. With --since, only later gaps count.")
+    var failOnGaps: Bool = false
 
     @OptionGroup var connection: ConnectionOptions
 
@@ -68,8 +75,18 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         }
         terminal.clearProgress()
         show(result.findings, on: terminal)
+        let continuity: JournalContinuity = result.continuity
+        for act in (continuity.gaps + continuity.restores).sorted(by: { $0.entry.at < $1.entry.at }) {
+            terminal.line(terminal.styled(printable("\(act.file):\(act.number): \(act.entry.message)"), .yellow))
+        }
         let unsigned = result.unsignedLines > 0 ? ", \(result.unsignedLines) not signed yet" : ""
         terminal.line("Lines: \(result.lines)\(unsigned). Files: \(result.files). Checkpoints: \(result.checkpoints).")
+        // Journals of version 0.3.0 and earlier do not record these, and unknown is not zero.
+        if continuity.leaders + continuity.gaps.count + continuity.restores.count > 0 {
+            terminal.line(
+                "Leaders: \(continuity.leaders). Gaps: \(continuity.gaps.count). Restores: \(continuity.restores.count)."
+            )
+        }
         guard result.isIntact else {
             if result.findings.allSatisfy({ $0.level == .note || $0.isConversion }) {
                 throw CommandExit.error("the journal's files were converted as text, so they cannot be verified")
@@ -86,11 +103,18 @@ struct JournalVerifyCommand: AsyncParsableCommand {
             terminal.line("This check cannot detect a truncated journal; use --cluster or --remember.")
         }
         try memory?.write(result.heads)
+        guard continuity.gaps.contains(where: { gap in since.map { $0.time <= gap.entry.at } ?? true }) else { return }
+        let warning: String = "the journal may be incomplete; the gaps above say when and why"
+        guard !failOnGaps else { throw CommandExit(code: .journalNotWhole, message: "interlock: \(warning)") }
+        Terminal.writeError("interlock: warning: \(warning)")
     }
 
     private func verifyExport(at path: String, key: PublicKey) throws {
         guard !cluster, remember == nil, since == nil else {
             throw ValidationError("--cluster, --remember and --since apply to a journal directory, not to an export")
+        }
+        guard !failOnGaps else {
+            throw ValidationError("--fail-on-gaps applies to a journal directory, not to an export")
         }
         let bytes = try JournalFolderArgument.explaining { try LocalFile.read(path, limit: 1 << 30) }
         let result: ArchiveVerification

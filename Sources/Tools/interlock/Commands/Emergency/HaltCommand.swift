@@ -4,6 +4,8 @@ import InterlockClient
 import InterlockReports
 import JSON
 import KubeCore
+import KubeRuntime
+import Summaries
 import Text
 
 struct HaltCommand: AsyncParsableCommand {
@@ -83,13 +85,15 @@ struct HaltCommand: AsyncParsableCommand {
             )
         }
         switch output.output {
-        case .json, .yaml: output.write(halt.json)
+        case .json, .yaml: output.write(halt.json.merging(patch: ["writeGuard": Self.json(of: situation.writeGuard)]))
         case .text:
             let resume = Invocation.command("resume" + (policy.map { " \(printable($0))" } ?? ""))
             let result = halt.enforcement == .enforce ? "Halted." : HaltReport.unenforced(halt)
             messages.line("\(result) \(resume) ends the halt.")
         }
     }
+
+    private static func json(of writeGuard: WriteGuard?) -> JSONValue { .string(writeGuard?.rawValue ?? "Unknown") }
 
     /// A halt never fails for lack of a reason: it is for emergencies.
     private func missingReason(_ confirmation: Confirmation) -> String? {
@@ -104,15 +108,18 @@ struct HaltCommand: AsyncParsableCommand {
         let states = try await session.haltStates().filter { policy == nil || $0.policy == policy }
         if let policy, states.isEmpty { throw CommandExit.error("there is no GuardPolicy \(printable(policy))") }
         let isEnforced = try await session.isHaltEnforcedByServer()
+        let writeGuard: WriteGuard? = await session.writeGuard(now: .systemNow())
         switch output.output {
         case .json, .yaml:
             var document: JSONObject = ["halted": .bool(states.contains(where: \.isHalted))]
             document["policies"] = .array(states.map(\.json))
             document["refusedByServer"] = isEnforced.map { .bool($0) }
+            document["writeGuard"] = Self.json(of: writeGuard)
             output.write(.object(document))
         case .text:
             let terminal = output.terminal
-            HaltReport(terminal: terminal).status(states, isEnforcedByServer: isEnforced).forEach { terminal.line($0) }
+            HaltReport(terminal: terminal).status(states, isEnforcedByServer: isEnforced, writeGuard: writeGuard)
+                .forEach { terminal.line($0) }
         }
     }
 }

@@ -108,7 +108,7 @@ struct ControllerCommand: AsyncParsableCommand {
         if let stamps { health.readiness.add("webhook") { stamps.problem.map { .failing($0) } ?? .healthy } }
         let webhooks: [any Service] = stamps.map { [$0] } ?? []
         // Services stop in the opposite order: the lease is released after the controller has stopped, and the
-        // journal ends after the last call of an agent was accepted.
+        // leader's journal ends after the last call and the last write of an agent were accepted.
         let runtime = Runtime(
             health: health, recorder: recorder, controllers: webhooks + levels + campaigns + [controller] + receivers)
         // A pod has 30 seconds between SIGTERM and SIGKILL.
@@ -122,26 +122,28 @@ struct ControllerCommand: AsyncParsableCommand {
             await client.shutdown()
             throw CommandExit.explaining(error)
         }
+        await controller.finishJournal()
         await peers.shutdown()
         await client.shutdown()
         logger.notice("stopped")
         restore.cancel()
-        if await restore.value {
-            throw CommandExit.error("cannot restart after the restore (\(ProcessRestart.run())); start it again")
+        if let seen = await restore.value {
+            let failure: String = ProcessRestart.run(setting: SeenRestore.variable, to: seen.text)
+            throw CommandExit.error("cannot restart after the restore (\(failure)); start it again")
         }
     }
 
-    /// Returns `false` if the task is cancelled without a restore.
+    /// Returns nil if the task is cancelled without a restore.
     private static func stop(
         _ services: ServiceGroup, afterRestoreSeenBy controller: InterlockController,
         _ campaigns: [ControllerElection], _ logger: Logger
-    ) async -> Bool {
-        guard let sign = await controller.waitForRestore(seenBy: campaigns) else { return false }
+    ) async -> SeenRestore? {
+        guard let seen = await controller.waitForRestore(seenBy: campaigns) else { return nil }
         logger.warning(
             "etcd was restored to an earlier state; the controller is restarting to reload all objects",
-            metadata: ["reason": "\(sign)"])
+            metadata: ["reason": "\(seen.sign)"])
         await services.triggerGracefulShutdown()
-        return true
+        return seen
     }
 
     private static var hostName: String { ConnectionOptions.environment["HOSTNAME"] ?? "interlock" }
@@ -180,6 +182,9 @@ struct ControllerCommand: AsyncParsableCommand {
             throw ValidationError("--cluster-name needs \(ClusterIdentity.nameSyntax)")
         }
         controllerConfiguration.clusterName = clusterName
+        controllerConfiguration.probesWebhooks = true
+        controllerConfiguration.seenRestore = ConnectionOptions.environment[SeenRestore.variable].flatMap(
+            SeenRestore.init)
         controllerConfiguration.escalations = escalation.configuration(namespace: namespace)
         controllerConfiguration.provisioningTimeout = try providers.timeout()
         controllerConfiguration.prometheus = try prometheus.access()

@@ -4,6 +4,7 @@ import Controllers
 import Evidence
 import FoundationEssentials
 import InterlockClient
+import KubeCEL
 import KubeCore
 import KubeRuntime
 import ObjectStorage
@@ -53,6 +54,19 @@ struct JournalOptions: ParsableArguments {
             valueName: "days"))
     var journalRetention: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Space that the journal may use, such as 10Gi, if its file system does not show that limit.",
+            discussion: "Used for warnings only; nothing is deleted. Default: the size of the file system.",
+            valueName: "size"))
+    var journalCapacity: String?
+
+    private var capacityBytes: Int64? {
+        // The text is reported by `validate`.
+        guard let bytes = journalCapacity.flatMap({ try? Quantity(parsing: $0) })?.approximateDouble else { return nil }
+        return (1...1e18).contains(bytes) ? Int64(bytes) : nil
+    }
+
     private var retentionDays: Int64? {
         guard let text = journalRetention, text.hasSuffix("d"), let days = Int64(text.dropLast()) else { return nil }
         return (1...36_500).contains(days) ? days : nil
@@ -64,6 +78,12 @@ struct JournalOptions: ParsableArguments {
         }
         guard journalRetention == nil || retentionDays != nil else {
             throw ValidationError("--journal-retention must be a number of days from 1d to 36500d")
+        }
+        guard journalCapacity == nil || journal != nil else {
+            throw ValidationError("--journal-capacity requires --journal")
+        }
+        guard journalCapacity == nil || capacityBytes != nil else {
+            throw ValidationError("--journal-capacity must be a positive size, such as 500Mi or 10Gi")
         }
         guard journalBucket == nil || journal != nil else {
             throw ValidationError(
@@ -88,6 +108,7 @@ struct JournalOptions: ParsableArguments {
         var settings = JournalSettings(folder: JournalFolder(journal), key: key)
         settings.bucket = try journalBucket.map(bucket)
         settings.retention = retentionDays.map { .seconds($0 * 86_400) }
+        settings.capacity = capacityBytes
         return settings
     }
 

@@ -3,6 +3,7 @@ import Evidence
 import FoundationEssentials
 import InterlockAPI
 import InterlockTestKit
+import JSON
 import KubeCore
 import Providers
 import Testing
@@ -71,6 +72,47 @@ struct JournalScenarioTests {
             #expect(pool.filter { $0.act == "Scaled" }.map(\.message).contains("2 → 6 nodes"))
             let result = try JournalFolder(folder.path).verify(key: key.publicKey)
             #expect(result.isIntact && result.unsignedLines == 0, "\(result.findings)")
+        }
+    }
+
+    @Test("the journal records its leaders, a term whose volume failed, and a restore that ended a halt")
+    func continuity() async throws {
+        let (folder, absent, key) = (try Folder(), try Folder(), try PrivateKey(SigningKey(.ed25519)))
+        try FileManager.default.removeItem(atPath: absent.path)
+        let note = ResourceReference(
+            kind: .configMap, key: ObjectKey(namespace: "interlock-system", name: "interlock-journal"))
+        try await TestCluster.withDevCluster { cluster in
+            try await cluster.createNamespace(note.key.namespace)
+            /// Returns the annotations of the cluster's note.
+            @discardableResult
+            func lead(_ name: String, in folder: Folder, until text: String? = nil) async throws -> JSONValue {
+                var configuration = configuration(folder, key)
+                configuration.instance = name
+                return try await cluster.withController(configuration: configuration) {
+                    let found = try await cluster.expectObject(.configMap, note.key, to: "name the leader") { object in
+                        let stored: String = object?[path: "metadata", "annotations"]?.text() ?? ""
+                        return stored.contains(name) && stored.contains(text ?? name)
+                    }
+                    return found?[path: "metadata", "annotations"] ?? [:]
+                }
+            }
+            func names() throws -> [String] { try acts(folder, of: "Journal", "interlock").map(\.act) }
+            let (start, stop) = ("LeaderStarted", "LeaderStopped")
+            try await lead("first", in: folder)
+            let snapshot: JSONValue = try await lead("second", in: folder)
+            #expect(try names() == [start, stop, start, stop])
+
+            try await lead("third", in: absent)
+            try await cluster.apply(GuardPolicy.make("incident") { $0.halt = true })
+            try await lead("fourth", in: folder, until: "incident")
+            #expect(try names().suffix(3) == [start, "Gap", stop])
+
+            _ = try await cluster.access.merge(note, ["metadata": ["annotations": snapshot]], into: .object)
+            try await cluster.apply(GuardPolicy.make("incident") { $0.halt = false })
+            try await lead("fifth", in: folder)
+            let result = try JournalFolder(folder.path).verify(key: key.publicKey)
+            #expect(result.isIntact && result.continuity.leaders == 4 && result.continuity.gaps.count == 1)
+            #expect(result.continuity.restores.map(\.entry.policies) == [["incident"]])
         }
     }
 
