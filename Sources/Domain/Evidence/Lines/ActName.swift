@@ -23,6 +23,12 @@ package enum ActName {
     /// Of a workload whose lease or grant is over.
     package static let leaseEnded: String = "LeaseEnded"
 
+    // Of the journal itself.
+    package static let leaderStarted = "LeaderStarted"
+    package static let leaderStopped = "LeaderStopped"
+    package static let gap = "Gap"
+    package static let clusterRestored = "ClusterRestored"
+
     // Of other objects, and of agents.
     package static let policyChanged = "PolicyChanged"
     package static let pricesChanged = "PricesChanged"
