@@ -215,7 +215,8 @@ extension RestoreTests {
     func workloadLeases() throws {
         func lease(_ name: String) -> JSONValue {
             [
-                "namespace": "shop", "kind": "Deployment.apps", "apiVersion": "apps/v1", "name": .string(name), "uid": "old",
+                "namespace": "shop", "kind": "Deployment.apps", "apiVersion": "apps/v1", "name": .string(name),
+                "uid": "old",
                 "ending": ["patch": ["replicas": 2]], "until": "2026-12-30T14:00:00Z",
             ]
         }

@@ -47,7 +47,9 @@ struct RequestedGrant: Sendable {
     var amountText: String {
         let cpus: String = "\(terms.mostCPUs.groupedText) CPUs"
         guard terms.gpus > 0 else { return "\(cpus) and no GPUs for \(terms.duration)" }
-        let parts: [String?] = [NumberText.count(terms.gpus, "GPU"), cpus, terms.budget.map { "\($0.text) \(currency)" }]
+        let parts: [String?] = [
+            NumberText.count(terms.gpus, "GPU"), cpus, terms.budget.map { "\($0.text) \(currency)" },
+        ]
         return parts.compactMap(\.self).inWords + " for \(terms.duration)"
     }
 

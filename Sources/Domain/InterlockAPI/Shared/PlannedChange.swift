@@ -146,7 +146,8 @@ public struct PlannedChange: SchemaObject {
         .optional(
             "hourlyIncrease", \.hourlyIncrease, "What a direct write adds per hour. It does not pass at a higher price."
         ),
-        .optional("lease", \.lease.storedText, "For a workload: the time after which Interlock ends what the change adds."),
+        .optional(
+            "lease", \.lease.storedText, "For a workload: the time after which Interlock ends what the change adds."),
         .collection("effects", \.effects, "Data, work and access that the change would lose or gain.", .atomicItems),
         .collection(
             "routine", \.routine, "Routine operations that the change consists of, such as Restart.", .atomicItems),

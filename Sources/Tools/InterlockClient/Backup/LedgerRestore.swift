@@ -30,7 +30,8 @@ struct LedgerRestore {
                 ["observedGeneration", "workloads"].contains($0.key) || $0.value == []
             }
         }
-        return !missingWorkloads.isEmpty || !missingLeases.isEmpty || !largerPlaces.isEmpty || isBlank(json.live) && !isBlank(json.saved)
+        return !missingWorkloads.isEmpty || !missingLeases.isEmpty || !largerPlaces.isEmpty
+            || isBlank(json.live) && !isBlank(json.saved)
     }
 
     /// The backup's whole status. The controller counts the time since then again.
@@ -71,7 +72,10 @@ struct LedgerRestore {
     /// name, which the controller leaves alone unless it is as the agent left it.
     private var missingLeases: [WorkloadLease] {
         saved.leases.filter { lease in
-            lease.endedAt == nil && !live.leases.contains { ($0.namespace, $0.kind, $0.name) == (lease.namespace, lease.kind, lease.name) }
+            lease.endedAt == nil
+                && !live.leases.contains {
+                    ($0.namespace, $0.kind, $0.name) == (lease.namespace, lease.kind, lease.name)
+                }
         }.map { lease in
             var waiting: WorkloadLease = lease
             (waiting.uid, waiting.version, waiting.from, waiting.noticeAt) = (nil, nil, nil, nil)

@@ -50,7 +50,9 @@ struct HelmPlanTests {
 
     @Test("a refused uninstall deletes nothing and keeps the record, although Helm goes on")
     func uninstall() async throws {
-        let destructive: @Sendable (inout GuardPolicySpec) -> Void = { $0.approvals = [.make(quorum: 1, when: "plan.impact == 'Destructive'")] }
+        let destructive: @Sendable (inout GuardPolicySpec) -> Void = {
+            $0.approvals = [.make(quorum: 1, when: "plan.impact == 'Destructive'")]
+        }
         try await WriteStage.run(policy: destructive) { stage in
             _ = try await stage.cluster.access.apply(
                 stage.reference("news", .configMap), Self.settings, as: "helm", mode: ApplyMode())

@@ -71,7 +71,8 @@ extension WriteStage {
     }
 
     private func remove(_ name: String, _ kind: ResourceKind) async throws {
-        let uid = try #require(try await cluster.access.get(reference(name, kind))?[path: "metadata", "uid"]?.stringValue)
+        let uid = try #require(
+            try await cluster.access.get(reference(name, kind))?[path: "metadata", "uid"]?.stringValue)
         _ = try await cluster.access.delete(reference(name, kind), uid: uid, resourceVersion: nil)
     }
 
