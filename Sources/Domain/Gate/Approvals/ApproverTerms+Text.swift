@@ -32,10 +32,10 @@ extension ApproverTerms {
     }
 
     /// The terms of the proven approvers of an object. Of several, the shortest count.
-    package init?(among notes: [ApprovalAnnotation]) {
+    package init?(among notes: [ApprovalAnnotation], needsProof: Bool) {
         let stated: [ApproverTerms] = notes.compactMap { note in
             let statement = ApprovalStatement(note.text)
-            guard note.form == .annotation, note.authorCheck == .allowed, statement.answer == .approve,
+            guard note.form == .annotation, note.authorCheck == .allowed || !needsProof, statement.answer == .approve,
                 var terms = ApproverTerms(justification: statement.justification)
             else { return nil }
             terms.by = note.author ?? ""

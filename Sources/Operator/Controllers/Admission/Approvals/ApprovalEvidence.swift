@@ -92,7 +92,7 @@ extension ApprovalVerifier {
     func revocation(of task: AgentTask) -> (isRevoked: Bool, by: String?) {
         let provenance: Provenance = provenance(of: task, .creator, task.status.approvals)
         let notes: [ApprovalAnnotation] =
-            provenance.trust == .apiServer ? provenance.notes(in: task.metadata.annotations) : []
+            [.apiServer, .unverified].contains(provenance.trust) ? provenance.notes(in: task.metadata.annotations) : []
         let approver: String? = task.status.grant?.revoker(among: notes)
         return (approver != nil || task.spec.suspend || task.metadata.isBeingDeleted, approver)
     }

@@ -37,18 +37,20 @@ struct GrantTests {
         }
     }
 
-    @Test("a grant that the budget cannot hold is denied, and an admitted one takes its money from the budget")
+    @Test("an admitted grant reserves its money, so that a second one does not fit the budget")
     func reserved() async throws {
+        let budget = try Budget(json: ["currency": "USD", "maxHourly": "200"])
         let policy: @Sendable (inout GuardPolicySpec) -> Void = { spec in
             Stage.asksAlways(&spec)
-            spec.budget = try? Budget(json: ["currency": "USD", "maxPerTask": "100"])
+            spec.match.kinds.removeAll { $0 == .gpuNodePool }
+            spec.budget = budget
         }
         try await Stage.run(policy: policy) { stage in
-            let task = try await stage.scenario.submit([], as: "large") {
-                $0.spec.grant = Grant(lasting: .hours(100), gpus: 4, budget: Self.terms.budget)
-            }
+            let terms = Grant(lasting: .hours(1), gpus: 12, budget: Self.terms.budget)
+            try await stage.grant(terms)
+            let task = try await stage.scenario.submit([], as: "second") { $0.spec.grant = terms }
             let denied = try await stage.cluster.expectPhase(.denied, of: task)
-            #expect(denied.status.message?.contains("100") == true)
+            #expect(denied.status.message?.contains("200") == true)
         }
     }
 

@@ -43,8 +43,9 @@ struct WorkloadLeaseTests {
             try await Self.started(stage)
             try await stage.edit(
                 isMarked ? ["metadata": ["annotations": .object([InterlockKey.keep: "true"])]] : WriteStage.replicas(4))
-            try await stage.pass(minutes: 80)
+            try await stage.pass(minutes: 5)
             try await stage.expectLease(of: "chat", to: "is given up") { $0.isForeign == true && $0.message != nil }
+            try await stage.pass(minutes: 80)
             #expect(try await stage.spec(of: "chat")?["replicas"] == (isMarked ? 3 : 4))
         }
     }

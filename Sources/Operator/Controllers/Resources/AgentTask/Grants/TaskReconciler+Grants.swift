@@ -13,7 +13,9 @@ extension TaskReconciler {
     )
         async throws -> (ApproverTerms, ChangeRequest)?
     {
-        guard var terms = ApproverTerms(among: evidence.notes) else { return nil }
+        // An approval that counts without a proof must not count without its terms.
+        let isUnverified: Bool = evidence.provenance.trust == .unverified
+        guard var terms = ApproverTerms(among: evidence.notes, needsProof: !isUnverified) else { return nil }
         let gate: GateContext = ledgers.gateContext(for: request, at: now)
         var changed: ChangeRequest = request
         var problem: String?
@@ -38,6 +40,7 @@ extension TaskReconciler {
             if assessment.verdict.decision == .deny, !isPassing { problem = assessment.verdict.denialMessage }
         }
         guard let problem else { return (terms, changed) }
+        if isUnverified { evidence.notes.removeAll(where: \.statesTerms) }
         for index in evidence.notes.indices
         where evidence.notes[index].statesTerms && evidence.notes[index].form == .annotation {
             evidence.notes[index].authorCheck = .refused("its terms cannot be met: \(problem)")
