@@ -96,3 +96,41 @@ extension FullObjects {
 
         """
 }
+
+extension FullObjects {
+    static let schedule = """
+        ---
+        apiVersion: interlock.dev/v1alpha1
+        kind: ScheduledTask
+        metadata:
+        \(metadata)
+        spec:
+          schedule: "0 20 * * 1-5"
+          timeZone: Europe/Berlin
+          startingDeadlineSeconds: 600
+          concurrencyPolicy: Replace
+          suspend: true
+          successfulTasksHistoryLimit: 5
+          failedTasksHistoryLimit: 7
+          taskTemplate:
+            metadata: {labels: {team: checkout}, annotations: {example.com/ticket: INC-1}}
+            spec:
+        \(taskSpec.replacing("\n", with: "\n    ").prefixed(by: "    "))
+        status:
+          observedGeneration: 5
+          message: the next task is due tonight
+          active: [nightly-29000000]
+          lastScheduleTime: "2026-11-20T19:00:00Z"
+          lastSuccessfulTime: "2026-11-20T19:10:00Z"
+          nextScheduleTime: "2026-11-23T19:00:00Z"
+          proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)", syncAccount: flux, settledPlan: "\(digest)"}
+          conditions:
+          - type: Ready
+            status: Unknown
+            reason: Scheduled
+            message: m
+            observedGeneration: 5
+            lastTransitionTime: "2026-11-21T10:08:59Z"
+
+        """
+}

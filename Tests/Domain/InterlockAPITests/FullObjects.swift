@@ -147,7 +147,7 @@ enum FullObjects {
         """
 
     /// Also the template of a schedule.
-    private static let taskSpec = """
+    static let taskSpec = """
           agent: devops-assistant
           objective: Bring checkout p95 back under 800 ms
           justification: SLO breach INC-4211
@@ -572,41 +572,6 @@ enum FullObjects {
 
         """
 
-    private static let schedule = """
-        ---
-        apiVersion: interlock.dev/v1alpha1
-        kind: ScheduledTask
-        metadata:
-        \(metadata)
-        spec:
-          schedule: "0 20 * * 1-5"
-          timeZone: Europe/Berlin
-          startingDeadlineSeconds: 600
-          concurrencyPolicy: Replace
-          suspend: true
-          successfulTasksHistoryLimit: 5
-          failedTasksHistoryLimit: 7
-          taskTemplate:
-            metadata: {labels: {team: checkout}, annotations: {example.com/ticket: INC-1}}
-            spec:
-        \(taskSpec.replacing("\n", with: "\n    ").prefixed(by: "    "))
-        status:
-          observedGeneration: 5
-          message: the next task is due tonight
-          active: [nightly-29000000]
-          lastScheduleTime: "2026-11-20T19:00:00Z"
-          lastSuccessfulTime: "2026-11-20T19:10:00Z"
-          nextScheduleTime: "2026-11-23T19:00:00Z"
-          proof: {policies: "\(digest)", generation: 3, setAside: ["alice \(digest)"], requester: "\(digest)", syncAccount: flux, settledPlan: "\(digest)"}
-          conditions:
-          - type: Ready
-            status: Unknown
-            reason: Scheduled
-            message: m
-            observedGeneration: 5
-            lastTransitionTime: "2026-11-21T10:08:59Z"
-
-        """
 }
 
 extension String {

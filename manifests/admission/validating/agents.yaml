@@ -230,10 +230,10 @@ spec:
       oldObject == null || variables.before[?'interlock.dev/requested-by'] == optional.of(request.userInfo.username)
     message: agents may change and delete only their own tasks
     reason: Forbidden
-  # A running task counts until it ends, and so does its failure.
+  # A running task counts until it ends, and so does its failure. A grant keeps its terms when its agent asks for others.
   - expression: |-
       oldObject == null || !(oldObject.?status.phase.orValue('') in ['Applying', 'Verifying', 'Stalled', 'RollingBack'])
-      || (object != null && object.spec == oldObject.spec)
+      || (object != null && (object.spec == oldObject.spec || oldObject.?status.grant.hasValue()))
     message: agents may not change or delete a task while it is being applied or checked; wait until it ends, or ask a person to suspend it
     reason: Forbidden
 ---

@@ -112,7 +112,7 @@ extension DecodedChange {
         func values(_ field: String) -> String {
             EffectSearch.list(
                 differences.filter { FieldPath($0.path).steps.contains(field) }.compactMap { $0.to?.stringValue }
-                    .map { $0 == "*" ? "any" : $0.replacing("/", with: ".") })
+                    .map { $0 == "*" ? "any" : $0.replacingScalars { $0 == "/" ? "." : nil } })
         }
         let roots = Set(differences.compactMap { FieldPath($0.path).steps.first })
         if change.kind == ProtectedKinds.role, roots.contains("rules") {

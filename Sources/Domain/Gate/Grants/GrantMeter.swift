@@ -26,16 +26,17 @@ package struct GrantMeter: Sendable {
         status = earlier
         measured = earlier.spent
         let now: Timestamp = context.now.withoutFraction
+        status.gpus = leases.filter { $0.endedAt == nil }.reduce(0) { $0 + ($1.size?.gpus ?? 0) }
         guard let watchedSince else { return }
         let through: Timestamp = max(earlier.through, now + (.zero - Self.lag))
-        var (units, hourly, atStart) = (0, Money.zero, Money.zero)
+        var (hourly, atStart) = (Money.zero, Money.zero)
         for (run, amount) in Self.runs(of: leases, in: namespace, since: earlier.through, context) {
             func cost(until end: Timestamp) -> Money {
                 amount.hourly.scaled(by: max(0, min(end, run.until ?? end).second - run.from.second), over: 3_600)
             }
             if run.from <= earlier.through { atStart = atStart + amount.hourly }
             if run.from <= now, run.until.map({ $0 > now }) ?? true {
-                (units, hourly) = (units + amount.gpuUnits, hourly + amount.hourly)
+                hourly = hourly + amount.hourly
             }
             if run.until.map({ $0 > through }) ?? true { running.insert(run.owner) }
             guard !run.isAssumed else {
@@ -52,7 +53,7 @@ package struct GrantMeter: Sendable {
         // Pods that were deleted while no controller watched may have run until it did.
         let gap: Int64 = max(0, min(watchedSince, through).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
-        (status.through, status.hourly, status.gpus) = (through, hourly, Accelerators.gpus(inUnits: units))
+        (status.through, status.hourly) = (through, hourly)
         let active = Set(running.map { "\($0.kind.name) \($0.name)" })
         for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
         {

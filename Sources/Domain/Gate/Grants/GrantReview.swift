@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Text
 
 /// Decides whether a grant covers one direct write. What it does not cover keeps the rules of the policies.
 struct GrantReview {
@@ -29,6 +30,16 @@ struct GrantReview {
             let isOrphaning: Bool = direct.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" }
             return isOrphaning ? "the deletion leaves pods running" : nil
         }
+        let (used, terms) = (GrantedFields.references(of: change), grant.status.terms)
+        let access: [(String, option: String, names: [String], listed: [String])] = [
+            ("Secret", "secret", used.secrets, terms.secrets + grant.ownSecrets),
+            ("volume", "volume", used.volumes, terms.volumes),
+            ("service account", "service-account", used.accounts, terms.serviceAccounts),
+        ]
+        for (noun, option, names, listed) in access {
+            guard let name = names.first(where: { !listed.contains($0) }) else { continue }
+            return "it does not list the \(noun) \(name.shown); request a grant with --\(option)"
+        }
         // The whole spec counts, and not only what changes: a person may have given the workload more access since.
         let unlisted: [String] = GrantedFields(grant: grant).unlisted(in: change, policies)
         if let fields = FieldTopic.list(paths: unlisted, of: change.kind) {
@@ -37,7 +48,8 @@ struct GrantReview {
         guard direct.verb != .connect, policies.workloadKinds.mayRunPods(change.kind) else { return nil }
         if let problem = change.state.leaseProblem { return problem }
         return LeasedSize(of: decoded, policies.workloadKinds) == nil
-            ? "\(decoded.title) can have any number of pods" : nil
+            ? "\(decoded.title) can have any number of pods"
+                + (change.kind == .cronJob ? "; set its concurrencyPolicy to Forbid" : "") : nil
     }
 
     /// The work of an own object is the agent's to lose. Its traffic, and the volumes of a workload, are not.
@@ -52,7 +64,7 @@ struct GrantReview {
         let covered = Set(listed.flatMap(\.fields).map(\.path))
         guard !listed.isEmpty,
             change.operation == .delete || decoded.differences.allSatisfy({ covered.contains($0.path) })
-        else { return "\(decoded.title) was not created under it" }
+        else { return "\(decoded.title) was not created under it, or a person has taken it over" }
         if let harm = effects.first { return "the write \(harm.effect.text)" }
         return decoded.workload?.raises == true
             ? "the write adds GPUs to a workload that was not created under it" : nil

@@ -112,14 +112,13 @@ extension GrantStatus {
         _ terms: Grant, admitting plan: PlanStatus, for request: ChangeRequest, after earlier: GrantStatus?,
         at now: Timestamp
     ) {
-        if let earlier, earlier.endedAt == nil {
-            self = earlier
-            (noticeAt, stoppedAt, endReason, revokedBy) = (nil, nil, nil, nil)
-        } else {
-            self.init()
+        self = earlier ?? GrantStatus()
+        // An earlier revocation names the ID, and must not count for a grant that was approved after its end.
+        if earlier == nil || endedAt != nil {
             id = String(ContentDigest.sha256([.string(request.uid), now.microTime.json]).suffix(16))
             (from, through) = (now.withoutFraction, now.withoutFraction)
         }
+        (noticeAt, stoppedAt, endReason, revokedBy, endedAt, report) = (nil, nil, nil, nil, nil, nil)
         self.terms = terms
         user = request.requester ?? ""
         agent = request.agent?.name ?? ""

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Text
 
 /// The lease of one change of a workload. It comes from a grant, the task or its approver, an annotation, or a policy, in
 /// this order.
@@ -13,7 +14,8 @@ struct PlannedLease: Sendable, Hashable {
         case renewed
     }
 
-    static let annotationPath: String = "/metadata/annotations/" + InterlockKey.lease.replacing("/", with: "~1")
+    static let annotationPath: String =
+        "/metadata/annotations/" + InterlockKey.lease.replacingScalars { $0 == "/" ? "~1" : nil }
 
     var length: DurationString
     var ending: WorkloadEnding

@@ -60,6 +60,11 @@ extension AgentTools {
         return try await deciding(on: try ToolArguments.name(in: call)) { task in
             let (metadata, now) = (task.metadata, Timestamp.systemNow())
             try task.confirmWithdrawal(by: user, endsLease: endLease == true, at: now)
+            if task.status.grant != nil {
+                _ = try await session.revokeGrant(
+                    metadata.name, because: "returned", limit: .seconds(WaitingTime.usual))
+                return Withdrawal(name: metadata.name, endsLease: true)
+            }
             try await session.client.delete(
                 AgentTask.kind, namespace: session.namespace, name: metadata.name,
                 preconditions: DeletePreconditions(uid: metadata.uid, resourceVersion: metadata.resourceVersion))

@@ -1,4 +1,3 @@
-import Gate
 import InterlockAPI
 import InterlockClient
 import InterlockReports
@@ -6,7 +5,6 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
-import Text
 
 /// The scene with a grant. It uses the agent of the scene before.
 extension DemoStory {

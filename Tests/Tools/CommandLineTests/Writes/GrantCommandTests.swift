@@ -22,6 +22,10 @@ struct GrantCommandTests {
             #expect(
                 try await shop.interlock("wait", task.key.name, as: "agent-bot").output.contains("90.00 of 90.00 USD"))
             #expect(try await shop.interlock("status", as: "admin").output.contains("0 of 8 GPUs"))
+            let more = try await shop.interlock(
+                "grant", "request", "--for", "2h", "--gpus", "8", "--budget", "90", "-m", "longer", "--extend",
+                task.key.name, as: "agent-bot")
+            #expect(more.code == 2, "\(more.output) \(more.errors)")
             let revoked = try await shop.interlock("grant", "revoke", task.key.name, as: "alice")
             #expect(revoked.output.contains("revoked by alice"), "\(revoked.errors)")
             #expect(try await shop.interlock("grant", "list", as: "agent-bot").output.contains("Revoked"))

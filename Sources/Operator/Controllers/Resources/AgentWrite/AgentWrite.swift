@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Providers
+import Text
 
 /// A direct write, with its agent and with the task that would ask for its approval.
 struct AgentWrite: Sendable {
@@ -68,7 +69,7 @@ struct AgentWrite: Sendable {
         }
         let digest = ContentDigest.sha256(.array([.string(review.user), requested.json] + salt)).suffix(8)
         let stem: String =
-            title.map { String($0.replacing(" ", with: "-").prefix(40)) }
+            title.map { text in String(text.replacingScalars { $0 == " " ? "-" : nil }.prefix(40)) }
             ?? "\(writes[0].verb.rawValue.lowercased())-\(writes[0].target.name.prefix(32))"
         var metadata = ObjectMeta(name: ObjectName.derived(from: stem, suffix: digest), namespace: namespace)
         metadata.annotations = [

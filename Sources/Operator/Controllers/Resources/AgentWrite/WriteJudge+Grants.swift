@@ -120,6 +120,17 @@ extension WriteJudge {
             top = owner
         }
         let uid: String? = top[path: "metadata", "uid"]?.stringValue
+        // Interlock had stopped what is older than the grant's last approval, so a person has started it again.
+        let created: Timestamp? = top[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
+            Timestamp.init(parsing:))
+        let isRunning: Bool =
+            top[path: "spec", "replicas"].map { $0 != 0 }
+            ?? (top[path: "spec", "suspend"] == false && top[path: "status", "completionTime"] == nil)
+        if isRunning, created.map({ $0 < grant.from + .seconds(-5) }) ?? false,
+            !context.cluster.workloadLeases.contains(where: { $0.grant == grant.id && $0.uid == uid })
+        {
+            return false
+        }
         return grant.owns(top) && top[path: "metadata", "annotations", InterlockKey.keep] == nil
             && !context.cluster.workloadLeases.contains {
                 $0.grant == grant.id && $0.uid == uid

@@ -92,12 +92,14 @@ struct WriteVerdict: Sendable {
         if passes {
             let isPossible: Bool = change.verb == .create || change.routine == [.scale]
             return isPossible && !write.review.isDryRun
-                ? ["Interlock: nothing ends this increase. To have it end by itself, run: \(command)"] : []
+                ? [
+                    "Interlock: nothing limits how long these GPUs run. If they may run too long, set an end with: \(command)"
+                ] : []
         }
         let how: String =
             change.verb == .create
             ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
-        return ["Nothing ends this increase. If you need it only for a while, \(how)"]
+        return ["Nothing limits how long these GPUs run. If you need them only for a while, \(how)"]
     }
 
     var passes: Bool { isAudited || outcome == .allowed || outcome == .approved }

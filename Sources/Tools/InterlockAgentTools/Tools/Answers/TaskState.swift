@@ -94,7 +94,7 @@ struct Withdrawal: Sendable {
     let endsLease: Bool
 
     static let shape = Shape<Withdrawal>([
-        .always("name", "Name of the task, which no longer exists.") { $0.name },
+        .always("name", "Name of the task. It is deleted, unless it had a grant.") { $0.name },
         .always("withdrawn", "Always true.") { _ in true },
         .always("endsLease", "Whether what it has leased is taken back now.") { $0.endsLease },
     ])

@@ -27,6 +27,25 @@ struct GrantTests {
         }
     }
 
+    @Test("a grant that is approved again after its end owns its Jobs, except one that a person has resumed")
+    func extended() async throws {
+        try await Stage.run(policy: Stage.asksAlways) { stage in
+            let task = try await stage.grant(Self.terms)
+            for name in ["mine", "taken"] { try await stage.create(Stage.work(Stage.job, name), Stage.job) }
+            try await stage.pass(minutes: 70)
+            try await stage.expectSpec(of: "mine", Stage.job, "suspend", true)
+            try await stage.pass(minutes: 2, step: 1)
+            try await stage.cluster.expectPhase(.succeeded, of: task)
+            try await stage.edit(["spec": ["suspend": false]], of: "taken", Stage.job)
+            try await stage.edit(["spec": ["justification": "more time"]], of: task.name, AgentTask.kind)
+            let again = try await stage.cluster.expectPhase(.awaitingApproval, of: task)
+            try await stage.scenario.approve(task, by: "bob", digest: try #require(again.status.plan?.digest))
+            try await stage.cluster.expectPhase(.applying, of: task)
+            #expect(try await stage.write(["spec": ["suspend": false]], to: "mine", Stage.job))
+            #expect(try await !stage.delete("taken", Stage.job))
+        }
+    }
+
     @Test("an approver turns a waiting request into a grant, which then covers other names")
     func fromApprover() async throws {
         try await Stage.run(policy: Stage.asksAlways) { stage in
