@@ -446,12 +446,90 @@ spec:
                     minimum: 0
                     maximum: 999999999999
               lease:
-                description: How long the change lasts. The pool then reverts to its own spec, which the task never changes.
+                description: How long the change lasts. A pool then reverts to its own spec. A workload returns to its earlier size, or stops if the task created it.
                 type: string
                 maxLength: 32
                 x-kubernetes-validations:
                 - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
                   message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+              grant:
+                description: 'Instead of changes: a time and an amount within which the requester works on its own objects without approvals.'
+                type: object
+                properties:
+                  duration:
+                    description: How long the grant lasts after its admission. At most 30 days.
+                    type: string
+                    maxLength: 32
+                    x-kubernetes-validations:
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                  gpus:
+                    description: GPUs that its workloads may have at a time. From 0 to 100000.
+                    type: integer
+                    format: int64
+                    minimum: 0
+                    maximum: 100000
+                  budget:
+                    description: What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.
+                    pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                    x-kubernetes-int-or-string: true
+                    minimum: 0
+                    maximum: 999999999999
+                  cpus:
+                    description: 'CPUs that its workloads may request at a time, with 16 GiB of memory for each. Default: 32 per GPU, and at least 64. From 0 to 1000000.'
+                    type: integer
+                    format: int64
+                    minimum: 0
+                    maximum: 1000000
+                  serviceAccounts:
+                    description: 'Service accounts other than default that its pods may use. Maximum: 16 entries.'
+                    type: array
+                    items:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      maxLength: 253
+                    x-kubernetes-list-type: atomic
+                    maxItems: 16
+                  secrets:
+                    description: 'Existing Secrets that its pods may use. Maximum: 16 entries.'
+                    type: array
+                    items:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      maxLength: 253
+                    x-kubernetes-list-type: atomic
+                    maxItems: 16
+                  volumes:
+                    description: 'PersistentVolumeClaims that its pods may mount. Maximum: 16 entries.'
+                    type: array
+                    items:
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      maxLength: 253
+                    x-kubernetes-list-type: atomic
+                    maxItems: 16
+                  actions:
+                    description: 'Actions that it also allows on the objects of others, such as Restart, unless they lose data or work. Maximum: 16 entries.'
+                    type: array
+                    items:
+                      type: string
+                      enum:
+                      - Restart
+                      - SetImage
+                      - SetResources
+                      - Reconfigure
+                      - Label
+                      - Cleanup
+                      - DeletePod
+                      - UndoRollout
+                      - PauseRollout
+                      - ResumeRollout
+                      - Suspend
+                    x-kubernetes-list-type: atomic
+                    maxItems: 16
+                required:
+                - duration
               sandbox:
                 description: Sandbox in which the agent works on the task. It exists until the task has ended.
                 type: object
@@ -630,6 +708,8 @@ spec:
               message: dependsOn names a change that is not in this task
             - rule: "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')"
               message: a task with writes has no changes, lease, sandbox, checks or rollback
+            - rule: '!has(self.grant) || !(has(self.changes) || has(self.writes) || has(self.lease) || has(self.sandbox) || has(self.verify))'
+              message: a task with a grant has no changes, writes, lease, sandbox or checks
             description: Desired state.
           status:
             type: object
@@ -971,7 +1051,12 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unnoticed:
+                        description: 'Instead of worstCase, for a workload that nothing ends: its cost before a human can react.'
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -1259,6 +1344,9 @@ spec:
                           type: string
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                        lease:
+                          description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
                           type: array
@@ -2412,6 +2500,307 @@ spec:
                     description: When all targets had returned to their own spec.
                     type: string
                     format: date-time
+              approverTerms:
+                description: Lease or grant that an approver has added to the plan.
+                type: object
+                properties:
+                  by:
+                    description: Approver who stated them.
+                    type: string
+                  lease:
+                    description: How long the workloads of the request may keep what it adds.
+                    type: string
+                    maxLength: 32
+                    x-kubernetes-validations:
+                    - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                      message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                  grant:
+                    description: Grant that replaces the request.
+                    type: object
+                    properties:
+                      duration:
+                        description: How long the grant lasts after its admission. At most 30 days.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                      gpus:
+                        description: GPUs that its workloads may have at a time. From 0 to 100000.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                        maximum: 100000
+                      budget:
+                        description: What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.
+                        type: string
+                        pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      cpus:
+                        description: 'CPUs that its workloads may request at a time, with 16 GiB of memory for each. Default: 32 per GPU, and at least 64. From 0 to 1000000.'
+                        type: integer
+                        format: int64
+                        minimum: 0
+                        maximum: 1000000
+                      serviceAccounts:
+                        description: 'Service accounts other than default that its pods may use. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      secrets:
+                        description: 'Existing Secrets that its pods may use. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      volumes:
+                        description: 'PersistentVolumeClaims that its pods may mount. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      actions:
+                        description: 'Actions that it also allows on the objects of others, such as Restart, unless they lose data or work. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          enum:
+                          - Restart
+                          - SetImage
+                          - SetResources
+                          - Reconfigure
+                          - Label
+                          - Cleanup
+                          - DeletePod
+                          - UndoRollout
+                          - PauseRollout
+                          - ResumeRollout
+                          - Suspend
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                    required:
+                    - duration
+                required:
+                - by
+              grant:
+                description: The admitted grant. It continues while an edit of the task is pending.
+                type: object
+                properties:
+                  id:
+                    description: ID by which the leases of its workloads refer to it.
+                    type: string
+                  terms:
+                    description: The grant as it was admitted.
+                    type: object
+                    properties:
+                      duration:
+                        description: How long the grant lasts after its admission. At most 30 days.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                        - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                          message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                      gpus:
+                        description: GPUs that its workloads may have at a time. From 0 to 100000.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                        maximum: 100000
+                      budget:
+                        description: What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.
+                        type: string
+                        pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      cpus:
+                        description: 'CPUs that its workloads may request at a time, with 16 GiB of memory for each. Default: 32 per GPU, and at least 64. From 0 to 1000000.'
+                        type: integer
+                        format: int64
+                        minimum: 0
+                        maximum: 1000000
+                      serviceAccounts:
+                        description: 'Service accounts other than default that its pods may use. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      secrets:
+                        description: 'Existing Secrets that its pods may use. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      volumes:
+                        description: 'PersistentVolumeClaims that its pods may mount. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                      actions:
+                        description: 'Actions that it also allows on the objects of others, such as Restart, unless they lose data or work. Maximum: 16 entries.'
+                        type: array
+                        items:
+                          type: string
+                          enum:
+                          - Restart
+                          - SetImage
+                          - SetResources
+                          - Reconfigure
+                          - Label
+                          - Cleanup
+                          - DeletePod
+                          - UndoRollout
+                          - PauseRollout
+                          - ResumeRollout
+                          - Suspend
+                        x-kubernetes-list-type: atomic
+                        maxItems: 16
+                    required:
+                    - duration
+                  user:
+                    description: The only user who can work under it.
+                    type: string
+                  agent:
+                    description: Agent of that user.
+                    type: string
+                  rules:
+                    description: Approval rules that it has met, with the digests of their content.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
+                  currency:
+                    description: Currency of the amounts.
+                    type: string
+                  maxHourly:
+                    description: Estimate of the most that its GPUs cost per hour.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  from:
+                    description: When it was first admitted.
+                    type: string
+                    format: date-time
+                  until:
+                    description: When it expires.
+                    type: string
+                    format: date-time
+                  through:
+                    description: All cost up to this time is counted.
+                    type: string
+                    format: date-time
+                  spent:
+                    description: Measured cost of its pods.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  assumed:
+                    description: Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  hourly:
+                    description: Hourly cost of its running pods.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  gpus:
+                    description: GPUs that its running pods hold.
+                    type: integer
+                    format: int64
+                  objects:
+                    description: Objects that were created under it, as kind/name, by their UIDs.
+                    type: object
+                    additionalProperties:
+                      type: string
+                  workloadCount:
+                    description: Number of workloads whose creation it has allowed.
+                    type: integer
+                    format: int64
+                  writeCount:
+                    description: Number of writes that it has allowed.
+                    type: integer
+                    format: int64
+                  writes:
+                    description: The last 50 of these writes. The journal has all.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        at:
+                          description: When Interlock allowed it.
+                          type: string
+                          format: date-time
+                        summary:
+                          description: The verb and the object, such as Create Job train.
+                          type: string
+                      required:
+                      - summary
+                    x-kubernetes-list-type: atomic
+                  costs:
+                    description: Measured cost of its running workloads, and of the most expensive ended ones.
+                    type: object
+                    additionalProperties:
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                  takenOver:
+                    description: Workloads that a person has taken over, and that it does not end.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
+                  noticeAt:
+                    description: When Interlock announced its end.
+                    type: string
+                    format: date-time
+                  stoppedAt:
+                    description: When it ceased to allow writes, and Interlock began to end its workloads.
+                    type: string
+                    format: date-time
+                  endReason:
+                    description: Why it stopped.
+                    type: string
+                    enum:
+                    - Expired
+                    - Exhausted
+                    - Revoked
+                  revokedBy:
+                    description: Approver who revoked it.
+                    type: string
+                  endedAt:
+                    description: When its last pod had stopped.
+                    type: string
+                    format: date-time
+                  report:
+                    description: What ran under it, and what that cost.
+                    type: string
+                required:
+                - id
+                - terms
+                - user
+                - agent
+                - from
+                - until
+                - through
               steps:
                 description: Progress of each change.
                 type: array
@@ -2997,7 +3386,7 @@ spec:
                       type: string
                       maxLength: 317
                       x-kubernetes-validations:
-                      - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
+                      - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Secret', 'Service', 'ServiceAccount']
                         message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
                     x-kubernetes-list-type: set
                     maxItems: 64
@@ -3643,11 +4032,12 @@ spec:
                     minLength: 1
                     maxLength: 317
                   onExhausted:
-                    description: 'Action when a daily or monthly budget is exhausted. Block blocks changes that add cost. ScaleToFloor also scales the matching pools down to their floor. Default: Block.'
+                    description: 'Action when a daily or monthly budget is exhausted. Block blocks changes that add cost. ScaleToFloor also scales the matching pools down to their floor. EndWorkloads does both, and ends what agents have added to workloads. Default: Block.'
                     type: string
                     enum:
                     - Block
                     - ScaleToFloor
+                    - EndWorkloads
                     default: Block
                   charge:
                     description: 'How an autoscaled pool counts toward daily and monthly budgets. Admitted reserves its full size. Running counts the existing nodes, and Interlock closes the pool in time. Default: Admitted.'
@@ -3974,7 +4364,7 @@ spec:
                         type: string
                         maxLength: 317
                         x-kubernetes-validations:
-                        - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
+                        - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Secret', 'Service', 'ServiceAccount']
                           message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
                       x-kubernetes-list-type: set
                       maxItems: 64
@@ -4011,6 +4401,13 @@ spec:
                           type: integer
                           format: int64
                           minimum: 0
+                    lease:
+                      description: Lease of the workloads to which these actions add GPUs, unless they ask for a shorter one. A longer lease, or none, requires approval.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                     maxPerHour:
                       description: How often one agent or user may perform these actions per hour, on these kinds and in the policy's namespaces. From 1 to 100.
                       type: integer
@@ -4115,6 +4512,8 @@ spec:
                     message: minReplicas requires the action Scale
                   - rule: "!has(self.maxReplicas) || (has(self.actions) && ('Scale' in self.actions))"
                     message: maxReplicas requires the action Scale
+                  - rule: "!has(self.lease) || (has(self.actions) && ('Create' in self.actions || 'Scale' in self.actions || 'Resume' in self.actions || 'Any' in self.actions))"
+                    message: lease requires the action Create or Scale or Resume or Any
                   - rule: "!has(self.repositories) || (has(self.actions) && ('SetImage' in self.actions))"
                     message: repositories requires the action SetImage
                   - rule: "!has(self.values) || (has(self.actions) && ('SetValue' in self.actions))"
@@ -4156,7 +4555,7 @@ spec:
                         type: string
                         maxLength: 317
                         x-kubernetes-validations:
-                        - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Service']
+                        - rule: self.matches('^[A-Z][A-Za-z0-9]*[.][a-z0-9]([-a-z0-9.]*[a-z0-9])?$') || self in ['GPUNodePool', 'AgentConfig', 'CloudResource', 'ConfigMap', 'Endpoints', 'Node', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'Secret', 'Service', 'ServiceAccount']
                           message: a kind is GPUNodePool, AgentConfig or one of the core API, such as ConfigMap; write others with their API group, such as Deployment.apps
                       x-kubernetes-list-type: set
                       maxItems: 16
@@ -4580,6 +4979,13 @@ spec:
                       - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
                         message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                       default: 4h
+                    maxGrant:
+                      description: Longest grant that can meet this rule in advance. With 0s, each change needs its own approval.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                      - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                        message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   required:
                   - name
                   - when
@@ -7562,7 +7968,12 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unnoticed:
+                        description: 'Instead of worstCase, for a workload that nothing ends: its cost before a human can react.'
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -7850,6 +8261,9 @@ spec:
                           type: string
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                        lease:
+                          description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
                           type: array
@@ -10867,7 +11281,12 @@ spec:
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
                       worstCase:
-                        description: Highest cost that the change can cause before a human can react. Empty if nothing limits it.
+                        description: Highest cost that the change can cause until it ends, or for a pool without a lease, before a human can react. Empty if nothing limits it.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
+                      unnoticed:
+                        description: 'Instead of worstCase, for a workload that nothing ends: its cost before a human can react.'
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
@@ -11155,6 +11574,9 @@ spec:
                           type: string
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
+                        lease:
+                          description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
                           type: array
@@ -13015,6 +13437,23 @@ spec:
                       description: When that ended. The entry stays until every ledger has counted it.
                       type: string
                       format: date-time
+                    ending:
+                      description: 'How a budget with onExhausted: EndWorkloads takes back what agents have added.'
+                      type: object
+                      properties:
+                        patch:
+                          description: Merge patch for the spec. Empty for a pod, which is deleted.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        created:
+                          description: Whether the change created or resumed the workload, so that all of it stops.
+                          type: boolean
+                        marks:
+                          description: Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
                     unapproved:
                       description: 'Sizes before the increases since the last approval, latest first. Maximum: 8 entries.'
                       type: array
@@ -13055,6 +13494,130 @@ spec:
                   - gpus
                   - hourly
                   - running
+                x-kubernetes-list-type: atomic
+              leases:
+                description: 'Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace of the workload.
+                      type: string
+                    kind:
+                      description: Kind of the workload.
+                      type: string
+                      maxLength: 317
+                    apiVersion:
+                      description: API version of the workload.
+                      type: string
+                    name:
+                      description: Name of the workload.
+                      type: string
+                    uid:
+                      description: UID of the workload. Omitted until a workload that a task creates has been read.
+                      type: string
+                    agent:
+                      description: Agent that requested the change.
+                      type: string
+                    user:
+                      description: User who requested it.
+                      type: string
+                    task:
+                      description: Task that writes the workload, or that has its grant.
+                      type: string
+                    endsWithTask:
+                      description: Whether the task asked for the lease, so that deleting the task ends it.
+                      type: boolean
+                    grant:
+                      description: ID of the grant with which the lease ends.
+                      type: string
+                    policy:
+                      description: GuardPolicy whose exhausted budget ends the workload.
+                      type: string
+                    ending:
+                      description: How Interlock ends it.
+                      type: object
+                      properties:
+                        patch:
+                          description: Merge patch for the spec. Empty for a pod, which is deleted.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        created:
+                          description: Whether the change created or resumed the workload, so that all of it stops.
+                          type: boolean
+                        marks:
+                          description: Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                    duration:
+                      description: Length of the lease.
+                      type: string
+                    lastingShare:
+                      description: Thousandths of the workload's cost that remain after the lease.
+                      type: integer
+                      format: int64
+                    size:
+                      description: 'Under a grant: the most that its pods can request.'
+                      type: object
+                      properties:
+                        gpus:
+                          description: GPUs.
+                          type: integer
+                          format: int64
+                        milliCPUs:
+                          description: Thousandths of CPUs.
+                          type: integer
+                          format: int64
+                        memoryMiB:
+                          description: Memory in MiB.
+                          type: integer
+                          format: int64
+                        pods:
+                          description: Pods.
+                          type: integer
+                          format: int64
+                    version:
+                      description: Resource version on which the last write was allowed, until the next one is read.
+                      type: string
+                    pendingUntil:
+                      description: Until when the last admitted change may still be stored.
+                      type: string
+                      format: date-time
+                    from:
+                      description: When the workload first showed the change.
+                      type: string
+                      format: date-time
+                    until:
+                      description: When the lease ends.
+                      type: string
+                      format: date-time
+                    confirmedAt:
+                      description: When the budget was last measured to be exhausted.
+                      type: string
+                      format: date-time
+                    noticeAt:
+                      description: When Interlock announced the end.
+                      type: string
+                      format: date-time
+                    endedAt:
+                      description: When the lease ended. The entry is removed an hour later at most.
+                      type: string
+                      format: date-time
+                    foreign:
+                      description: Whether somebody has taken the workload over, or had it before.
+                      type: boolean
+                    message:
+                      description: What Interlock did at the end, or why it cannot end the workload now.
+                      type: string
+                  required:
+                  - namespace
+                  - kind
+                  - apiVersion
+                  - name
+                  - ending
                 x-kubernetes-list-type: atomic
               increases:
                 description: 'Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved. Maximum: 512 entries.'
@@ -13802,12 +14365,90 @@ spec:
                             minimum: 0
                             maximum: 999999999999
                       lease:
-                        description: How long the change lasts. The pool then reverts to its own spec, which the task never changes.
+                        description: How long the change lasts. A pool then reverts to its own spec. A workload returns to its earlier size, or stops if the task created it.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
                           message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                      grant:
+                        description: 'Instead of changes: a time and an amount within which the requester works on its own objects without approvals.'
+                        type: object
+                        properties:
+                          duration:
+                            description: How long the grant lasts after its admission. At most 30 days.
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                            - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
+                              message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
+                          gpus:
+                            description: GPUs that its workloads may have at a time. From 0 to 100000.
+                            type: integer
+                            format: int64
+                            minimum: 0
+                            maximum: 100000
+                          budget:
+                            description: What its GPUs may cost in total, in the currency of the PriceBooks. Required with gpus.
+                            pattern: ^[0-9]{1,12}(\.[0-9]{1,6})?$
+                            maxLength: 20
+                            x-kubernetes-int-or-string: true
+                            minimum: 0
+                            maximum: 999999999999
+                          cpus:
+                            description: 'CPUs that its workloads may request at a time, with 16 GiB of memory for each. Default: 32 per GPU, and at least 64. From 0 to 1000000.'
+                            type: integer
+                            format: int64
+                            minimum: 0
+                            maximum: 1000000
+                          serviceAccounts:
+                            description: 'Service accounts other than default that its pods may use. Maximum: 16 entries.'
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              maxLength: 253
+                            x-kubernetes-list-type: atomic
+                            maxItems: 16
+                          secrets:
+                            description: 'Existing Secrets that its pods may use. Maximum: 16 entries.'
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              maxLength: 253
+                            x-kubernetes-list-type: atomic
+                            maxItems: 16
+                          volumes:
+                            description: 'PersistentVolumeClaims that its pods may mount. Maximum: 16 entries.'
+                            type: array
+                            items:
+                              type: string
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              maxLength: 253
+                            x-kubernetes-list-type: atomic
+                            maxItems: 16
+                          actions:
+                            description: 'Actions that it also allows on the objects of others, such as Restart, unless they lose data or work. Maximum: 16 entries.'
+                            type: array
+                            items:
+                              type: string
+                              enum:
+                              - Restart
+                              - SetImage
+                              - SetResources
+                              - Reconfigure
+                              - Label
+                              - Cleanup
+                              - DeletePod
+                              - UndoRollout
+                              - PauseRollout
+                              - ResumeRollout
+                              - Suspend
+                            x-kubernetes-list-type: atomic
+                            maxItems: 16
+                        required:
+                        - duration
                       sandbox:
                         description: Sandbox in which the agent works on the task. It exists until the task has ended.
                         type: object
@@ -13986,6 +14627,8 @@ spec:
                       message: dependsOn names a change that is not in this task
                     - rule: "!has(self.writes) || !(has(self.changes) || has(self.lease) || has(self.sandbox) || has(self.verify) || self.onFailure == 'Rollback')"
                       message: a task with writes has no changes, lease, sandbox, checks or rollback
+                    - rule: '!has(self.grant) || !(has(self.changes) || has(self.writes) || has(self.lease) || has(self.sandbox) || has(self.verify))'
+                      message: a task with a grant has no changes, writes, lease, sandbox or checks
                 required:
                 - spec
               successfulTasksHistoryLimit:

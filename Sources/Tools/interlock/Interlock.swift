@@ -26,7 +26,7 @@ struct Interlock: AsyncParsableCommand {
                 name: "Everyday",
                 subcommands: [
                     StatusCommand.self, PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self,
-                    GrantCommand.self, HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self,
+                    HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self,
                     ConsoleCommand.self,
                 ]),
             CommandGroup(
@@ -38,7 +38,8 @@ struct Interlock: AsyncParsableCommand {
             CommandGroup(
                 name: "Agent",
                 subcommands: [
-                    AgentCommand.self, SubmitCommand.self, WaitCommand.self, PatchCommand.self, MCPCommand.self,
+                    AgentCommand.self, GrantCommand.self, SubmitCommand.self, WaitCommand.self, PatchCommand.self,
+                    MCPCommand.self,
                     ProposeCommand.self,
                 ]),
             CommandGroup(

@@ -33,8 +33,9 @@ struct RequestTests {
 
     @Test("every field of a task is offered, and only the key beside them")
     func complete() {
-        let withheld: Set<String> = []
         let fields = Set(Self.nodes(.object(AgentTaskSpec.schema.json)).map(\.path))
+        // A grant has its own tool.
+        let withheld = fields.filter { $0.hasPrefix(".grant") }
         let offered = Set(Self.nodes(Self.schema).map(\.path).filter { !$0.hasSuffix(".asJSON") })
         #expect(fields.subtracting(offered) == withheld && offered.subtracting(fields) == [".key"])
         #expect(fields.contains(".changes.verify.job.spec"))

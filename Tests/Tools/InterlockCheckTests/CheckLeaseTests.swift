@@ -16,7 +16,7 @@ struct CheckLeaseTests {
     }
 
     static let replicas =
-        "change \"c\": a task with a lease may only set replicas of GPUNodePools; remove everything else from it, or remove spec.lease"
+        "change \"c\": a task that leases nodes may only set replicas of GPUNodePools; remove everything else from it, or remove spec.lease"
 
     static let refused: [(change: String, message: String)] = [
         ("{name: c, target: {kind: GPUNodePool, name: pool}, spec: {replicas: 3, region: eu-west-1}}", replicas),

@@ -78,9 +78,9 @@ public struct WorkloadList: Sendable, Hashable {
         guard Self.mayRecord(request, under: context.policies) else { return hold }
         let input = GateInput(request, in: context)
         // The lease of an approved write starts when its requester makes it.
-        if request.isWriteWithoutTask || request.changes.allSatisfy({ $0.direct == nil }) {
-            admitLeases(input, names: jobs)
-        }
+        let startsLeases: Bool = request.isWriteWithoutTask || request.changes.allSatisfy { $0.direct == nil }
+        // This changes entries, so it must follow `replace`, which finds them by their content.
+        defer { if startsLeases { admitLeases(input, names: jobs) } }
         let isAudited = context.policies.audits(request)
         // A grant has its own limits. Its writes neither add to the requester's sums, nor reset them as an approval does.
         if request.grant == nil {

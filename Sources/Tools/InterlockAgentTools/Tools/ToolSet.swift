@@ -14,6 +14,11 @@ package enum ToolSet: String, Sendable, CaseIterable {
             var short = tool
             // Results explain themselves, and their schemas are most of the text.
             (short.output, short.examples) = (nil, [])
+            if tool.name == "request_grant" {
+                short.arguments = JSONObject(tool.arguments.map { ($0.key, Self.outline(of: $0.value)) })
+                // Few grants need these.
+                (short.arguments["actions"], short.arguments["cpus"]) = (nil, nil)
+            }
             guard let changes = tool.arguments["changes"] else { return short }
             for (name, schema) in tool.arguments where !Self.describedArguments.contains(name) {
                 short.arguments[name] = Self.outline(of: schema)

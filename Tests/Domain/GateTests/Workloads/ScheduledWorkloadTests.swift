@@ -122,12 +122,13 @@ struct ScheduledWorkloadTests {
         #expect(total == HourlyCost(mostOf: [(amount: 1_000_000, until: nil)]))
     }
 
-    @Test("a plan has the peak as its rate, and the runs as its month and its worst case")
+    @Test("a plan has the peak as its rate, and the runs as its month and as its cost until someone reacts")
     func plan() throws {
         let world = WorkloadWorld { $0.match.kinds = [Self.cronJob] }
         let nightly = Self.spec("0 2 * * *")
         let created = try #require(world.assess(Self.change(to: nightly)).plan.cost)
-        #expect(created.hourlyDelta == Money(2) && created.monthly.delta == Money(62) && created.worstCase == Money(2))
+        #expect(created.hourlyDelta == Money(2) && created.monthly.delta == Money(62) && created.unnoticed == Money(2))
+        #expect(created.worstCase == nil, "nothing ends the schedule")
         #expect(created.note?.contains("CronJob train runs for at most 31 hours per month") == true)
         let endless = try #require(
             world.assess(Self.change(from: nightly, to: Self.spec("0 2 * * *", deadline: nil))).plan.cost)

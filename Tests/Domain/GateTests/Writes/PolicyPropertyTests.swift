@@ -128,7 +128,9 @@ struct PolicyPropertyTests {
         var source = Source(random: SeededGenerator(seed: seed))
         var seen: Set<Decision> = []
         for round in 0..<12 {
-            let kinds = (source.some(Self.kinds) + ["Deployment.apps"]).withoutRepetition.joined(separator: ", ")
+            // Only `allow` can open Secrets, so the deprecated form has no equivalent for that.
+            let kinds = (source.some(Self.kinds.filter { $0 != "Secret" }) + ["Deployment.apps"]).withoutRepetition
+                .joined(separator: ", ")
             let routine = source.routine()
             let value = "{field: Env, name: LOG, values: [a]}"
             let (hasValue, isWaived) = (source.pick([true, false]), source.pick([true, false, false]))

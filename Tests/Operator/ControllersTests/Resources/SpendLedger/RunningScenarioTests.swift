@@ -61,8 +61,11 @@ struct RunningScenarioTests {
             }
             try await scenario.withController {
                 try await cluster.edit(GPUNodePool.self, scenario.capacity.pool, ["spec": ["replicas": 2]])
-                let denied = try await scenario.capacity.expect("be denied") { $0.status.verdict?.decision == .deny }
-                #expect(denied.status.verdict?.rules.first?.message.contains("closed until 2099-05-01") == true)
+                // Right after the start, the first denial can be that the ledger is not read yet.
+                _ = try await scenario.capacity.expect("be denied by the closing") {
+                    $0.status.verdict?.decision == .deny
+                        && $0.status.verdict?.rules.first?.message.contains("closed until 2099-05-01") == true
+                }
                 try await cluster.edit(GPUNodePool.self, scenario.capacity.pool, ["spec": ["replicas": 1]])
                 let end = try await scenario.pass(seconds: 470 * 3_600 - 841).status
                 try await scenario.expectNodes(0)
