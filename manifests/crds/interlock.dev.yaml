@@ -2723,7 +2723,7 @@ spec:
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
                   gpus:
-                    description: GPUs that its running pods hold.
+                    description: GPUs that its unfinished workloads request.
                     type: integer
                     format: int64
                   objects:

@@ -575,5 +575,5 @@ enum FullObjects {
 }
 
 extension String {
-    fileprivate func prefixed(by text: String) -> String { text + self }
+    func prefixed(by text: String) -> String { text + self }
 }

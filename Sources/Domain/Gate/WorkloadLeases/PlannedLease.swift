@@ -42,12 +42,14 @@ struct PlannedLease: Sendable, Hashable {
         let isNewlyAnnotated: Bool =
             change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
         let annotated: DurationString? = try length(in: annotation)
-        let asked: DurationString? = request.lease ?? annotated
+        // The Jobs of a task that leases nodes end by their deadlines, and the nodes go with the task.
+        let ofTask: DurationString? = request.changes.contains(where: \.kind.isOwn) ? nil : request.lease
+        let asked: DurationString? = ofTask ?? annotated
         let byDefault: DurationString? =
             annotation == "none"
             ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
         guard asked != nil || byDefault != nil || running != nil else { return nil }
-        let isAskedAnew: Bool = asked != nil && (request.lease != nil || isNewlyAnnotated)
+        let isAskedAnew: Bool = asked != nil && (ofTask != nil || isNewlyAnnotated)
         do throws(WorkloadEnding.Refusal) {
             if change.state.annotations[InterlockKey.keep] != nil {
                 throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")

@@ -82,5 +82,5 @@ extension AgentTask {
 
 extension AgentTaskSpec {
     /// Whether its lease adds nodes to pools. The lease of a workload is ended from the ledger instead.
-    package var leasesPools: Bool { lease != nil && changes.allSatisfy { $0.target.kind.isOwn } }
+    package var leasesPools: Bool { lease != nil && (changes.contains(where: \.target.kind.isOwn) || changes.isEmpty) }
 }

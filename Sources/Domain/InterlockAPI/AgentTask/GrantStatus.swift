@@ -58,7 +58,7 @@ package struct GrantStatus: SchemaObject {
             "assumed", \.assumed,
             "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
-        .observed("gpus", \.gpus, "GPUs that its running pods hold."),
+        .observed("gpus", \.gpus, "GPUs that its unfinished workloads request."),
         .collection("objects", \.objects, "Objects that were created under it, as kind/name, by their UIDs."),
         .observed("workloadCount", \.workloadCount, "Number of workloads whose creation it has allowed."),
         .observed("writeCount", \.writeCount, "Number of writes that it has allowed."),

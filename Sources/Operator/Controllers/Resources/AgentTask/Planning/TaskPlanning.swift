@@ -86,7 +86,7 @@ extension Planner {
     private static func unavailable(_ spec: AgentTaskSpec) -> [String] {
         var messages: [String] = []
         if let message = spec.lease.flatMap(LeasedChange.problem) { messages.append(message) }
-        if spec.lease != nil, !spec.leasesPools, spec.changes.contains(where: \.target.kind.isOwn) {
+        if spec.leasesPools, spec.changes.contains(where: { !$0.target.kind.isOwn && $0.operation != .run }) {
             messages.append("a lease is either for pools or for workloads; request them in separate tasks")
         }
         let names = spec.allChanges.compactMap(\.pool) + [spec.sandbox?.warmPool].compactMap(\.self)
