@@ -26,7 +26,11 @@ package struct SubmitFiles {
                 skipped.add(object, because: .hookNotRun(operation))
             }
         }
-        guard !applied.isEmpty else { throw ClientError(.invalid, "the files contain no objects to apply") }
+        guard !applied.isEmpty else {
+            throw ClientError(
+                .invalid,
+                "the files contain no objects to apply; hooks that this Helm command would not run do not count")
+        }
         let mark: [UInt8] = Array("# Source: ".utf8)
         manifests = try Self.manifests(applied, isFromHelm: texts.contains { $0.bytes.firstRange(of: mark) != nil })
         let before: [ManifestObject] = try Self.objects(in: earlier ?? [], skipped: &skipped)

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -95,7 +96,11 @@ package struct RestorePlan: Sendable {
             let admitted = try AgentConfig(json: item.object).status.admitted
             return admitted.map { "admitted as \($0.riskClass.rawValue)" } ?? "not admitted; it will be planned again"
         case AgentTask.kind:
-            let phase = try AgentTask(json: item.object).status.phase
+            let status: AgentTaskStatus = try AgentTask(json: item.object).status
+            if let grant = status.grant, grant.endedAt == nil {
+                return "its grant continues: \(grant.summary(at: grant.through)) at the time of the backup"
+            }
+            let phase: TaskPhase? = status.phase
             if phase == .awaitingApproval { return "will be planned again; earlier approvals do not count" }
             return phase?.isEnd == true ? nil : "had not ended; it is suspended until its spec changes"
         case SpendLedger.kind:

@@ -28,7 +28,8 @@ extension UserFile {
             if !exists || status.st_mode & S_IFMT == S_IFREG, let target = try target(of: path) {
                 try replace(target, by: bytes, like: exists ? status : nil)
             } else {
-                let file = try FileDescriptor.open(path, .writeOnly, options: [.truncate, .closeOnExec])
+                // The shell that opened a descriptor has already emptied its file, unless the user wants to append.
+                let file = try FileDescriptor.open(path, .writeOnly, options: [.append, .closeOnExec])
                 try file.closeAfter { _ = try file.writeAll(bytes) }
             }
         } catch {

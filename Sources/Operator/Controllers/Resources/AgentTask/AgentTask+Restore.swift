@@ -31,7 +31,7 @@ extension AgentTask {
         if status.phase?.isEnd == true || status.admittedGrant != nil {
             var ended = status
             ended.session?.id = fresh.session?.id ?? ""
-            (ended.observedGeneration, ended.restoredAt) = (generation, now)
+            (ended.observedGeneration, ended.restoredAt) = (generation, status.phase?.isEnd == true ? now : nil)
             for index in ended.conditions.indices { ended.conditions[index].observedGeneration = generation }
             return ended
         }

@@ -28,14 +28,17 @@ struct GrantRequestCommand: AsyncParsableCommand {
 
     @Option(
         name: .customLong("for"),
-        help: ArgumentHelp("How long the grant lasts after its admission.", valueName: "duration"))
+        help: ArgumentHelp("How long the grant lasts after its admission.", valueName: "duration"),
+        transform: DurationArgument.init(explaining:))
     var duration: DurationArgument
 
     @Option(help: ArgumentHelp("GPUs that your workloads may have at a time.", valueName: "count"))
     var gpus: Int = 0
 
-    @Option(help: ArgumentHelp("What these GPUs may cost in total. Required with --gpus.", valueName: "amount"))
-    var budget: MoneyArgument?
+    @Option(
+        help: ArgumentHelp("What these GPUs may cost in total. Required with --gpus.", valueName: "amount"),
+        transform: AmountArgument.init(explaining:))
+    var budget: AmountArgument?
 
     @Option(
         help: ArgumentHelp(
@@ -81,7 +84,9 @@ struct GrantRequestCommand: AsyncParsableCommand {
             "The agent's AgentConfig. Default: the AgentConfig that lists you as a user.", valueName: "name"))
     var agent: String?
 
-    @Option(help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"))
+    @Option(
+        help: ArgumentHelp("Wait this long for the approval, such as 30m.", valueName: "duration"),
+        transform: DurationArgument.init(explaining:))
     var wait: DurationArgument?
 
     @OptionGroup var connection: ConnectionOptions
