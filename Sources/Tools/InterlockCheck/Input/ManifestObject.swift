@@ -39,17 +39,19 @@ package struct ManifestObject: Sendable {
     private static func objects(
         _ value: JSONValue, _ document: YAMLDocument, _ source: SourceText, _ root: JSONPointer
     ) -> [ManifestObject] {
-        guard case .array(let items)? = value["items"], isList(value["kind"]?.stringValue, items) else {
+        // The objects of a misspelled list are checked too, so that a typing error does not hide them.
+        let field: String = ["items", "Items", "item"].first { value[$0] != nil } ?? "items"
+        guard case .array(let items)? = value[field], isList(value["kind"]?.stringValue, items) else {
             return [ManifestObject(value: value, source: source, document: document, root: root)]
         }
         return items.enumerated().flatMap { index, item in
-            objects(item, document, source, root.appending("items").appending(index))
+            objects(item, document, source, root.appending(field).appending(index))
         }
     }
 
     private static func isList(_ kind: String?, _ items: [JSONValue]) -> Bool {
         guard let kind else { return !items.isEmpty && items.allSatisfy { $0["kind"] != nil } }
-        return kind.lowercased().hasSuffix("list")
+        return kind.lowercased().hasSuffix("list") || kind.lowercased() == "lists"
     }
 
     /// The position of a field, as in `spec.changes[0].target`. For a missing field, that of its closest parent.
