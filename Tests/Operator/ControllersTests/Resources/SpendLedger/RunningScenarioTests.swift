@@ -62,7 +62,7 @@ struct RunningScenarioTests {
             try await scenario.withController {
                 try await cluster.edit(GPUNodePool.self, scenario.capacity.pool, ["spec": ["replicas": 2]])
                 // Right after the start, the first denial can be that the ledger is not read yet.
-                _ = try await scenario.capacity.expect("be denied by the closing") {
+                let denied = try await scenario.capacity.expect("be denied by the closing") {
                     $0.status.verdict?.decision == .deny
                         && $0.status.verdict?.rules.first?.message.contains("closed until 2099-05-01") == true
                 }
