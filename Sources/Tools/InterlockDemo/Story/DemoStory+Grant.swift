@@ -5,6 +5,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import YAML
 
 /// The scene with a grant. It uses the agent of the scene before.
 extension DemoStory {
@@ -40,10 +41,14 @@ extension DemoStory {
     private func startExperiment() async -> String? {
         report.command("kubectl create -f examples/agents/experiment.yaml", as: DemoUser.agent.rawValue)
         do {
-            try await stage.session(of: .agent).write(example: "examples/agents/experiment.yaml", by: .create)
+            let text: String = try EmbeddedFiles.text(of: "examples/agents/experiment.yaml")
+            for document in try YAMLParser.documents(in: text, source: "experiment") {
+                _ = try await stage.session(of: .agent).client.create(
+                    Self.jobs, namespace: Self.shop, object: document.value)
+            }
             return nil
         } catch {
-            return ClientError(error).message
+            return (error as? APIError)?.status?.message ?? "\(error)"
         }
     }
 }
