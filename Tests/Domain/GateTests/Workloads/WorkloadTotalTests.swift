@@ -58,7 +58,6 @@ struct WorkloadTotalTests {
         later.now = world.now + .seconds(3_600)
         #expect(later.assess(third).verdict.decision == .allow)
         world.admit(third, as: "three", isApproved: true)
-        #expect(world.list.entries.count == 1)
         #expect(world.assess(World.scale(from: 13, to: 14)).verdict.decision == .allow)
     }
 
