@@ -125,7 +125,9 @@ def execute(cluster: Cluster) -> None:
 def dry_run(cluster: Cluster) -> None:
     # Statistics are written in order and with a delay, so a real write before and after shows that they are complete.
     def counted_after(note: str) -> int:
-        _refused(cluster, "create", "secret", "generic", note)
+        container = {"name": "main", "image": "example.com/app:1", "resources": {"limits": {"nvidia.com/gpu": 100}}}
+        too_large = json.dumps({"spec": {"containers": [container]}})
+        expect_text(_refused(cluster, "run", note, "--image", "example.com/app:1", "--overrides", too_large), DENIED)
 
         def check() -> int:
             writes = json.loads(cluster.alice.run("interlock", "agent", "writes", "--output", "json"))

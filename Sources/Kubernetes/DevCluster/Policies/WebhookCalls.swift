@@ -12,10 +12,19 @@ final class WebhookCalls: Sendable {
     private struct State {
         var due: (version: String, request: JSONValue, webhooks: [ValidatingWebhook])?
         var passed: Set<String> = []
+        var identity: (name: String, uid: String)?
     }
 
     // A mutex: a request can change its thread.
     private let state: Mutex<State> = Mutex(State())
+
+    /// The name and the UID of a new object. When the write begins again, they must stay those that the webhooks have seen.
+    func identity(orNew new: (name: String, uid: String)) -> (name: String, uid: String) {
+        state.withLock { state in
+            if state.passed.isEmpty { state.identity = new }
+            return state.identity ?? new
+        }
+    }
 
     /// Throws unless the webhooks have allowed the write to this version of the object.
     func require(_ webhooks: [ValidatingWebhook], for attributes: AdmissionAttributes) throws(Status) {

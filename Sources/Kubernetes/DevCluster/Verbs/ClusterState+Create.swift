@@ -17,10 +17,12 @@ extension ClusterState {
         var name = object.metadataText("name")
         let prefix = object.metadataText("generateName")
         let isGenerated = name.isEmpty && !prefix.isEmpty
-        if isGenerated { name = generatedName(prefix, resource, info) }
+        let identity = admission.recorder.webhooks.identity(
+            orNew: (isGenerated ? generatedName(prefix, resource, info) : name, Randomness.uid()))
+        name = identity.name
         object.setMetadata("name", name.isEmpty ? nil : .string(name))
         for member in ["deletionTimestamp", "deletionGracePeriodSeconds"] { object.setMetadata(member, nil) }
-        object.setMetadata("uid", .string(Randomness.uid()))
+        object.setMetadata("uid", .string(identity.uid))
         object.setMetadata("creationTimestamp", .string(now.description))
         object.setMetadata("generation", resource.hasGeneration ? 1 : nil)
         if resource.hasStatus, resource.kind.plural != "namespaces" { object["status"] = nil }
