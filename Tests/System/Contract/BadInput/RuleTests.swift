@@ -48,6 +48,9 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             [remove("/spec/changes/2/pool"), add("/spec/changes/2/operation", "Apply")]),
         BrokenRule(AgentTask.kind, "pool is only for operation Run", [add("/spec/changes/0/pool", "h100")]),
         BrokenRule(
+            AgentTask.kind, "a task with a grant has no changes, writes, lease, sandbox or checks",
+            [add("/spec/grant", ["duration": "1h"])]),
+        BrokenRule(
             AgentTask.kind,
             "kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1",
             [add("/spec/changes/0/target/kind", "Deployment")]),
@@ -103,6 +106,9 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
         BrokenRule(
             GuardPolicy.kind, "values requires the action SetValue",
             [add("/spec/allow/-", ["values": [["field": "RuntimeClassName", "values": ["a"]]]])]),
+        BrokenRule(
+            GuardPolicy.kind, "lease requires the action Create or Scale or Resume or Any",
+            [add("/spec/allow/-", ["lease": "4h"])]),
         BrokenRule(GuardPolicy.kind, "commands requires the action Exec", [add("/spec/allow/-", ["commands": ["ps"]])]),
         BrokenRule(GuardPolicy.kind, "upTo and maxPerHour require actions", [add("/spec/allow/-", ["maxPerHour": 1])]),
         BrokenRule(

@@ -77,10 +77,21 @@ enum ValidObjects {
              patch: [{op: replace, path: /spec/replicas, value: 3}]}
         """
 
+    private static let grantSpec = """
+          agent: devops-assistant
+          objective: Find the best learning rate
+          justification: The sweep has 40 runs
+          grant: {duration: 8h, gpus: 16, budget: "300", cpus: 64, serviceAccounts: [a], secrets: [s], volumes: [v], actions: [Restart]}
+        """
+
     private static let yaml = """
         kind: AgentTask
         spec:
         \(taskSpec)
+        ---
+        kind: AgentTask
+        spec:
+        \(grantSpec)
         ---
         kind: AgentTask
         spec:
@@ -337,6 +348,13 @@ enum ValidObjects {
             metadata: {labels: {team: checkout}, annotations: {example.com/ticket: INC-1}}
             spec:
             \(taskSpec.replacing("\n", with: "\n    "))
+        ---
+        kind: ScheduledTask
+        spec:
+          schedule: "0 8 * * *"
+          taskTemplate:
+            spec:
+            \(grantSpec.replacing("\n", with: "\n    "))
         ---
         kind: ScheduledTask
         spec:
