@@ -213,14 +213,15 @@ def helm_upgrade(cluster: Cluster) -> None:
 def helm_alone(cluster: Cluster) -> None:
     agent, chart = _agent(cluster), HERE / "chart"
     install = ["install", "news", str(chart), "--set", "service=true"]
-    for command, exists in ((install, False), (["uninstall", "news"], True)):
-        before = _tasks(cluster)
+    # The agent could take back its own new release without a person, so it uninstalls that of a person.
+    for command, exists in ((install, False), (["uninstall", "search"], True)):
+        name, before = command[1], _tasks(cluster)
         refused = agent.attempt("helm", *command)
         expect_text(refused.stdout + refused.stderr, HELD)
         releases = json.loads(cluster.admin.run("helm", "list", "-n", SHOP, "--deployed", "-o", "json"))
-        expect("the release after a refusal", "news" in [release["name"] for release in releases], exists)
+        expect("the release after a refusal", name in [each["name"] for each in releases], exists)
         names = cluster.admin.run("kubectl", "get", "deployments,services,configmaps", "-n", SHOP, "-o", "name")
-        expect("its objects after a refusal", names.count("/news"), 3 if exists else 0)
+        expect("its objects after a refusal", names.count(f"/{name}"), 3 if exists else 0)
         (task,) = set(_tasks(cluster)) - set(before)
         cluster.alice.approve(SHOP, f"agenttask/{task}")
         _wait(cluster, task)
