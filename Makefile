@@ -1,7 +1,7 @@
 # Thin: every target is one command that can be run by hand. CI runs the same ones (.ci/run).
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-VERSION = $(shell Scripts/version)
+VERSION = $(shell Scripts/release/version)
 
 help: ## Show what there is
 	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' Makefile
@@ -19,16 +19,16 @@ test-all: bootstrap-tests ## Also run the suites that mostly wait: leader electi
 	@Scripts/test --all
 
 test-release: bootstrap-tests ## Run the demo and the contract suite's story on the release build
-	@Scripts/test-release
+	@Scripts/suites/release-build
 
 contract: bootstrap-tests ## Run the contract suite on Kubernetes' own API server: make contract KUBERNETES_VERSION=1.30.3
-	@Scripts/contract $(ARGS)
+	@Scripts/suites/contract $(ARGS)
 
-e2e: bootstrap-tests ## Install the chart and the image on a node, and run the story in pods (Scripts/e2e --help)
-	@Scripts/e2e
+e2e: bootstrap-tests ## Install the chart and the image on a node, and run the story in pods (Scripts/suites/e2e --help)
+	@Scripts/suites/e2e
 
 tsan: bootstrap ## Run the tests of what holds threads, locks and sockets under the thread sanitizer
-	Scripts/tsan
+	Scripts/suites/tsan
 
 verify: ## Check formats, linters, house rules, links, the version, workflows and the module graph; builds nothing
 	@Scripts/bootstrap --verify
@@ -41,28 +41,28 @@ format: bootstrap ## Format every Swift file
 	swift format --in-place --parallel --recursive --configuration .swift-format Package.swift Sources Tests Benchmarks
 
 generate: bootstrap ## Write the generated files anew
-	Scripts/generate
+	Scripts/generate/from-code
 
 bench: bootstrap ## Measure the parts, and the controller on Kubernetes: make bench ARGS='--only flood --program FILE'
 	swift build --disable-default-traits --configuration release --product interlock
 	swift run --disable-default-traits --configuration release interlock-bench $(ARGS)
 
 bench-peer: bootstrap ## Measure beside a controller on client-go, on one real API server (KUBE_TEST_API and PEER)
-	Scripts/bench-peer $(ARGS)
+	Scripts/bench/peer $(ARGS)
 
 bench-writes: bootstrap-tests ## Measure an agent's write against a person's, with the controller in pods
 	swift build --disable-default-traits --configuration release --product interlock
-	INTERLOCK=.build/release/interlock Scripts/e2e --benchmark
+	INTERLOCK=.build/release/interlock Scripts/suites/e2e --benchmark
 
 soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000, or ARGS='--seeds 50 --from 200 --rate 400'
-	Scripts/soak $(ARGS)
+	Scripts/suites/soak $(ARGS)
 
 fuzz: bootstrap ## Give the readers and evaluators inputs that nobody would write: make fuzz ARGS='--target cel --inputs 1000000'
-	Scripts/fuzz $(ARGS)
+	Scripts/suites/fuzz $(ARGS)
 
 package: ## Build the packages in dist/: Debian package, tarball, image, bill of materials, install.yaml, Helm chart, krew manifest
 	@Scripts/bootstrap --packages
-	@Scripts/package $(ARGS)
+	@Scripts/release/package $(ARGS)
 
 image: ## Build the container image with docker or podman (ENGINE=…)
 	$(or $(ENGINE),$(shell command -v docker || command -v podman || echo docker)) build --tag interlock:$(VERSION) \

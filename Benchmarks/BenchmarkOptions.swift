@@ -44,7 +44,7 @@ struct BenchmarkOptions: ParsableArguments {
     var program: String?
 
     @Option(help: ArgumentHelp("The script that runs Kubernetes for a section.", valueName: "path"))
-    var server = "Scripts/bench-server"
+    var server = "Scripts/bench/server"
 
     @Option(help: ArgumentHelp("A folder that keeps the journal.", valueName: "folder"))
     var journal: String?

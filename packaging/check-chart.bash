@@ -1,4 +1,4 @@
-# The Helm chart: check_chart needs no cluster, check_chart_upgrades an empty one. Sourced by Scripts/package-check.
+# The Helm chart: check_chart needs no cluster, check_chart_upgrades an empty one. Sourced by Scripts/suites/packages.
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_chart() {
@@ -45,7 +45,7 @@ check_chart_upgrades() {
 }
 
 make_chart() {
-    if [ ! -d "$work/chart" ]; then python3 packaging/chart.py "$work/chart" "$(Scripts/version)"; fi
+    if [ ! -d "$work/chart" ]; then python3 packaging/chart.py "$work/chart" "$(Scripts/release/version)"; fi
 }
 
 # render ARGUMENT…: the chart for a cluster with all kinds.

@@ -1,4 +1,4 @@
-# All ways of installing, in turn, on a real API server. Sourced by Scripts/package-check.
+# All ways of installing, in turn, on a real API server. Sourced by Scripts/suites/packages.
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_cluster() {

@@ -1,4 +1,4 @@
-# The packages in dist/. Sourced by Scripts/package-check.
+# The packages in dist/. Sourced by Scripts/suites/packages.
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_files() {
@@ -129,6 +129,6 @@ check_same() {
 }
 
 built_again() {
-    INTERLOCK=${INTERLOCK:-.build/release/interlock} Scripts/package "$work/again"
+    INTERLOCK=${INTERLOCK:-.build/release/interlock} Scripts/release/package "$work/again"
     diff dist/SHA256SUMS "$work/again/SHA256SUMS"
 }

@@ -1,4 +1,4 @@
-# Each package in a Debian where nothing was ever built. Sourced by Scripts/package-check.
+# Each package in a Debian where nothing was ever built. Sourced by Scripts/suites/packages.
 # shellcheck disable=SC2154 # $work is its folder for temporary files
 
 check_fresh() {

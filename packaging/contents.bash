@@ -1,4 +1,4 @@
-# What is in the packages. Sourced by Scripts/package, Scripts/e2e and packaging/image-files, from the project's folder.
+# What is in the packages. Sourced by Scripts/release/package, Scripts/suites/e2e and packaging/image-files, from the project's folder.
 
 # usr_of PROGRAM VERSION FOLDER ZSH_FOLDER: the tree that belongs into /usr or /usr/local.
 usr_of() {

@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: Scripts/version --check "$GITHUB_REF_NAME"
+      - run: Scripts/release/version --check "$GITHUB_REF_NAME"
 
   tests:
     needs: version
@@ -48,7 +48,7 @@ jobs:
       - run: make bootstrap package
         env:
           URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
-      - run: Scripts/package-check files fresh
+      - run: Scripts/suites/packages files fresh
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.architecture }}
@@ -72,7 +72,7 @@ jobs:
       - run: python3 packaging/release.py release dist/amd64 dist/arm64
       # A draft, so that a person reads it before anybody can install it.
       - run: |
-          Scripts/version --notes >notes.md
+          Scripts/release/version --notes >notes.md
           gh release create "$GITHUB_REF_NAME" release/* --draft --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}

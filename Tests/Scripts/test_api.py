@@ -1,4 +1,4 @@
-"""Scripts/api-check, on small modules that the compiler really makes."""
+"""Scripts/check/api, on small modules that the compiler really makes."""
 
 import json
 import os
@@ -53,7 +53,7 @@ class ReleasedNames(ProjectTest):
                 check=True,
             )
         result = subprocess.run(
-            [sys.executable, self.project / "Scripts/api-check", *options],
+            [sys.executable, self.project / "Scripts/check/api", *options],
             env=os.environ | {"TMPDIR": self.environment["TMPDIR"]},
             stdout=subprocess.PIPE,
             text=True,

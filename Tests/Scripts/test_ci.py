@@ -4,15 +4,17 @@ import re
 
 from project import ROOT, ProjectTest
 
-STAGES = "api-check bootstrap build browser-check library-check package-check contract e2e test test-release".split()
+STAGES = """bootstrap build test check/api suites/browser suites/library suites/packages suites/contract suites/e2e
+    suites/release-build""".split()
 
 
 class Stages(ProjectTest):
     def setUp(self):
         super().setUp()
         self.stand_in("make", 'echo "make $*" >>calls')
-        for name in STAGES:
-            self.stand_in(f"Scripts/{name}", f'echo "{name} ${{KUBERNETES_VERSION:-}}${{KUBE_TEST_API:-}}" >>calls')
+        for path in STAGES:
+            name = path.split("/")[-1]
+            self.stand_in(f"Scripts/{path}", f'echo "{name} ${{KUBERNETES_VERSION:-}}${{KUBE_TEST_API:-}}" >>calls')
         for name in "build", "up":
             self.stand_in(f"newest/{name}", "")
         self.environment |= {"INTERLOCK_BUILD_CACHE": "", "KUBE_TEST_API": "newest"}
@@ -24,7 +26,7 @@ class Stages(ProjectTest):
         status, lines = self.shell(".ci/run", KUBERNETES_VERSION="1.31.0")
         self.assertEqual(status, 0)
         self.assertRegex(lines[-2], "^total time")
-        expected = {"make verify", "api-check ", "make test", "contract 1.34.3", "contract newest", "e2e 1.30.3"}
+        expected = {"make verify", "api ", "make test", "contract 1.34.3", "contract newest", "e2e 1.30.3"}
         self.assertLessEqual(expected | {"test ", "make demo ARGS=--once"}, set(self.calls()))
 
     def test_the_parts_on_github_run_each_stage_once(self):
@@ -50,7 +52,7 @@ class Stages(ProjectTest):
         self.assertIn("e2e 1.30.3", self.calls())
 
     def test_what_cannot_run_is_named_in_the_last_lines(self):
-        self.stand_in("Scripts/e2e", "echo 'skipped: no node'; exit 77")
+        self.stand_in("Scripts/suites/e2e", "echo 'skipped: no node'; exit 77")
         self.stand_in("make", "[ $1 != test ] || printf 'skipped: CEL\n5 passed, 0 failed\n'")
         status, lines = self.shell(".ci/run", KUBE_TEST_API="missing")
         self.assertEqual(lines[-4], "skipped: make test: CEL")
@@ -61,7 +63,7 @@ class Stages(ProjectTest):
     def test_a_stage_fails_by_its_status_or_its_count(self):
         for script in "exit 1", "exit 77", "echo '0 passed, 1 failed'", "kill -KILL $$":
             with self.subTest(script):
-                self.stand_in("Scripts/e2e", script)
+                self.stand_in("Scripts/suites/e2e", script)
                 status, lines = self.shell(".ci/run")
                 self.assertEqual(
                     (status, lines[-2:]), (1, ["failed: the story in pods on Kubernetes 1.30", "0 passed, 1 failed"])

@@ -1,4 +1,4 @@
-"""Scripts/folder-graph and Scripts/module-graph, on small projects."""
+"""Scripts/check/folder-graph and Scripts/check/module-graph, on small projects."""
 
 import json
 import re
@@ -21,7 +21,7 @@ class Folders(GraphTest):
 
     def setUp(self):
         super().setUp()
-        order = (self.project / "Scripts/folder-graph").read_text().split("ORDER = [")[1].split("]")[0]
+        order = (self.project / "Scripts/check/folder-graph").read_text().split("ORDER = [")[1].split("]")[0]
         for folder in re.findall(r'"(.*)"', order):
             self.swift(f"{folder}/Empty.swift", "")
         self.swift("Shared/Runtime/Base.swift", "struct Base {}")
@@ -43,7 +43,7 @@ class Folders(GraphTest):
 
     def check(self, low):
         self.swift(self.LOW, low)
-        return self.shell("Scripts/folder-graph")
+        return self.shell("Scripts/check/folder-graph")
 
     def test_an_arrow_back_fails_with_file_line_and_name(self):
         uses = [
@@ -109,8 +109,8 @@ class Folders(GraphTest):
         for name, used in {"A": "B", "B": "(A, C)", "C": "A", "D": "A"}.items():
             self.write(f"Other/{name}/{name}.swift", f"struct {name} {{ let next: {used} }}")
         report = ["folders: 4", "in the largest circle: 3 A B C", "pairs that use each other: 1", "  A <-> B"]
-        self.assertEqual(self.shell("Scripts/folder-graph Other"), (0, report))
-        self.assertEqual(self.shell("Scripts/folder-graph Missing")[0], 2)
+        self.assertEqual(self.shell("Scripts/check/folder-graph Other"), (0, report))
+        self.assertEqual(self.shell("Scripts/check/folder-graph Missing")[0], 2)
 
 
 class Modules(GraphTest):
@@ -124,7 +124,7 @@ class Modules(GraphTest):
             needs = [{"byName": [module, None]} for module in declared.get(name, [])]
             targets.append({"name": name, "path": path, "exclude": [], "dependencies": needs})
         self.stand_in("swift", f"echo '{json.dumps({'targets': targets})}'")
-        return self.shell("Scripts/module-graph")
+        return self.shell("Scripts/check/module-graph")
 
     def assert_fault(self, result, fault):
         self.assertEqual(result[0], 1)

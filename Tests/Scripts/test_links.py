@@ -1,4 +1,4 @@
-"""Scripts/link-check, on a made-up manual."""
+"""Scripts/check/links, on a made-up manual."""
 
 import shutil
 import subprocess
@@ -15,8 +15,8 @@ class LinkCheck(unittest.TestCase):
         self.project = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.project)
         # In a hidden folder, which it does not search: the pages that the real scripts name are not here.
-        (self.project / ".scripts/lib").mkdir(parents=True)
-        for name in "link-check", "lib/markdown.py":
+        for name in "check/links", "lib/markdown.py":
+            (self.project / ".scripts" / name).parent.mkdir(parents=True)
             shutil.copy(SCRIPTS / name, self.project / ".scripts" / name)
         self.write("docs/README.md", "[Prices](guides/prices.md)")
         self.write("docs/guides/prices.md", "# Prices\n\n## List prices\n")
@@ -26,7 +26,7 @@ class LinkCheck(unittest.TestCase):
         (self.project / path).write_text(text, encoding="utf-8")
 
     def faults(self, *arguments):
-        command = [sys.executable, ".scripts/link-check", *arguments]
+        command = [sys.executable, ".scripts/check/links", *arguments]
         done = subprocess.run(command, cwd=self.project, capture_output=True, text=True, check=False)
         self.assertEqual((done.returncode, done.stderr), (1 if done.stdout else 0, ""))
         return done.stdout.splitlines()

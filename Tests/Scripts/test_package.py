@@ -1,4 +1,4 @@
-"""Scripts/package and the folder that it is given."""
+"""Scripts/release/package and the folder that it is given."""
 
 from project import ProjectTest
 
@@ -29,7 +29,7 @@ class Folder(ProjectTest):
         self.chart = self.write("releases/interlock-0.1.0.tgz", "old")
 
     def package(self, program):
-        status, lines = self.shell("Scripts/package releases", INTERLOCK=program)
+        status, lines = self.shell("Scripts/release/package releases", INTERLOCK=program)
         self.assertEqual([file.read_text() for file in self.others], ["keep"] * 3)
         return status, lines
 

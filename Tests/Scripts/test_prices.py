@@ -1,4 +1,4 @@
-"""The built-in price tables: their notices, and Scripts/list-prices."""
+"""The built-in price tables: their notices, and Scripts/generate/list-prices."""
 
 import runpy
 import shutil
@@ -29,7 +29,7 @@ class Tables(unittest.TestCase):
 
     def renew(self, book):
         (self.tables / "book.yaml").write_text(book)
-        command = [sys.executable, ROOT / "Scripts/list-prices", "--tables", ".", "--imported", "book.yaml"]
+        command = [sys.executable, ROOT / "Scripts/generate/list-prices", "--tables", ".", "--imported", "book.yaml"]
         status = subprocess.run(command, cwd=self.tables, capture_output=True, check=False).returncode
         return status, (self.tables / "aws.txt").read_text().splitlines()
 

@@ -1,4 +1,4 @@
-"""Scripts/reference, on made-up sources. No test here needs PyYAML."""
+"""Scripts/generate/reference, on made-up sources. No test here needs PyYAML."""
 
 import contextlib
 import io

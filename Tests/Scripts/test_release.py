@@ -19,7 +19,7 @@ class Version(ProjectTest):
         self.upgrading = self.write("docs/guides/operate/upgrading.md", "from interlock:1.2.2\n")
 
     def version(self, arguments=""):
-        return self.shell(f"{PYTHON} Scripts/version {arguments}")
+        return self.shell(f"{PYTHON} Scripts/release/version {arguments}")
 
     def test_it_prints_the_version_and_its_notes(self):
         self.assertEqual(self.version(), (0, ["1.2.3"]))
@@ -30,7 +30,7 @@ class Version(ProjectTest):
         self.assertEqual(self.version("--check v1.2.4")[0], 1)
         self.write("docs/a.md", "\ndist/interlock_1.2.2_amd64.deb\n")
         self.assertEqual(
-            self.version("--check"), (1, ["docs/a.md:2: names version 1.2.2; run Scripts/version --set 1.2.3"])
+            self.version("--check"), (1, ["docs/a.md:2: names version 1.2.2; run Scripts/release/version --set 1.2.3"])
         )
 
     def test_a_new_version_reaches_each_copy_and_needs_its_notes(self):

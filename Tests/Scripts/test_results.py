@@ -96,7 +96,7 @@ class Checks(ProjectTest):
             echo '➜ Test "all cases" skipped: "the conformance data is not there"'
             echo '<testsuites><testcase name="a()"/></testsuites>' >"${2%.xml}-swift-testing.xml" """,
         )
-        for program in "python3", "Scripts/gitops-check":
+        for program in "python3", "Scripts/suites/gitops":
             self.stand_in(program, "")
         self.write("examples/runtime/check.py", "")
 
@@ -121,7 +121,7 @@ class Checks(ProjectTest):
         self.assertEqual(status, 0)
 
     def test_a_check_that_breaks_without_a_count_fails(self):
-        self.stand_in("Scripts/docs-check", "echo 'the cluster for the pages did not start'; exit 1")
+        self.stand_in("Scripts/suites/docs", "echo 'the cluster for the pages did not start'; exit 1")
         status, lines = self.shell("Scripts/test --all")
         self.assertEqual((status, lines[-1]), (1, "7 passed, 1 failed"))
 
@@ -140,7 +140,7 @@ class Manual(ProjectTest):
         for program in "kubectl", "curl", "./interlock":
             self.stand_in(program, "")
         self.write("a.md", "")
-        status, _ = self.shell("Scripts/docs-check a.md", INTERLOCK="interlock", RESULTS_FOLDER=".", TEST_ATTEMPTS="2")
+        status, _ = self.shell("Scripts/suites/docs a.md", INTERLOCK="interlock", RESULTS_FOLDER=".", TEST_ATTEMPTS="2")
         return status, (self.project / "documents.count").read_text()
 
     def test_another_output_gets_a_second_try_and_is_named(self):

@@ -7,7 +7,7 @@ MICROMAMBA = """echo "$*" >>"$HOME/installs"; while [ "$1" != --prefix ]; do shi
 
 class Programs(ProjectTest):
     def test_without_a_source_the_contract_suite_is_skipped_with_a_reason(self):
-        status, lines = self.shell("Scripts/contract")
+        status, lines = self.shell("Scripts/suites/contract")
         self.assertEqual((status, len(lines)), (77, 1))
         self.assertRegex(lines[0], "^skipped: .*micromamba.*KUBEBUILDER_ASSETS")
 
@@ -30,7 +30,7 @@ class Programs(ProjectTest):
 
     def test_a_failed_installation_is_no_skip(self):
         self.stand_in("micromamba", "exit 1")
-        self.assertEqual(self.shell("Scripts/contract")[0], 1)
+        self.assertEqual(self.shell("Scripts/suites/contract")[0], 1)
 
     def test_down_deletes_no_other_folder(self):
         notes = self.write("notes/a.txt", "keep")
@@ -47,10 +47,12 @@ class Node(ProjectTest):
 
     def test_kind_is_taken_where_an_engine_answers(self):
         self.stand_in("docker", "")
-        self.assertEqual(self.shell("Scripts/e2e"), (77, ["skipped: kind is missing; install it, or micromamba"]))
+        self.assertEqual(
+            self.shell("Scripts/suites/e2e"), (77, ["skipped: kind is missing; install it, or micromamba"])
+        )
 
     def test_without_any_node_the_story_is_skipped_with_a_reason(self):
         self.stand_in("docker", "exit 1")
-        status, lines = self.shell("Scripts/e2e")
+        status, lines = self.shell("Scripts/suites/e2e")
         self.assertEqual((status, len(lines)), (77, 1))
         self.assertRegex(lines[0], "^skipped: a node needs")

@@ -51,7 +51,9 @@ def update(path: Path, text: str | None, *, only_check: bool, remedy: str) -> bo
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser("Scripts/reference", None, __doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser = argparse.ArgumentParser(
+        "Scripts/generate/reference", None, __doc__, formatter_class=argparse.RawTextHelpFormatter
+    )
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if a page is not current")
     parser.add_argument("--program", metavar="FILE", help="the program interlock, for the page of commands")
     parser.add_argument("pages", nargs="*", metavar="PAGE", help="default: all; without --program, all but commands")
@@ -61,7 +63,7 @@ def main() -> int:
         parser.error("the page commands needs --program" if name == "commands" else f"there is no page {name}")
     is_good = True
     for name in options.pages or generators:
-        remedy = "make generate" + ("" if name == "commands" else ", or Scripts/reference, which needs no build")
+        remedy = "make generate" + ("" if name == "commands" else ", or Scripts/generate/reference without a build")
         try:
             for path, text in generators[name]().items():
                 is_good &= update(path, text, only_check=options.check, remedy=remedy)

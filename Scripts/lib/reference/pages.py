@@ -9,7 +9,7 @@ from lib import markdown
 FOLDER = Path("docs/reference")
 PART = re.compile(r"^<!-- generated: ([\w-]+)[^\n]*-->\n.*?^<!-- end -->$", re.M | re.S)
 LITERAL = re.compile(r"(`[^`]+`|(?<![\w-])--[a-z][a-z0-9-]*[a-z0-9]|\$[A-Z_]+|(?:\b\w+://|~/)[^\s`]*[^\s`.,;)])")
-NOTICE = "do not edit, see Scripts/reference --help"
+NOTICE = "do not edit, see Scripts/generate/reference --help"
 
 # The text of each page, or None for one that must not exist.
 Pages = dict[Path, str | None]

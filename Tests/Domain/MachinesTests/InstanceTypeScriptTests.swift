@@ -4,7 +4,7 @@ import Testing
 
 @testable import Machines
 
-@Suite("Scripts/gpu-instance-types")
+@Suite("Scripts/generate/gpu-instance-types")
 struct InstanceTypeScriptTests {
     @Test("new machine types are added to the table, existing ones stay, and a GPU without a class is reported")
     func update() throws {
@@ -21,7 +21,7 @@ struct InstanceTypeScriptTests {
             "--azure": "Standard_NC192ads_A100_v4\t8\r\nStandard_NP80s\t8\r\n",
         ]
         let process = Process()
-        process.executableURL = repositoryRoot.appending(path: "Scripts/gpu-instance-types")
+        process.executableURL = repositoryRoot.appending(path: "Scripts/generate/gpu-instance-types")
         process.arguments = ["--table", table.path]
         for (option, text) in files {
             let file = folder.appending(path: option)

@@ -21,7 +21,7 @@ CHOSEN = {
 
 
 def arguments():
-    parser = argparse.ArgumentParser(prog="Scripts/screenshots", description=__doc__)
+    parser = argparse.ArgumentParser(prog="Scripts/generate/screenshots", description=__doc__)
     parser.add_argument("pages", nargs="*", metavar="PAGE", help=f"a path, or one of {', '.join(PAGES)}; default: all")
     parser.add_argument("--into", type=Path, default=ROOT / ".build/screenshots", metavar="DIRECTORY")
     parser.add_argument("--size", choices=SIZES, help="only this width")

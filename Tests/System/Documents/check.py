@@ -1,4 +1,4 @@
-"""Runs pages of the manual side by side, each in its own namespaces. Scripts/docs-check calls this."""
+"""Runs pages of the manual side by side, each in its own namespaces. Scripts/suites/docs calls this."""
 
 import json
 import os
@@ -64,7 +64,7 @@ class Run:
         self.launch(story, [], "story")
         _, output, status = self.wait()
         if status != 0:
-            raise SystemExit("docs-check: the cluster for the pages did not start\n" + output)
+            raise SystemExit("error: the cluster for the pages did not start\n" + output)
 
     def start(self, page):
         folder = self.folder_of(page)
@@ -124,7 +124,7 @@ def main(program, *pages):
         return
     namespaces = sandbox.unshare()
     if namespaces is None:
-        print("docs-check: skipped, because this machine does not allow namespaces; see unshare(1)")
+        print("the pages cannot run, because this machine does not allow namespaces; see unshare(1)")
         passed, failed, skipped = 0, 0, len(pages)
     else:
         skipped, folder = 0, tempfile.mkdtemp(prefix="interlock-docs-")

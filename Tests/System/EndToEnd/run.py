@@ -1,4 +1,4 @@
-"""The checks of an installation on a node, in their order. Scripts/e2e calls this: run.py FOLDER ON_NODE"""
+"""The checks of an installation on a node, in their order. Scripts/suites/e2e calls this: run.py FOLDER ON_NODE"""
 
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-"""Runs the steps of Scripts/services-check, each in a folder and with servers of its own."""
+"""Runs the steps of Scripts/suites/services, each in a folder and with servers of its own."""
 
 import sys
 import tempfile

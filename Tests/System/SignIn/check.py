@@ -1,4 +1,4 @@
-"""Runs examples/console: a browser, oauth2-proxy, the console and a real API server. Scripts/sign-in-check runs it."""
+"""Runs examples/console: a browser, oauth2-proxy, the console and a real API server. Scripts/suites/sign-in runs it."""
 
 import html
 import json

@@ -23,6 +23,7 @@ package struct GPUNames: Sendable {
         all.first { $0.accelerators.contains(type) }?.gpuClass
     }
 
-    /// Each line has a GPU class, its model and its accelerator types. `Scripts/gpu-instance-types` reads this list, too.
+    /// Each line has a GPU class, its model and its accelerator types.
+    /// `Scripts/generate/gpu-instance-types` reads this list, too.
     private static let list = String(embedded: il_gpu_names())
 }

@@ -3,7 +3,7 @@ import InterlockAPI
 import Machines
 import Text
 
-/// The tables that `Scripts/list-prices` writes to `CDataFiles/data/prices`.
+/// The tables that `Scripts/generate/list-prices` writes to `CDataFiles/data/prices`.
 ///
 /// A line with `@` has the date and the address of a source, and the next, with `=`, its name. Each line below has a
 /// region, and pairs of a name and a price in USD. `+nvidia-t4` is one GPU that is attached to a machine.

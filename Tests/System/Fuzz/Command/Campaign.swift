@@ -85,7 +85,7 @@ struct Campaign {
     private func report(_ input: UInt64, _ what: String) {
         print("\(name), input \(input): \(what)")
         print("  on \(target.describe(Choices(seed: seed, input: input)))")
-        print("  again: Scripts/fuzz --target \(name) --seed \(seed) --from \(input) --inputs 1")
+        print("  again: Scripts/suites/fuzz --target \(name) --seed \(seed) --from \(input) --inputs 1")
         fflush(nil)
     }
 }

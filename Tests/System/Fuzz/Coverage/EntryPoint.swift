@@ -1,7 +1,7 @@
 import Foundation
 import FuzzTargets
 
-// This is not a target of the package. `Scripts/fuzz --coverage` builds it, because libFuzzer contains the main
+// This is not a target of the package. `Scripts/suites/fuzz --coverage` builds it, because libFuzzer contains the main
 // function.
 
 /// The target in `INTERLOCK_FUZZ_TARGET`.

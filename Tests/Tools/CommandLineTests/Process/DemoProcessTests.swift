@@ -2,7 +2,7 @@ import FoundationEssentials
 import InterlockTestKit
 import Testing
 
-/// Scripts/browser-check plays the company of the examples.
+/// Scripts/suites/browser plays the company of the examples.
 @Suite("interlock demo with a company of one's own")
 struct DemoProcessTests {
     @Test(

@@ -49,7 +49,8 @@ struct DistinctCallsTests {
         return span
     }
 
-    // Scripts/record-spans made the files. In millions of tokens, the call of `small` costs 0.1 × 2 + 0.2 × 1 + 0.01 × 10
+    // Scripts/generate/spans made the files.
+    // In millions of tokens, the call of `small` costs 0.1 × 2 + 0.2 × 1 + 0.01 × 10
     // = 0.50, and each of the three of `large` 0.1 × 4 + 0.2 × 1 + 0.1 × 5 + 0.01 × 20 = 1.30. OpenTelemetry's library
     // does not report the cache of `small`, which adds 0.20. OpenLLMetry reports a token too many in each of two streams.
     @Test(
