@@ -1,5 +1,8 @@
 # Builds with SwiftPM, and says in one line how far it is. Sourced by scripts that build, from the project's folder.
 
+# shellcheck source=Scripts/lib/progress.bash
+. Scripts/lib/progress.bash
+
 # Where INTERLOCK_BUILD_CACHE names a folder, a new clone builds in there: its packages are compiled once for each toolchain,
 # flags and Package.swift, and everything of the clone's own anew.
 BUILD_FOLDER=.build
@@ -63,7 +66,7 @@ RELEASE_PROGRAM=$BUILD_FOLDER/release/interlock
 build_release() {
     env -u INTERLOCK_TESTS swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
         --static-swift-stdlib -debug-info-format none --product interlock 2>&1 </dev/null |
-        show_build "building Interlock for release (the first build takes a quarter of an hour on 2 cores)"
+        show_build "building Interlock for release (the first build takes a quarter of an hour on 2 cores)" "$BUILD_FOLDER/release" interlock
 }
 
 # Sets TEST_COMMAND to what runs the tests that were built. On Linux they are a program, which begins at once; `swift test` looks
@@ -80,36 +83,9 @@ set_test_command() {
 
 # build TITLE [ARGUMENT OF swift build]…: prints what the compiler has to say, and otherwise only the progress.
 build() {
-    local title=$1
+    local title=$1 product=
     shift
-    swift build "${BUILD_FLAGS[@]}" "$@" 2>&1 </dev/null | show_build "$title"
-}
-
-show_build() {
-    local title=$1 start=$SECONDS shown=0 pause=15 line elapsed
-    if [ -t 1 ]; then pause=1; fi
-    echo "$title"
-    while IFS= read -r line; do
-        case $line in
-        '['*/*']'*) ;;
-        'Build complete!'* | 'Build of '*' complete!'* | 'Building for '* | 'Comput'* | 'Creating working copy'* | 'Fetch'* | 'Working copy of '* | '') continue ;;
-        *)
-            printf '%s\n' "$line"
-            continue
-            ;;
-        esac
-        elapsed=$((SECONDS - start))
-        if [ $((elapsed - shown)) -lt "$pause" ] || ! [[ $line =~ ^\[([1-9][0-9]*)/([0-9]+)\] ]]; then continue; fi
-        shown=$elapsed
-        # No time that is left: SwiftPM finds more steps as it goes, and the longest come last.
-        line="  step ${BASH_REMATCH[1]} of about ${BASH_REMATCH[2]}, $(duration "$elapsed") so far"
-        if [ -t 1 ]; then printf '\r\033[K%s' "$line"; else printf '%s\n' "$line"; fi
-    done
-    if [ -t 1 ] && [ "$shown" -gt 0 ]; then printf '\r\033[K'; fi
-    elapsed=$((SECONDS - start))
-    if [ "$elapsed" -ge 5 ]; then echo "  took $(duration "$elapsed")"; fi
-}
-
-duration() {
-    if [ "$1" -ge 60 ]; then echo "$(($1 / 60)) min $(($1 % 60)) s"; else echo "$1 s"; fi
+    # Further arguments could select another configuration or directory.
+    if [ $# -eq 2 ] && [ "$1" = --product ]; then product=$2; fi
+    swift build "${BUILD_FLAGS[@]}" "$@" 2>&1 </dev/null | show_build "$title" "$PROGRAMS_FOLDER" "$product"
 }
