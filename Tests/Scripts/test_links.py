@@ -102,7 +102,8 @@ class LinkCheck(unittest.TestCase):
         )
 
     def test_each_page_is_in_the_index_or_in_that_of_its_folder(self):
-        self.write("docs/README.md", "[a](guides/prices.md) [b](decisions) [c](fields.md)")
+        self.write("docs/README.md", "[a](guides/prices.md) [c](fields.md)")
+        self.write("CONTRIBUTING.md", "[a](docs/decisions) [b](docs/guides/lost.md)")
         self.write("docs/decisions/README.md", "[a](1.md)")
         self.write("docs/fields.md", "[a](fields/task.md) [b](guides/lost.md)")
         for page in "decisions/1", "decisions/2", "fields/task", "guides/lost":
