@@ -16,16 +16,19 @@ KINDS = ("agenttasks", "gpunodepools", "agentconfigs", "guardpolicies", "pricebo
 
 
 class Cluster:
-    def __init__(self, program, folder):
+    def __init__(self, program, folder, server_options=(), controller_options=()):
         self._program, self.folder = program, folder
+        self._server_options, self._controller_options = server_options, controller_options
         self._processes = []
 
     def start(self):
         """Returns when the controller accepts approvals."""
-        self._run("dev-cluster", "--data-dir", self.folder)
+        self._run("dev-cluster", "--data-dir", self.folder, *self._server_options)
         kubeconfig = f"{self.folder}/kubeconfig"
         _wait_until(lambda: Server(kubeconfig).get("/readyz"), "the API server is")
-        self._run("controller", "--kubeconfig", f"{self.folder}/kubeconfig-controller", "--admission-grace", "1")
+        self._run(
+            "controller", "--kubeconfig", f"{kubeconfig}-controller", "--admission-grace", "1",
+            *self._controller_options)
         address = "http://127.0.0.1:8080/readyz"
         _wait_until(lambda: urllib.request.urlopen(address, timeout=5), "the controller is")
 

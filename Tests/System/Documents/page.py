@@ -4,6 +4,7 @@ import functools
 import http.client
 import os
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -12,7 +13,7 @@ import objects
 import output
 import pages
 from cluster import Cluster, Server
-from servers import serve_others
+from servers import serve_chat, serve_others
 from shell import Shell, Stuck
 
 PROJECT = "/tmp/interlock"
@@ -20,6 +21,7 @@ HERE = f"{PROJECT}/Tests/System/Documents"
 PROGRAM = "/tmp/bin/interlock"
 # Seconds that a command may take.
 LIMIT = 60
+GUARDED = "<!-- docs-check: guarded cluster -->"
 BUILDS = re.compile(r"\bmake (build|demo)\b")
 STARTS_CLUSTER = re.compile(r"\binterlock dev-cluster\b|\b(make|interlock) demo\b(?!.*--once)")
 READS = re.compile(r"(kubectl (get|describe)|interlock (why|pending|plan|cost|prices|check|halt --status))\b")
@@ -44,6 +46,18 @@ def tell_story():
     cluster.stop()
 
 
+def start_guarded_cluster():
+    """Replaces the story with what step 1 of the tutorial creates, and a receiver of notifications named on-call."""
+    shutil.rmtree("/tmp/cluster")
+    os.mkdir("/tmp/receivers")
+    Path("/tmp/receivers/on-call").write_text(serve_chat(), encoding="utf-8")
+    notifications = ["--escalation-dir", "/tmp/receivers", "--console-url", "http://localhost:8099"]
+    options = ["--webhook-dir", "/tmp/cluster/webhook", *notifications]
+    Cluster(PROGRAM, "/tmp/cluster", ["--guard-writes"], options).start()
+    prices = "interlock prices import --built-in aws --region us-east-1 --name aws | kubectl apply -f -"
+    subprocess.run(["bash", "-c", prices], env=environment(), check=True, capture_output=True)
+
+
 def has_steps(text):
     """Whether a page needs a cluster. One that cannot be read gets its error from its run."""
     try:
@@ -55,13 +69,14 @@ def has_steps(text):
 def run_page(path):
     """The number of steps, and a text for each failed step."""
     try:
-        blocks = pages.blocks(Path("/tmp/page.md").read_text(encoding="utf-8"))
+        text = Path("/tmp/page.md").read_text(encoding="utf-8")
+        blocks = pages.blocks(text)
         steps = [step for block in blocks for step in pages.steps(block)]
     except ValueError as error:
         return 1, [f"{path}:{error}"]
     page = Page(path, steps)
     if steps:
-        page.run()
+        page.run(is_guarded=GUARDED in text)
     return len(steps), page.failures
 
 
@@ -73,8 +88,10 @@ class Page:
         self.has_program = not any(map(BUILDS.search, commands))
         self.has_cluster = not any(map(STARTS_CLUSTER.search, commands))
 
-    def run(self):
-        if self.has_cluster:
+    def run(self, is_guarded):
+        if is_guarded:
+            start_guarded_cluster()
+        elif self.has_cluster:
             Cluster(PROGRAM, "/tmp/cluster").start()
         serve_others(f"{HERE}/servers")
         self.open_terminal()
