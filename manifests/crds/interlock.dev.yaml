@@ -5612,7 +5612,7 @@ spec:
                 type: integer
                 format: int64
               denials:
-                description: 'Recent denials, latest first. With Warn and Audit, changes that the policy would have denied. Maximum: 20 entries.'
+                description: 'Recent denials, latest first. With Warn and Audit, changes that the policy would have denied. A VerdictRecord has more. Maximum: 20 entries.'
                 type: array
                 items:
                   type: object
@@ -5665,7 +5665,7 @@ spec:
                 x-kubernetes-list-type: atomic
                 maxItems: 20
               writes:
-                description: Direct writes by agents. Each counts under one policy.
+                description: Direct writes by agents. Each counts under one policy. A VerdictRecord has more.
                 type: object
                 properties:
                   counts:
@@ -14750,5 +14750,372 @@ spec:
             description: Observed state. Only the controller writes it.
             default:
               observedGeneration: -1
+        required:
+        - spec
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: verdictrecords.interlock.dev
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  group: interlock.dev
+  names:
+    kind: VerdictRecord
+    listKind: VerdictRecordList
+    plural: verdictrecords
+    singular: verdictrecord
+    categories:
+    - interlock
+    shortNames:
+    - verdicts
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Updated
+      type: date
+      jsonPath: .status.updatedAt
+      description: Time since the controller last added a verdict.
+    - name: Age
+      type: date
+      jsonPath: .metadata.creationTimestamp
+      description: Time since the object was created.
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: Recent verdicts on the tasks, edits and direct writes of one namespace.
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            type: object
+            properties: {}
+            description: Desired state.
+          status:
+            type: object
+            properties:
+              updatedAt:
+                description: When the controller last added a verdict.
+                type: string
+                format: date-time
+              batch:
+                description: Identifies the last addition, so that a repeated request counts nothing twice.
+                type: string
+              counts:
+                description: 'Direct writes of each day, including those whose groups were dropped. Maximum: 400 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    day:
+                      description: Day in UTC, as 2026-12-28.
+                      type: string
+                    user:
+                      description: User who made the write.
+                      type: string
+                    namespace:
+                      description: Namespace of the targets.
+                      type: string
+                    action:
+                      description: Routine operation, or else the verb.
+                      type: string
+                    outcome:
+                      description: Verdict on the writes.
+                      type: string
+                      enum:
+                      - Allowed
+                      - Approved
+                      - ApprovalNeeded
+                      - Denied
+                      - Undecided
+                    audited:
+                      description: True if the writes were allowed despite the verdict, because the policy is not enforced.
+                      type: boolean
+                    count:
+                      description: Number of writes.
+                      type: integer
+                      format: int64
+                  required:
+                  - day
+                  - outcome
+                  - audited
+                  - count
+                maxItems: 400
+                x-kubernetes-list-type: atomic
+              groups:
+                description: 'Changes with their verdicts, the latest first. Maximum: 300 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    id:
+                      description: Identifies the group within the record.
+                      type: string
+                    source:
+                      description: How the change was requested.
+                      type: string
+                      enum:
+                      - Write
+                      - Task
+                      - Edit
+                    user:
+                      description: User who requested the change.
+                      type: string
+                    agent:
+                      description: AgentConfig of that user.
+                      type: string
+                    summary:
+                      description: What the latest repeat does, and what it costs.
+                      type: string
+                    operation:
+                      description: 'For a direct write: the action under which status.counts has it.'
+                      type: string
+                    changes:
+                      description: Targets of the latest repeat.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          kind:
+                            description: Kind of the target.
+                            type: string
+                            maxLength: 317
+                          name:
+                            description: Name of the target.
+                            type: string
+                          actions:
+                            description: Actions of spec.allow that the change contains.
+                            type: array
+                            items:
+                              type: string
+                              enum:
+                              - Restart
+                              - Scale
+                              - SetImage
+                              - SetResources
+                              - Reconfigure
+                              - Label
+                              - Create
+                              - Cleanup
+                              - Revert
+                              - Exec
+                              - SetValue
+                              - DeletePod
+                              - UndoRollout
+                              - PauseRollout
+                              - ResumeRollout
+                              - Suspend
+                              - Resume
+                              - Cordon
+                              - Uncordon
+                              - Any
+                            x-kubernetes-list-type: atomic
+                          paths:
+                            description: First changed fields of an existing target, with the names of variables and keys.
+                            type: array
+                            items:
+                              type: string
+                            x-kubernetes-list-type: atomic
+                          effects:
+                            description: Harmful effects of the change.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                type:
+                                  description: Kind of harm. WorkLost includes an interrupted service.
+                                  type: string
+                                  enum:
+                                  - DataLost
+                                  - WorkLost
+                                  - AccessGained
+                                  - Unknown
+                                text:
+                                  description: 'What happens, for people, such as: deletes the volume data-db-2.'
+                                  type: string
+                              required:
+                              - type
+                              - text
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - kind
+                        - name
+                      x-kubernetes-list-type: atomic
+                    outcome:
+                      description: Verdict on the change.
+                      type: string
+                      enum:
+                      - Allowed
+                      - Approved
+                      - ApprovalNeeded
+                      - Denied
+                      - Undecided
+                    audited:
+                      description: True if the change passed despite the verdict, as in Audit mode.
+                      type: boolean
+                    reason:
+                      description: Why the change was not allowed, for people.
+                      type: string
+                    rules:
+                      description: Rules that stopped the change, or would have stopped it.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          policy:
+                            description: GuardPolicy of the rule. baseline is the built-in policy, and task the task's own limits.
+                            type: string
+                          rule:
+                            description: Rule of the policy.
+                            type: string
+                          decision:
+                            description: Decision of the rule.
+                            type: string
+                            enum:
+                            - Allow
+                            - Warn
+                            - RequireApproval
+                            - Deny
+                          kind:
+                            description: Machine-readable type of the rule. Expression is a user-defined rule.
+                            type: string
+                            enum:
+                            - Expression
+                            - Halt
+                            - Freeze
+                            - InvalidPolicy
+                            - HourlyBudget
+                            - PeriodBudget
+                            - GPUTotal
+                            - PoolSize
+                            - ChangeCount
+                            - WarmPool
+                            - Bound
+                            - Price
+                            - UnknownWorkload
+                            - ClosedTarget
+                            - HighImpact
+                            - Request
+                          code:
+                            description: Why the rule decided this, for programs, such as TooManyGPUs.
+                            type: string
+                          values:
+                            description: Values that belong to the code, such as the limit.
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          message:
+                            description: Why the rule decided this, for people. Its wording can change.
+                            type: string
+                          content:
+                            description: Digest of the required approvals, if the rule requires any.
+                            type: string
+                        required:
+                        - policy
+                        - rule
+                        - decision
+                        - message
+                      x-kubernetes-list-type: atomic
+                    policy:
+                      description: GuardPolicy whose allow list applied at the time.
+                      type: string
+                    policiesDigest:
+                      description: Digest of the policies that gave the latest verdict.
+                      type: string
+                    grant:
+                      description: AgentTask of the grant under which the write was made.
+                      type: string
+                    occurrences:
+                      description: 'Repeats, the oldest first. The oldest are merged into one for each day. Maximum: 150 entries.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          at:
+                            description: Time of the verdict, or of the latest one.
+                            type: string
+                            format: date-time
+                          count:
+                            description: Number of verdicts.
+                            type: integer
+                            format: int64
+                          name:
+                            description: Name of the task, or of the object that was written or edited.
+                            type: string
+                          task:
+                            description: 'For a direct write: the AgentTask that requests its approval.'
+                            type: string
+                          command:
+                            description: Equal for the direct writes of one command, which share an approval.
+                            type: string
+                          plan:
+                            description: 'For a task or an edit: the digest of the plan.'
+                            type: string
+                          answers:
+                            description: Approvals that admitted the plan, or the denial by a user.
+                            type: array
+                            items:
+                              type: object
+                              properties:
+                                by:
+                                  description: User or signer who decided.
+                                  type: string
+                                person:
+                                  description: Person with that name in the identities of a policy.
+                                  type: string
+                                answer:
+                                  description: What the user decided.
+                                  type: string
+                                  enum:
+                                  - Approve
+                                  - Deny
+                                  - BreakGlass
+                                method:
+                                  description: How the user's identity was proven.
+                                  type: string
+                                  enum:
+                                  - APIServer
+                                  - Signature
+                                  - SecurityKey
+                                  - Unverified
+                              required:
+                              - by
+                              - answer
+                              - method
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - at
+                        - count
+                      maxItems: 150
+                      x-kubernetes-list-type: atomic
+                    sample:
+                      description: The change without the values that can be secret, for previews of policies. Its format is internal.
+                      type: string
+                    omission:
+                      description: Why a preview cannot evaluate the change.
+                      type: string
+                  required:
+                  - id
+                  - source
+                  - summary
+                  - outcome
+                  - audited
+                maxItems: 300
+                x-kubernetes-list-type: atomic
+              droppedUntil:
+                description: Time of the latest verdict that was dropped because the record was full.
+                type: string
+                format: date-time
+            description: Observed state. Only the controller writes it.
         required:
         - spec

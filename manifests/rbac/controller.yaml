@@ -47,6 +47,13 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [spendledgers/status]
   verbs: [patch]
+# The record of verdicts in each namespace.
+- apiGroups: [interlock.dev]
+  resources: [verdictrecords]
+  verbs: [get, create]
+- apiGroups: [interlock.dev]
+  resources: [verdictrecords/status]
+  verbs: [patch]
 # Agents read their configuration from ConfigMaps.
 - apiGroups: [""]
   resources: [configmaps]

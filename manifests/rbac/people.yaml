@@ -15,7 +15,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
 - apiGroups: [interlock.dev]
-  resources: [agenttasks, gpunodepools, agentconfigs, guardpolicies, pricebooks, spendledgers, scheduledtasks]
+  resources: [agenttasks, gpunodepools, agentconfigs, guardpolicies, pricebooks, spendledgers, scheduledtasks, verdictrecords]
   verbs: [get, list, watch]
 - apiGroups: [""]
   resources: [namespaces]
@@ -93,7 +93,7 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, approve]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
+  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks, verdictrecords]
   verbs: [get, list, watch]
 # Its readers can see the values of an object that an agent asks to create. It contains only a public certificate.
 - apiGroups: [""]
@@ -118,7 +118,7 @@ rules:
   resources: [agenttasks, gpunodepools, agentconfigs]
   verbs: [get, list, watch, patch, breakglass]
 - apiGroups: [interlock.dev]
-  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks]
+  resources: [guardpolicies, pricebooks, spendledgers, scheduledtasks, verdictrecords]
   verbs: [get, list, watch]
 # Its readers can see the values of an object that an agent asks to create. It contains only a public certificate.
 - apiGroups: [""]

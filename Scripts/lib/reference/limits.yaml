@@ -191,11 +191,25 @@ Direct writes:
   source: [WorkloadList.swift, 'writeTime: Duration = .seconds(']
   unit: seconds
   past: it is released
-- what: history in a policy's `status.writes`
+- what: history in a VerdictRecord, and in a policy's `status.writes`
   source: [WriteStatistics+Counting.swift, 'daysKept: Int = ']
   unit: days
-  past: older counts are dropped
-- what: counts in `status.writes`
+  past: older verdicts are dropped
+- what: groups in a VerdictRecord
+  source: [VerdictRecord/VerdictRecord.swift, 'maximumGroups: Int = ']
+  past: the oldest of the most frequent type are dropped
+- what: size of the groups in a VerdictRecord
+  source: [VerdictRecord/VerdictRecord.swift, 'maximumBytes: Int = ']
+  unit: bytes
+  past: the oldest of the largest type are dropped
+- what: repeats of a group that keep their time and name
+  source: [VerdictRecord/VerdictGroup.swift, 'maximumOccurrences: Int = ']
+  past: the oldest are counted by day
+- what: size of one recorded change
+  source: [VerdictGroup+Making.swift, 'maximumSampleBytes: Int = ']
+  unit: bytes
+  past: previews list it as not evaluated
+- what: daily counts of writes in either
   source: [GuardPolicy/WriteStatistics.swift, 'maximumCounts: Int = ']
   past: the oldest days keep only their totals
 - what: writes that were not allowed, in `status.writes`

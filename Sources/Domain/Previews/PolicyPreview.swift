@@ -17,7 +17,7 @@ package struct PolicyPreview: Sendable {
         }
     }
 
-    /// A task or an edit for which the policy makes a difference.
+    /// A task, an edit or a write for which the policy makes a difference.
     package struct Change: Sendable {
         package enum Outcome: String, Sendable {
             case admitted = "Admitted"
@@ -38,6 +38,8 @@ package struct PolicyPreview: Sendable {
         package var at: Timestamp?
         /// Whether the outcome is what the installed policy recorded then, and not a new verdict.
         package var isRecorded: Bool
+        /// How often a past change was repeated with this outcome.
+        package var count: Int = 1
 
         package init(
             kind: String, key: ObjectKey, effect: String, outcome: Outcome, rules: [RuleVerdict], at: Timestamp? = nil,
@@ -110,6 +112,12 @@ package struct PolicyPreview: Sendable {
     /// How many changes were judged, also those for which the policy makes no difference.
     package var judgedWaiting: Int = 0
     package var judgedRecent: Int = 0
+    /// The direct writes among `judgedRecent`.
+    package var judgedWrites: Int = 0
+    /// The past changes that are in `gaps`, with their repeats.
+    package var unjudgedRecent: Int = 0
+    /// Why further past changes are not known.
+    package var missing: [String] = []
     package var gaps: [Gap] = []
     package var actions: [Action] = []
 

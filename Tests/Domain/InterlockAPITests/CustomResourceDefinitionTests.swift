@@ -121,7 +121,7 @@ struct CustomResourceDefinitionTests {
     func firstStatus() throws {
         for resource in AnyResource.all {
             let status = try #require(try resource.schema()[path: "properties", "status"])
-            let isObserved = resource.name != "SpendLedger"
+            let isObserved = !["SpendLedger", "VerdictRecord"].contains(resource.name)
             #expect(status["default"] == (isObserved ? ["observedGeneration": -1] : nil), "\(resource.name)")
         }
     }

@@ -1,6 +1,6 @@
 /// Objects in which every field of every resource is set, to something other than its default.
 enum FullObjects {
-    static let yaml = task + policy + pool + agent + prices + ledger + schedule
+    static let yaml = task + policy + pool + agent + prices + ledger + schedule + verdicts
 
     static let digest = "sha256:" + String(repeating: "3f", count: 32)
     private static let terms = """

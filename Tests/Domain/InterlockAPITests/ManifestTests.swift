@@ -62,7 +62,12 @@ struct ManifestTests {
         }
         for resource in AnyResource.all.map({ $0.name }) {
             let plural = resource.lowercased().replacing("policy", with: "policie") + "s"
-            for verb in ["get", "list", "watch"] { #expect(grants.contains("\(verb) \(plural).interlock.dev")) }
+            for verb in ["get", "list", "watch"] {
+                // It keeps no cache of the records of verdicts.
+                #expect(
+                    grants.contains("\(verb) \(plural).interlock.dev") == (verb == "get" || resource != "VerdictRecord")
+                )
+            }
             #expect(grants.contains("patch \(plural)/status.interlock.dev"))
         }
     }

@@ -22,7 +22,7 @@ struct AnyResource: Sendable, CustomTestStringConvertible {
     static let all = [
         AnyResource(AgentTask.self), AnyResource(GuardPolicy.self), AnyResource(GPUNodePool.self),
         AnyResource(AgentConfig.self), AnyResource(PriceBook.self), AnyResource(SpendLedger.self),
-        AnyResource(ScheduledTask.self),
+        AnyResource(ScheduledTask.self), AnyResource(VerdictRecord.self),
     ]
 
     var testDescription: String { name }

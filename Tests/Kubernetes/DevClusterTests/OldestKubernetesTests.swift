@@ -46,7 +46,10 @@ struct OldestKubernetesTests {
                 var causes: [Status.Cause] = []
                 let tree = RuleTree.compile(root: schema, base: Self.base, &causes)
                 #expect(causes.map { "\($0.field): \($0.message)" } == [])
-                #expect(tree != nil || definition.metadataText("name").hasPrefix("spendledgers"))
+                #expect(
+                    tree != nil
+                        || ["spendledgers", "verdictrecords"].contains(where: definition.metadataText("name").hasPrefix)
+                )
             }
         }
     }

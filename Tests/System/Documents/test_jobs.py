@@ -33,9 +33,11 @@ JOBS = {
         ("agent scale .* -n prod", 0, "scaled"),
     ],
     "guides/policies/from-audit.md": [
+        ("policy suggest -n", 0, "Reconfigure.*gains access"),
         ("policy suggest .*--enforce", *RUNS),
-        ("interlock plan -f", None, ""),
+        ("interlock plan -f", 0, "would have stopped 2 of 5"),
         ("kubectl apply", *RUNS),
+        ("agent set env", 0, "updated"),
         ("^agent ", *WAITS),
     ],
     "guides/approve/notifications.md": [
@@ -54,6 +56,7 @@ JOBS = {
         ("agent scale", 1, "Interlock denied.*shop-sre-bot/maxGPUs.*What would be allowed"),
         ("agent scale", 1, "requires approval.*upTo.hourly of policy shop-sre-bot"),
         ("interlock why", 2, "upTo.hourly"),
+        ("interlock why deployment/", 2, "Approval required.*Denied"),
     ],
 }
 

@@ -50,8 +50,12 @@ struct PolicyPlanTests {
         do {
             try await admin.installEmbedded()
             cluster.expectedAdmission = try Self.admission(in: Manifests.defaultNamespace)
+            var configuration = InterlockController.Configuration(
+                expectedAdmission: cluster.expectedAdmission, admissionGrace: .zero)
+            configuration.policySettlingTime = .zero
+            configuration.recordsVerdicts = true
             result = .success(
-                try await cluster.withController {
+                try await cluster.withController(configuration: configuration) {
                     try await fill(cluster)
                     try await body(admin, cluster)
                 })
@@ -84,6 +88,11 @@ struct PolicyPlanTests {
             try await cluster.apply(task)
             _ = try await cluster.expectPhase(phase, of: task.key)
         }
+        try await cluster.expect(
+            VerdictRecord.self, ObjectKey(namespace: "ml", name: VerdictRecord.name), to: "have both tasks"
+        ) {
+            $0.status.groups.filter { $0.source == .task }.map(\.outcome) == [.approvalNeeded, .allowed]
+        }
     }
 
     private static func admission(in namespace: String) throws -> ExpectedAdmission {
@@ -92,8 +101,11 @@ struct PolicyPlanTests {
 
     private func plan(
         _ spec: String, named name: String = "guard", in session: ClusterSession,
-        since: Timestamp = Timestamp(seconds: 0)
+        since: Timestamp? = nil
     ) async throws -> PolicyPreview {
+        // By default from the first task on, which leaves out the creation of the pool.
+        let tasks = try await session.verdicts(ofTask: "grew", in: "ml")
+        let since = try #require(since ?? tasks.first?.group.lastAt)
         let files = try Self.files(Self.header.replacing("guard}", with: "\(name)}") + "spec: \(spec)")
         return try #require(try await files.policyPreviews(in: session, since: since, expecting: Self.admission).first)
     }
@@ -116,6 +128,8 @@ struct PolicyPlanTests {
             // The step of the past task was 2, whatever the pool has today.
             #expect(try await plan("{bounds: {maxScaleStep: 1, scaleWindow: 0s}}", in: session).recent.count == 1)
             #expect(try await plan("{bounds: {maxScaleStep: 2, scaleWindow: 0s}}", in: session).recent.isEmpty)
+            let all = try await plan("{bounds: {maxNodesPerPool: 3}}", in: session, since: Timestamp(seconds: 0))
+            #expect(all.recent.map(\.kind) == ["AgentTask", "GPUNodePool"] && all.gaps.isEmpty)
             let later = Timestamp.systemNow() + .seconds(60)
             #expect(try await plan("{bounds: {maxGPUs: 5}}", in: session, since: later).recent.isEmpty)
 

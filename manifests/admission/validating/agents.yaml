@@ -31,6 +31,8 @@ spec:
       - spendledgers/*
       - scheduledtasks
       - scheduledtasks/*
+      - verdictrecords
+      - verdictrecords/*
       scope: "*"
     # The provider objects of pools.
     - apiGroups:

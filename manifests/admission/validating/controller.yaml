@@ -30,6 +30,7 @@ spec:
       - spendledgers
       - spendledgers/status
       - scheduledtasks/status
+      - verdictrecords/status
       scope: "*"
     - apiGroups: [interlock.dev]
       apiVersions: ["*"]

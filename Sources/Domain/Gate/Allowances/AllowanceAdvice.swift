@@ -34,11 +34,7 @@ extension GateInput {
             change.harms.isEmpty,
             change.workload?.isSteep(after: change.earlierPods) != true
         else { return nil }
-        // A cleanup comes last, and is the narrower of the two actions for a deletion.
-        let missing: [AllowedAction.Found] =
-            change.change.operation == .delete
-            ? change.actions.suffix(1)
-            : change.actions.filter { $0.fields.contains { change.unlisted.contains($0.path) } }
+        let missing: [AllowedAction.Found] = change.missingActions
         let paths = Set(missing.flatMap(\.fields).map(\.path))
         // The arguments of a command can be secret, so no line can be offered for it.
         guard !missing.isEmpty, !missing.contains(where: { $0.action == .exec }),
@@ -61,10 +57,7 @@ extension GateInput {
         switch action {
         case .scale: return fields.contains { $0.to == 0 } ? ", minReplicas: 0" : ""
         case .setImage:
-            let others: [String] = fields.compactMap { field in
-                let new: String = AllowanceBounds.repository(of: field.to)
-                return new == AllowanceBounds.repository(of: field.from) ? nil : new
-            }.withoutRepetition
+            let others: [String] = fields.otherRepositories
             return others.isEmpty ? "" : ", repositories: \(others.json.text())"
         case .setResources:
             let factors: [Double] = fields.compactMap { field in
@@ -76,5 +69,24 @@ extension GateInput {
             return ", maxFactor: \"\(factor.rounded(.up).factorText)\""
         default: return ""
         }
+    }
+}
+
+extension DecodedChange {
+    /// Its actions that no allowance lists.
+    var missingActions: [AllowedAction.Found] {
+        // A cleanup comes last, and is the narrower of the two actions for a deletion.
+        change.operation == .delete
+            ? actions.suffix(1) : actions.filter { $0.fields.contains { unlisted.contains($0.path) } }
+    }
+}
+
+extension [FieldDifference] {
+    /// For changed images: the repositories that their containers did not use before.
+    var otherRepositories: [String] {
+        compactMap { field in
+            let new: String = AllowanceBounds.repository(of: field.to)
+            return new == AllowanceBounds.repository(of: field.from) ? nil : new
+        }.withoutRepetition
     }
 }

@@ -79,7 +79,7 @@ package struct Allowances: Sendable {
 }
 
 extension AllowedAction {
-    fileprivate var defaultKinds: [TargetKind] {
+    package var defaultKinds: [TargetKind] {
         let serving: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
         let all: [TargetKind] = serving + [.job, .cronJob, .pod, .horizontalPodAutoscaler, .configMap, .service]
         switch self {

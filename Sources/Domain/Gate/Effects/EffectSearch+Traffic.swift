@@ -94,8 +94,10 @@ extension EffectSearch {
 extension DecodedChange {
     /// The access that the fields give which no allowance covers. Fields that are not named here are unknown, which needs
     /// a person just the same.
-    var gainedAccess: [PlannedEffect] {
-        if ProtectedKinds.isOpenable(change.kind), change.direct != nil { return accessThroughProtectedKind }
+    func gainedAccess(through unlisted: [String]) -> [PlannedEffect] {
+        if ProtectedKinds.isOpenable(change.kind), change.direct != nil {
+            return unlisted.isEmpty ? [] : accessThroughProtectedKind
+        }
         guard case .object = content, change.through == nil, !unlisted.isEmpty,
             ProtectedKinds.reason(change.kind) == nil
         else { return [] }
@@ -108,7 +110,7 @@ extension DecodedChange {
 
     /// Pods that use a service account are no agents, so the webhook does not see what they do with its rights.
     private var accessThroughProtectedKind: [PlannedEffect] {
-        guard change.operation != .delete, !unlisted.isEmpty else { return [] }
+        guard change.operation != .delete else { return [] }
         func values(_ field: String) -> String {
             EffectSearch.list(
                 differences.filter { FieldPath($0.path).steps.contains(field) }.compactMap { $0.to?.stringValue }

@@ -7,10 +7,18 @@ import KubeCore
 ///
 /// It is pure: what it needs from the cluster and does not have, it notes in `unasked`, and assumes to be empty.
 struct EffectSearch {
-    struct Found: Sendable {
+    struct Found: Sendable, Hashable {
         let effect: PlannedEffect
         /// Whether it only ends the target's own work, which its creator may do. Other effects reach beyond the target.
         var isOwnWork: Bool = false
+    }
+
+    /// The result of an earlier search.
+    struct Known: Sendable, Hashable {
+        var found: [Found]
+        var isCleanup: Bool
+        /// Whether other policies would have read more objects, and may have found more.
+        var isPartial: Bool
     }
 
     let decoded: DecodedChange
@@ -25,15 +33,22 @@ struct EffectSearch {
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }
 
-    init(_ decoded: DecodedChange, under policies: PolicySet) {
+    init(_ decoded: DecodedChange, under policies: PolicySet, searchesSelectors: Bool = false) {
         self.decoded = decoded
         kinds = policies.workloadKinds
+        if let known = change.state.knownEffects {
+            found = known.found
+            isCleanup = known.isCleanup
+            return
+        }
         guard case .object = decoded.content, change.direct?.verb != .connect,
             ProtectedKinds.reason(change.kind) == nil
         else { return }
         if change.before != nil { searchExisting() }
         // Without an allowance for them, labels need approval anyway.
-        if policies.allowsLabels || change.state.grantedUIDs != nil, change.through == nil, !isDeletion {
+        if searchesSelectors || policies.allowsLabels || change.state.grantedUIDs != nil, change.through == nil,
+            !isDeletion
+        {
             searchSelectors()
         }
     }
@@ -96,6 +111,13 @@ struct EffectSearch {
             (lacksStatus ? ["none of its pods is running"] : [])
             + (kinds.isEmpty ? [] : ["no \(kinds.joined(separator: " or ")) depends on it"])
         return parts.isEmpty ? nil : "for \(decoded.title), it is assumed that \(parts.inWords)"
+    }
+}
+
+extension EffectSearch.Known {
+    init(of change: TargetChange, under policies: PolicySet) {
+        let search = EffectSearch(DecodedChange(change), under: policies, searchesSelectors: true)
+        self.init(found: search.found, isCleanup: search.isCleanup, isPartial: !search.unasked.isEmpty)
     }
 }
 

@@ -114,7 +114,8 @@ final class DecodedChange: @unchecked Sendable {
     func apply(_ review: AllowanceReview) {
         allowances = review
         unlisted.removeAll(where: review.covered.contains)
-        harms = found.filter { !($0.isOwnWork && review.lists(.revert)) }.map(\.effect) + gainedAccess
+        harms =
+            found.filter { !($0.isOwnWork && review.lists(.revert)) }.map(\.effect) + gainedAccess(through: unlisted)
     }
 
     /// Instead of the allowances of policies, for a write under a grant.

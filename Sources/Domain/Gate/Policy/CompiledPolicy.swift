@@ -67,8 +67,8 @@ public final class CompiledPolicy: Sendable {
         isReadable = spec != nil
         content = spec ?? GuardPolicySpec()
         allowances = Allowances(content)
-        namedKinds = (content.match.kinds + allowances.openKinds).withoutRepetition
         audit = AgentAudit(policy: name, content)
+        namedKinds = (content.match.kinds + allowances.openKinds + (audit?.kinds ?? [])).withoutRepetition
         // A rule with a short `validFor` must not lower the worst case, and so let more through.
         longestWindow = content.approvals.map(\.validFor).reduce(.hours(4), max)
         totalChecks = bounds.flatMap(\.limit.checks).compactMap {
@@ -118,7 +118,7 @@ public struct PolicySet: Sendable {
     let hasRules: Bool
     /// The enforced, valid policies that allow an action.
     let allowing: [CompiledPolicy]
-    /// Whether an allowance can cover the labels of pods, also one that is only audited.
+    /// Whether an allowance can cover the labels of pods, or may come to: a preview of a longer list needs their effects.
     let allowsLabels: Bool
     /// False only if no expression reads `cost`, and no allowance has a ceiling for it.
     let mayReadCost: Bool
@@ -131,10 +131,7 @@ public struct PolicySet: Sendable {
         identities = self.policies.flatMap { $0.spec?.identities ?? [] }
         hasRules = policies.contains { !$0.rules.isEmpty }
         allowing = self.policies.filter { $0.isEnforced && $0.problems.isEmpty && $0.allowances.hasActions }
-        let labelling: Set<AllowedAction> = [.create, .reconfigure, .label]
-        allowsLabels = policies.contains {
-            $0.allowances.entries.contains { !labelling.isDisjoint(with: $0.allowance.actions) }
-        }
+        allowsLabels = policies.contains { $0.audit != nil || $0.content.allow?.isEmpty == false }
         mayReadCost = policies.contains { policy in
             policy.rules.mayReadCost || policy.allowances.entries.contains { $0.allowance.upTo?.hourly != nil }
         }

@@ -20,9 +20,13 @@ package struct WorkloadState: Sendable, Hashable {
     package var minReplicasAfter: Int?
 
     /// Whether the change returns the pod template to that of the previous revision.
+    package var restoresRevision: Bool = false
+    /// The same, if a policy has the action UndoRollout for its kind. Otherwise its fields count as other actions.
     package var isUndo: Bool = false
 
     package var neighbors: Neighbors = Neighbors()
+    /// For a recorded change, instead of its status and its neighbors.
+    var knownEffects: EffectSearch.Known?
     var createdAt: Timestamp?
     /// For a direct creation: the UID that the API server has given the object.
     package var newUID: String?

@@ -12,7 +12,11 @@ public enum Gate {
     /// denial with a message. Takes time in proportion to the changes times the policies, for any number of committed pools.
     /// Only the message about a missing price looks through pools: those without one, up to the first that the policy matches.
     public static func assess(_ request: ChangeRequest, in context: GateContext) -> Assessment {
-        let input = GateInput(request, in: context)
+        assess(request, GateInput(request, in: context))
+    }
+
+    static func assess(_ request: ChangeRequest, _ input: GateInput) -> Assessment {
+        let context: GateContext = input.context
         var findings = PolicyFindings()
         for policy in context.policies.policies {
             if let scope = PolicyScope(policy, of: input) { findings.add(PolicyReview(scope, of: input)) }

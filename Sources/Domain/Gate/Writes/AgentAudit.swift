@@ -26,7 +26,16 @@ package struct AgentAudit: Sendable, Hashable {
             spec.allow == nil && !allowances.hasActions
             && (!spec.approvals.isEmpty || spec.rules != nil || spec.bounds != nil || spec.budget != nil
                 || !spec.freeze.isEmpty)
-        kinds = isTrial ? [] : allowances.openKinds.filter { ProtectedKinds.reason($0) == nil }
+        // A policy that has nothing but an empty list restricts nothing, so it can only be meant as an audit.
+        var bare = GuardPolicySpec()
+        bare.match = match
+        bare.enforcement = spec.enforcement
+        bare.allow = []
+        let open: [TargetKind] =
+            spec != bare
+            ? allowances.openKinds
+            : match.kinds.isEmpty ? AllowedAction.create.defaultKinds : match.kinds.filter { !$0.isOwn }
+        kinds = isTrial ? [] : open.filter { ProtectedKinds.reason($0) == nil }
         guard !kinds.isEmpty else { return nil }
         (policy, self.agents, self.match) = (name, agents, match)
     }

@@ -49,11 +49,15 @@ extension PolicySet {
     /// Whether it is worth reading the revisions of the target. A restart alone never is an undo.
     package func mayBeUndo(_ change: TargetChange) -> Bool {
         guard let before = change.before?["template"], let after = change.after?["template"],
-            policies.contains(where: { $0.allowances.entries.contains { $0.applies(.undoRollout, to: change.kind) } })
+            allowsUndo(of: change.kind) || policies.contains(where: { $0.audit != nil })
         else { return false }
         return JSONDifference.between(before: before, after: after).contains {
             $0.to == nil || FieldPath($0.path).steps.last != WrittenContent.restartAnnotation
         }
+    }
+
+    package func allowsUndo(of kind: TargetKind) -> Bool {
+        policies.contains { $0.allowances.entries.contains { $0.applies(.undoRollout, to: kind) } }
     }
 
     /// The same policies as they would be with `enforcement: Enforce`.

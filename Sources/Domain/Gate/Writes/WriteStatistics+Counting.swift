@@ -20,12 +20,7 @@ extension WriteStatistics {
     /// Both together, within the limits of a status. The totals of each day and outcome stay exact.
     package func adding(_ other: WriteStatistics) -> WriteStatistics {
         var sum = WriteStatistics()
-        sum.counts = Self.merged(counts + other.counts)
-        // Drops details from the oldest days until the counts fit. Without details, a month has at most 310 entries.
-        for day in sum.counts.map(\.day).withoutRepetition where sum.counts.count > Self.maximumCounts {
-            sum.counts = Self.merged(sum.counts.map { $0.day == day ? $0.withoutDetails : $0 })
-        }
-        sum.counts = Array(sum.counts.suffix(Self.maximumCounts))
+        sum.counts = counts.adding(other.counts)
         var seen: Set<[String]> = []
         let latest = (other.recent + recent).enumerated().sorted {
             ($1.element.at?.microseconds ?? 0, $0.offset) < ($0.element.at?.microseconds ?? 0, $1.offset)
@@ -45,6 +40,18 @@ extension WriteStatistics {
         rest.counts.removeAll { $0.day < first }
         rest.recent.removeAll { $0.at.map { Self.day(of: $0) < first } ?? true }
         return rest
+    }
+
+}
+
+extension [WriteCount] {
+    func adding(_ other: [WriteCount]) -> [WriteCount] {
+        var sum: [WriteCount] = Self.merged(self + other)
+        // Drops details from the oldest days until the counts fit. Without details, a month has at most 310 entries.
+        for day in sum.map(\.day).withoutRepetition where sum.count > WriteStatistics.maximumCounts {
+            sum = Self.merged(sum.map { $0.day == day ? $0.withoutDetails : $0 })
+        }
+        return sum.suffix(WriteStatistics.maximumCounts)
     }
 
     /// The oldest day first.

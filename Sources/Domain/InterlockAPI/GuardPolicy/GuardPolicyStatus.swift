@@ -30,9 +30,10 @@ public struct GuardPolicyStatus: SchemaObject {
         ),
         .collection(
             "denials", \.denials,
-            "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied.",
+            "Recent denials, latest first. With Warn and Audit, changes that the policy would have denied. A VerdictRecord has more.",
             .atomicItems, .maximumItems(PolicyDenial.maximumKept)),
-        .optional("writes", \.writes, "Direct writes by agents. Each counts under one policy."),
+        .optional(
+            "writes", \.writes, "Direct writes by agents. Each counts under one policy. A VerdictRecord has more."),
         .collection(
             "conditions", \.conditions, "Conditions: Ready, Stalled, BudgetAlert, OutOfBounds, WorkloadsUnknown.",
             .itemsByKey(["type"])),

@@ -8,7 +8,7 @@ public enum CustomResourceDefinition {
         [
             object(for: AgentTask.self), object(for: GuardPolicy.self), object(for: GPUNodePool.self),
             object(for: AgentConfig.self), object(for: PriceBook.self), object(for: SpendLedger.self),
-            object(for: ScheduledTask.self),
+            object(for: ScheduledTask.self), object(for: VerdictRecord.self),
         ]
     }
 

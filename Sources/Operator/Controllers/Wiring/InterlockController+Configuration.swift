@@ -35,6 +35,8 @@ extension InterlockController {
         package var healthPeriod: Duration = .seconds(30)
         /// Whether the webhooks are tested by dry runs, once in each `healthPeriod`.
         package var probesWebhooks: Bool = false
+        /// Whether it keeps a VerdictRecord in each namespace.
+        package var recordsVerdicts: Bool = false
         /// The restore of etcd for which this process was started again.
         package var seenRestore: SeenRestore?
         /// How long a provider may take to create a node. After that, missing nodes are scaled down.

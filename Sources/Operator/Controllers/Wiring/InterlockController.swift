@@ -25,6 +25,7 @@ public final class InterlockController: Service {
     let writes: WriteEndpoint
     private let workloads: WorkloadWatcher
     let journal: Journal?
+    private let verdicts: VerdictRecorder?
     let now: @Sendable () -> Timestamp
     private let traces: TraceExporter?
     /// Takes the spans of agents; fails if it cannot listen. Runs beside the controller.
@@ -83,6 +84,8 @@ public final class InterlockController: Service {
             client: own, cluster: cluster, now: now, events: events, metrics: context.metrics, logger: logger)
         workloads = WorkloadWatcher(context: reading, sources: sources, clock: clock)
         context.clusterName = configuration.clusterName
+        if configuration.recordsVerdicts { context.verdicts = VerdictQueue() }
+        verdicts = context.verdicts.map { VerdictRecorder($0, client: own, now: now, logger: logger) }
         let acts = JournalQueue()
         if configuration.journal != nil { context.journal = acts }
         journal = configuration.journal.map { [context] settings in
@@ -172,6 +175,7 @@ public final class InterlockController: Service {
     public func run() async {
         // Not a child task: the journal must outlast everything that adds to it, however the controller is stopped.
         let recording: Task<Void, Never>? = journal.map { journal in Task { await journal.run() } }
+        let storing: Task<Void, any Error>? = verdicts.map { verdicts in Task { try await verdicts.run() } }
         await withDiscardingTaskGroup { group in
             group.addTask { await self.events.run() }
             group.addTask { await self.cluster.run() }
@@ -189,8 +193,11 @@ public final class InterlockController: Service {
             for controller in controllers.all { group.addTask { await controller.run() } }
         }
         recording?.cancel()
+        storing?.cancel()
         await recording?.value
         await finishJournal()
+        _ = await storing?.result
+        if let verdicts { _ = await Waiting.atMost(.seconds(2)) { await verdicts.flush() } }
     }
 
     /// Records what remains. The webhook answers a little longer than the controller runs, so call it again after that.

@@ -17,13 +17,17 @@ extension PlanFiles {
     ) async throws -> [PolicyPreview] {
         let controller = try await session.namespaceOfController()
         progress("Reading pools, tasks and ledgers…")
+        let verdicts: RecordedVerdicts = try await session.verdicts(in: [""], since: since)
         return try await PlanPreviewer.run(
             client: session.client, requester: .caller(try await session.caller().user),
             expected: try admission(controller), namespace: controller
         ) { [policies] previewer in
             if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
-            return try await previewer.previews(of: policies, since: since) { done, all in
-                progress("Planning pending task \(done + 1) of \(all)…")
+            return try await previewer.previews(
+                of: policies, since: since, records: verdicts.records,
+                missing: verdicts.gaps.map { ($0.namespace, $0.reason) }
+            ) { done, all in
+                progress("Evaluating change \(done + 1) of \(all)…")
             }
         }
     }

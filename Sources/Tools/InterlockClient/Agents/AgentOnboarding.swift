@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -17,6 +18,8 @@ package struct AgentOnboarding: Sendable {
     package var accountNamespace: String = defaultAccountNamespace
     package var controllerNamespace: String = Manifests.defaultNamespace
     package var enforces: Bool = false
+    /// Whether the policy only opens the kinds, without any action.
+    package var allowsNothing: Bool = false
     package var usesHelm: Bool = false
     package var cordons: Bool = false
     package var maxGPUs: Int?
@@ -227,9 +230,11 @@ package struct AgentOnboarding: Sendable {
         let mode =
             enforces
             ? "enforcement: Enforce"
-            : "# Every write to the kinds below passes and is recorded. When `interlock agent writes` shows what you expect, change this to Enforce.\n  enforcement: Audit"
+            : "# Every write to the kinds below passes and is recorded. `interlock policy suggest` then drafts the list to enforce.\n  enforcement: Audit"
         let others: [String] =
-            ["Ingress.networking.k8s.io"]
+            (allowsNothing ? AllowedAction.create.defaultKinds + (cordons ? [.node] : []) : []).map(\.rawValue) + [
+                "Ingress.networking.k8s.io"
+            ]
             + (usesHelm
                 ? ["NetworkPolicy.networking.k8s.io", "PodDisruptionBudget.policy", "PersistentVolumeClaim"] : [])
         let charts: String =
@@ -242,16 +247,7 @@ package struct AgentOnboarding: Sendable {
             """ : ""
         let cordoning: String =
             cordons ? "\n  - {actions: [Cordon], maxPerHour: 1}\n  - {actions: [Revert], kinds: [Node]}" : ""
-        return """
-            apiVersion: interlock.dev/v1alpha1
-            kind: GuardPolicy
-            metadata: {name: "\(isShared ? "shared-\(name)" : fullName)"}
-            spec:
-              \(mode)
-              match:
-                \(place)
-                users: [\(quotedUser)]
-              \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
+        let actions: String = """
               # These actions require no approval, unless they lose data or work, or gain access.
               allow:
               - actions: [Create, Scale, SetResources]
@@ -265,6 +261,18 @@ package struct AgentOnboarding: Sendable {
               - {actions: [DeletePod], maxPerHour: 6}
               - {actions: [Suspend]}
               - {actions: [Exec], commands: [ps, ps aux, df ..., ls ...]}\(cordoning)
+            """
+        return """
+            apiVersion: interlock.dev/v1alpha1
+            kind: GuardPolicy
+            metadata: {name: "\(isShared ? "shared-\(name)" : fullName)"}
+            spec:
+              \(mode)
+              match:
+                \(place)
+                users: [\(quotedUser)]
+              \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
+            \(allowsNothing ? "  allow:" : actions)
               # Every change to these kinds requires approval. Writes to kinds that no entry applies to are denied.
               - {kinds: [\(others.joined(separator: ", "))]}\(charts)
             """

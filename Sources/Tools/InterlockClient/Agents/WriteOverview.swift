@@ -5,14 +5,14 @@ import KubeClient
 import KubeCore
 import Text
 
-/// What agents have written directly in the last days, from the statuses of all policies.
+/// What agents have written directly in the last days.
 package struct WriteOverview: Sendable {
     /// The writes that have something in common.
     package struct Group: Sendable {
         package let name: String
         package let counts: [WriteCount]
 
-        package var total: Int { counts.reduce(0) { $0 + $1.count } }
+        package var total: Int { counts.total }
 
         /// The figures of its row in a table, in the order of `WriteOverview.columns`.
         package var figures: [String] {
@@ -28,31 +28,30 @@ package struct WriteOverview: Sendable {
 
     package let days: Int
     package let all: Group
-    /// The latest first.
-    package let recent: [StoppedWrite]
-    /// The policies that have counted audited writes, and are still not enforced.
+    /// The latest first, with their repeats grouped.
+    package let entries: [RecordedVerdicts.Entry]
+    /// The policies that have audited these writes, and are still not enforced.
     private let auditing: [String]
-    /// Whether some writes are missing, because their namespace was not kept.
-    package let isIncomplete: Bool
+    /// Why some writes or their details are missing.
+    package let notes: [String]
+    private let isIncomplete: Bool
 
-    /// - Parameters:
-    ///   - days: with today.
-    ///   - namespaces: nil for all.
-    package init(of policies: [GuardPolicy], days: Int, namespaces: [String]?, now: Timestamp) {
-        let statistics = policies.map {
-            ($0, $0.status.writes?.since(now + .seconds(-86_400 * (days - 1))) ?? WriteStatistics())
-        }
-        func isShown(_ namespace: String?) -> Bool { namespaces.map { namespace.map($0.contains) ?? false } ?? true }
-        let counts = statistics.flatMap(\.1.counts)
+    /// - Parameter days: with today.
+    package init(of verdicts: RecordedVerdicts, days: Int) {
         self.days = days
-        all = Group(name: "", counts: counts.filter { isShown($0.namespace) })
-        isIncomplete = namespaces != nil && counts.contains { $0.namespace == nil }
-        recent = statistics.flatMap(\.1.recent).filter { isShown($0.namespace) }.sorted {
-            $0.at?.microseconds ?? 0 > $1.at?.microseconds ?? 0
-        }
-        auditing = statistics.filter { $0.spec.enforcement != .enforce && $1.counts.contains { isShown($0.namespace) } }
-            .map(\.0.metadata.name)
+        all = Group(name: "", counts: verdicts.counts)
+        entries = verdicts.entries.filter { $0.group.source == .write }
+        isIncomplete = verdicts.lacksNamespaces
+        notes =
+            (isIncomplete ? ["Older writes may be missing, because their namespaces were not kept."] : [])
+            + verdicts.gaps.map { "Some details are missing: \($0.reason)." }
+        let names = Set(entries.filter(\.group.isAudited).map(\.group.policy))
+        auditing = verdicts.policies.filter { $0.spec.enforcement != .enforce }.map(\.metadata.name).filter(
+            names.contains)
     }
+
+    /// The writes that were not allowed, or would not have been.
+    package var recent: [RecordedVerdicts.Entry] { entries.filter(\.group.isStopped) }
 
     /// The writes that went through.
     package var made: Int { all.total - all.count(.approvalNeeded, .denied, .undecided, isAudited: false) }
@@ -91,7 +90,7 @@ package struct WriteOverview: Sendable {
         [
             "days": days.json, "made": made.json, "wouldHaveWaited": all.count(.approvalNeeded, isAudited: true).json,
             "wouldHaveBeenDenied": all.count(.denied, isAudited: true).json, "incomplete": .bool(isIncomplete),
-            "counts": all.counts.json, "recent": recent.json,
+            "counts": all.counts.json, "recent": .array(recent.map(\.json)), "notes": notes.json,
         ]
     }
 
@@ -99,30 +98,16 @@ package struct WriteOverview: Sendable {
 
     /// One sentence for each policy that still only audits.
     package var advice: [String] {
-        auditing.map { "To enforce these verdicts, set spec.enforcement of GuardPolicy \(printable($0)) to Enforce." }
-    }
-
-    package static let incompleteNote: String = "Older writes are missing, because their namespaces were not kept."
-}
-
-extension StoppedWrite {
-    /// `Would have waited`.
-    package var result: String {
-        switch outcome {
-        case .approvalNeeded: isAudited ? "Would have required approval" : "Approval required"
-        case .denied: isAudited ? "Would have been denied" : "Denied"
-        case .undecided: "Not evaluated"
-        case .allowed, .approved: outcome.rawValue
+        auditing.map {
+            "GuardPolicy \(printable($0)) only audits. To draft its allow list, run: \(Invocation.command("policy suggest --policy \(printable($0))"))"
         }
     }
 }
 
 extension ClusterSession {
+    /// - Parameter namespaces: nil for all.
     package func writeOverview(days: Int, namespaces: [String]?, now: Timestamp) async throws -> WriteOverview {
-        let policies = try await client.listAll(GuardPolicy.kind).objects.map { json in
-            // A policy that cannot be decoded blocks all writes, and has counted none since.
-            try? GuardPolicy(json: json)
-        }
-        return WriteOverview(of: policies.compactMap(\.self), days: days, namespaces: namespaces, now: now)
+        let since = Timestamp(seconds: (now.microseconds / 86_400_000_000 - Int64(days - 1)) * 86_400)
+        return WriteOverview(of: try await verdicts(in: namespaces ?? [""], since: since), days: days)
     }
 }

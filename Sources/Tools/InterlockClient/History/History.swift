@@ -1,8 +1,10 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Text
 
-/// The decisions that tasks, pools and agents still record.
+/// The decisions in tasks, pools and agents, and in the record of verdicts.
 package struct History: Sendable {
     package struct Filter: Sendable {
         package var since: Timestamp
@@ -35,6 +37,8 @@ package struct History: Sendable {
     /// The users with decisions in the period that `filter.by` excludes.
     package private(set) var otherUsers: Set<String> = []
     private var found: [HistoryEntry] = []
+    /// All decisions so far, also those outside of the filter.
+    private var known: [ObjectKey: [(by: String, digest: String)]] = [:]
 
     init(_ filter: Filter) { self.filter = filter }
 
@@ -52,7 +56,25 @@ package struct History: Sendable {
             let reason = printable("\(listed.kind.kind) \(listed.key) cannot be decoded")
             return gaps.append(Gap(kind: listed.kind.kind, namespace: listed.key.namespace, reason: reason))
         }
-        for entry in object.history where filter.covers(entry.at) {
+        add(object.history)
+    }
+
+    /// Adds the decisions that their objects no longer show. Call it after all objects.
+    mutating func add(_ record: VerdictRecord) {
+        for group in record.status.groups {
+            add(
+                group.occurrences.flatMap { HistoryEntry.all(of: $0, in: group, record.metadata.namespace) }.filter {
+                    entry in
+                    !(known[entry.key] ?? []).contains {
+                        $0.by == entry.by && DigestText.begins(entry.digest, with: $0.digest)
+                    }
+                })
+        }
+    }
+
+    private mutating func add(_ entries: [HistoryEntry]) {
+        for entry in entries { known[entry.key, default: []].append((entry.by, entry.digest)) }
+        for entry in entries where filter.covers(entry.at) {
             if filter.by == nil || filter.by == entry.by || filter.by == entry.person {
                 found.append(entry)
             } else {
@@ -84,6 +106,11 @@ extension ClusterSession {
         }
         if let first = failures.first, failures.count == namespaces.count * PendingList.kinds.count {
             throw ClientError(first)
+        }
+        let (records, gaps) = try await verdictRecords(in: namespaces)
+        for record in records { history.add(record) }
+        history.gaps += gaps.map {
+            History.Gap(kind: VerdictRecord.kind.kind, namespace: $0.namespace, reason: $0.reason)
         }
         return history
     }

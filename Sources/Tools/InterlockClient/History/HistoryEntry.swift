@@ -12,6 +12,14 @@ package struct HistoryEntry: Sendable, Hashable {
         case breakGlass = "BreakGlass"
         /// The later approval of a change that break-glass admitted.
         case reviewed = "Reviewed"
+
+        init(_ answer: ApprovalAnswer) {
+            switch answer {
+            case .approve: self = .approved
+            case .deny: self = .denied
+            case .breakGlass: self = .breakGlass
+            }
+        }
     }
 
     package var action: Action
@@ -35,6 +43,22 @@ package struct HistoryEntry: Sendable, Hashable {
     package var outcome: String
     /// The grant that the plan has led to, with the writes under it.
     package var grant: GrantStatus?
+}
+
+extension HistoryEntry {
+    /// A record has the time of the verdict, and no reasons.
+    static func all(of occurrence: VerdictOccurrence, in group: VerdictGroup, _ namespace: String) -> [HistoryEntry] {
+        guard let name = occurrence.name, let digest = occurrence.plan else { return [] }
+        return occurrence.answers.map { answer in
+            HistoryEntry(
+                action: Action(answer.answer), at: occurrence.at.withoutFraction, by: answer.by, person: answer.person,
+                method: answer.method,
+                justification: "", kind: group.kindName, key: ObjectKey(namespace: namespace, name: name),
+                name: NamedKind(word: group.kindName)?.argument(name) ?? name, digest: digest, change: group.summary,
+                requester: group.user,
+                outcome: group.hasPassed ? "Admitted" : ConditionReason.denied)
+        }
+    }
 }
 
 extension GuardedObject {
@@ -70,13 +94,8 @@ extension GuardedObject {
     }
 
     private func entry(for answer: GivenApproval) -> HistoryEntry {
-        let action: HistoryEntry.Action =
-            switch answer.answer {
-            case .approve: .approved
-            case .deny: .denied
-            case .breakGlass: .breakGlass
-            }
-        var entry = entry(action, by: answer.by, at: answer.at, of: answer.digest, didAdmit: isUsed(answer))
+        var entry = entry(
+            .init(answer.answer), by: answer.by, at: answer.at, of: answer.digest, didAdmit: isUsed(answer))
         (entry.person, entry.method, entry.justification) = (answer.person, answer.method, answer.justification)
         return entry
     }

@@ -42,7 +42,7 @@ extension ClusterSession {
         try await reduce(Resource.kind, in: [""], into: []) { all, item in all.append(try Self.decode(item)) }
     }
 
-    private static func decode<Resource: CustomResource>(_ item: PackedJSON) throws -> Resource {
+    static func decode<Resource: CustomResource>(_ item: PackedJSON) throws -> Resource {
         do throws(DecodingFailure) {
             return try Resource(json: item.value)
         } catch {

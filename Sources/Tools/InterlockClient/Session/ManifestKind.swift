@@ -13,7 +13,7 @@ enum ManifestKind {
 
     private static let known: [ResourceKind] = [
         AgentTask.kind, GuardPolicy.kind, GPUNodePool.kind, AgentConfig.kind, PriceBook.kind, SpendLedger.kind,
-        ScheduledTask.kind,
+        ScheduledTask.kind, VerdictRecord.kind,
         .namespace, .configMap, .customResourceDefinition, .lease, .secret, webhookConfiguration, WriteWebhook.kind,
         ResourceKind(group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts"),
         ResourceKind(group: "", version: "v1", kind: "Service", plural: "services"),

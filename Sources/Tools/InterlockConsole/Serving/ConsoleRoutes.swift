@@ -38,6 +38,9 @@ enum ConsoleRoutes {
     /// `/KIND/NAMESPACE/NAME`.
     private static func object(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let parts = visit.address.path.split(separator: "/").map(String.init)
+        if parts.count == 3, parts[0] == "writes", NamespaceName.isValid(parts[1]) {
+            return try await VerdictPage.read(parts[2], in: parts[1], visit)
+        }
         guard parts.count == 3, NamespaceName.isValid(parts[1]),
             let kind = PendingList.kinds.first(where: { $0.kind.lowercased() == parts[0] })
         else { return missing }

@@ -58,6 +58,7 @@ final class CompanyStage: Sendable {
                 agentGroups: [AdmissionManifests.agentGroup], namespace: Manifests.defaultNamespace),
             admissionGrace: .zero)
         configuration.prometheus = PrometheusAccess(url: "http://127.0.0.1:\(try await metricsServer.start().port)")
+        configuration.recordsVerdicts = true
         configuration.journal = JournalSettings(folder: journal, key: try PrivateKey(SigningKey(.ed25519)))
         let client = try Self.session(of: "controller", among: sessions).client
         controller = InterlockController(

@@ -19,8 +19,8 @@ package struct HistoryReport {
     /// What the objects cannot show. Every result includes it, because an empty list is not proof.
     private static var limits: String {
         """
-        This list shows only what existing objects record. It omits deleted tasks, decisions that expired or whose plan \
-        changed before admission, and all but each user's latest decision on an object. For the complete record, enable \
+        This list shows what existing objects and the record of verdicts contain. It omits decisions that expired or whose \
+        plan changed before admission, and deleted tasks that have left the record. For the complete history, enable \
         the controller's journal and run \(Invocation.command("journal show DIRECTORY")).
         """
     }

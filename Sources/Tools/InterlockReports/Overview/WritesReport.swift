@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
@@ -11,18 +12,20 @@ package enum WritesReport {
         guard overview.all.total > 0 else {
             return [
                 overview.sentence, "\(Invocation.command("doctor")) shows whether Interlock sees the writes of agents.",
-            ]
+            ] + overview.notes
         }
-        var lines = [overview.sentence] + (overview.isIncomplete ? [WriteOverview.incompleteNote] : [])
+        var lines = [overview.sentence] + overview.notes
         for (title, groups) in [("USER", overview.byUser), ("OPERATION", overview.byAction)] {
             var table = Table([title] + WriteOverview.columns.map { $0.uppercased() })
             for group in groups { table.add([printable(group.name)] + group.figures) }
             lines += [""] + table.lines()
         }
-        for write in overview.recent.prefix(maximumRecent) {
+        for entry in overview.recent.prefix(maximumRecent) {
+            let write: VerdictGroup = entry.group
+            let repeats: String = write.count > 1 ? "\(write.count.groupedText) times, last " : ""
             lines += [
-                "", "\(write.result): \(printable(write.summary))", "  \(printable(write.reason))",
-                "  \(printable(write.user)) in \(printable(write.namespace)), \(write.at.map { "\($0)" } ?? "")",
+                "", "\(write.result): \(printable(write.summary))", "  \(printable(write.cause))",
+                "  \(printable(write.user ?? "")) in \(printable(entry.namespace)), \(repeats)\(write.lastAt.withoutFraction)",
             ]
         }
         if overview.recent.count > maximumRecent {

@@ -24,7 +24,11 @@ package enum PolicyPlanDocument {
         document["answer"] = .string(preview.outcome.rawValue)
         document["since"] = preview.since.json
         document["matched"] = ["pools": preview.matchedPools.json, "agents": preview.matchedAgents.json]
-        document["judged"] = ["waiting": preview.judgedWaiting.json, "recent": preview.judgedRecent.json]
+        document["judged"] = [
+            "waiting": preview.judgedWaiting.json, "recent": preview.judgedRecent.json,
+            "writes": preview.judgedWrites.json,
+        ]
+        document["missing"] = preview.missing.json
         document["blocks"] = preview.blocks.json
         document["outOfBounds"] = .array(preview.violations.map { object($0.kind, $0.key, ["rules": $0.rules.json]) })
         document["overruns"] = preview.overruns.json
@@ -48,6 +52,7 @@ package enum PolicyPlanDocument {
         var fields: JSONObject = ["answer": .string(change.outcome.rawValue)]
         if !change.effect.isEmpty { fields["effect"] = .string(change.effect) }
         fields["at"] = change.at?.json
+        if change.count > 1 { fields["count"] = change.count.json }
         if change.isRecorded { fields["isRecorded"] = true }
         fields["rules"] = .array(
             change.rules.map { ["rule": .string($0.rule), "message": .string($0.message)] })

@@ -21,8 +21,7 @@ package struct PolicyPlanReport {
     }
 
     package var lines: [String] {
-        let recent = "\(NumberText.count(preview.judgedRecent, "task")) re-evaluated"
-        return heading
+        heading
             + section("Stops every change now", preview.blocks.map { [rule($0)] })
             + section(
                 "Out of bounds", outOfBounds, otherwise: "nothing", note: "they keep running, and cannot scale up")
@@ -32,10 +31,10 @@ package struct PolicyPlanReport {
                 otherwise: preview.judgedWaiting == 0
                     ? "none" : "no effect on the \(preview.judgedWaiting) pending")
             + section(
-                "Changes in the last \(Age.text(preview.plannedAt - preview.since))", pastChanges,
-                otherwise: "it would have stopped none (\(recent))", note: recent)
+                "Changes in the last \(Age.text(preview.plannedAt - preview.since))", preview.recent.map(past),
+                otherwise: pastSummary, note: pastSummary)
             + section("Automatic actions", actions, otherwise: "none")
-            + section("Not evaluated", preview.gaps.map { ["\(title($0.kind, $0.key))  \(printable($0.reason))"] })
+            + section("Not evaluated", gaps)
             + [""]
     }
 
@@ -68,18 +67,23 @@ package struct PolicyPlanReport {
             + preview.violations.map { [title($0.kind, $0.key)] + $0.rules.map { "  " + rule($0) } }
     }
 
-    /// Recorded changes have no effect to show, so those with the same reasons share an entry.
-    private var pastChanges: [[String]] {
-        var alike: [[PolicyPreview.Change]] = []
-        for change in preview.recent.filter(\.isRecorded) {
-            if let index = alike.firstIndex(where: { $0[0].kind == change.kind && $0[0].rules == change.rules }) {
-                alike[index].append(change)
-            } else {
-                alike.append([change])
-            }
-        }
-        return preview.recent.filter { !$0.isRecorded }.map(past)
-            + alike.map { past($0[0]) + ($0.count > 1 ? ["  the same for \($0.count - 1) more"] : []) }
+    private var gaps: [[String]] {
+        preview.missing.map { [printable($0)] }
+            + preview.gaps.map { ["\(title($0.kind, $0.key))  \(printable($0.reason))"] }
+    }
+
+    /// It never says that the policy stops nothing without saying what that is based on.
+    private var pastSummary: String {
+        let stopped: Int = preview.recent.reduce(0) { $0 + $1.count }
+        let evaluated: String = NumberText.count(preview.judgedRecent, "evaluated change")
+        let parts: [String?] = [
+            preview.judgedRecent == 0
+                ? nil : "it would have stopped \(stopped == 0 ? "none" : stopped.groupedText) of \(evaluated)",
+            preview.unjudgedRecent == 0 ? nil : "\(preview.unjudgedRecent.groupedText) could not be evaluated",
+            preview.missing.isEmpty ? nil : "the record is incomplete",
+        ]
+        let text: String = parts.compactMap(\.self).joined(separator: "; ")
+        return text.isEmpty ? "none are recorded that this policy matches" : text
     }
 
     /// All that are due, and some of each other kind.
@@ -136,8 +140,9 @@ package struct PolicyPlanReport {
     private func lines(of change: PolicyPreview.Change, _ outcome: String) -> [String] {
         let details = [
             change.effect.isEmpty ? nil : printable(change.effect),
+            change.count > 1 ? "\(change.count.groupedText) times" : nil,
             change.at.map { "\(Age.text(max(.zero, preview.plannedAt - $0))) ago" },
-            change.isRecorded ? "as the installed policy recorded it" : nil,
+            change.isRecorded ? "as recorded under the same rules" : nil,
         ].compactMap(\.self).joined(separator: ", ")
         let styled = terminal.styled(outcome, change.outcome == .denied ? .red : .yellow)
         return ["\(title(change.kind, change.key))  \(styled)" + (details.isEmpty ? "" : "  (\(details))")]

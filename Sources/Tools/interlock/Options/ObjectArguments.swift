@@ -14,15 +14,20 @@ struct ObjectArguments: ParsableArguments {
     func validate() throws { _ = try address() }
 
     func address(accepting kinds: [NamedKind] = NamedKind.guarded) throws -> ObjectAddress {
-        guard object.count == 1 || (object.count == 2 && NamedKind(word: object[0]) != nil) else {
-            throw ValidationError(
-                "\"\(printable(object.joined(separator: " ")))\" is not a single object; use \(Self.forms)")
-        }
-        return try ObjectAddress(argument: object.joined(separator: "/"), accepting: kinds)
+        try ObjectAddress(arguments: object, accepting: kinds)
     }
 }
 
 extension ObjectAddress {
+    init(arguments: [String], accepting kinds: [NamedKind] = NamedKind.guarded) throws {
+        guard arguments.count == 1 || (arguments.count == 2 && NamedKind(word: arguments[0]) != nil) else {
+            throw ValidationError(
+                "\"\(printable(arguments.joined(separator: " ")))\" is not a single object; use \(ObjectArguments.forms)"
+            )
+        }
+        try self.init(argument: arguments.joined(separator: "/"), accepting: kinds)
+    }
+
     /// Its error is one of usage.
     init(argument: String, accepting kinds: [NamedKind]) throws {
         do throws(ClientError) {

@@ -81,6 +81,9 @@ struct Rights: Sendable, CustomTestStringConvertible {
             "agent-bot", mayNot: ["create", "update", "patch", "delete", "approve"],
             [GPUNodePool.kind, AgentConfig.kind, GuardPolicy.kind, ScheduledTask.kind]),
         Rights("alice", may: ["get", "patch", "approve"], guarded),
+        Rights("alice", may: ["get", "list"], [VerdictRecord.kind]),
+        Rights("agent-bot", mayNot: ["create", "patch", "delete"], [VerdictRecord.kind]),
+        Rights("controller", may: ["patch"], [VerdictRecord.kind], "status"),
         Rights("alice", mayNot: ["create", "delete"], guarded),
         Rights("alice", mayNot: ["patch", "update"], guarded, "status"),
         Rights(

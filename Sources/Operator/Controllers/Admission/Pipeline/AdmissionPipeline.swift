@@ -79,7 +79,7 @@ struct AdmissionPipeline: Sendable {
         switch decided {
         case .failure(let stop): return .failure(stopped(stop, request, at: now))
         case .success(let passed):
-            if write == .written { recordDenials(passed.result, of: request, at: now) }
+            if write == .written { recordVerdict(passed.result, of: request, at: now) }
             return .success((passed, write ?? .outdated))
         }
     }
@@ -150,7 +150,7 @@ struct AdmissionPipeline: Sendable {
     }
 
     private func stopped(_ stop: AdmissionStop, _ request: AdmissionRequest, at now: Timestamp) -> AdmissionStop {
-        if case .refused(let result) = stop { recordDenials(result, of: request, at: now) }
+        if case .refused(let result) = stop { recordVerdict(result, of: request, at: now) }
         return stop
     }
 
@@ -160,8 +160,9 @@ struct AdmissionPipeline: Sendable {
             request.change, result: result, of: request.holder.kind, metadata: request.metadata, at: now)
     }
 
-    private func recordDenials(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {
+    private func recordVerdict(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {
         guard let result else { return }
+        context.recordVerdict(result, on: request, at: now)
         admission.recordDenials(result.assessment, of: request.holder.kind, request.metadata, at: now)
     }
 }

@@ -6,7 +6,7 @@ import KubeCore
 import Summaries
 
 extension WriteJudge {
-    /// Puts a verdict into the metrics, the journal, and the statistics of its policy.
+    /// Puts a verdict into the metrics, the record, the journal, and the statistics of its policy.
     ///
     /// - Parameter outcome: nil for a write that was refused.
     func record(_ verdict: WriteVerdict, of write: AgentWrite, under policy: String?, outcome: AttemptOutcome?) {
@@ -15,7 +15,7 @@ extension WriteJudge {
         context.metrics.count(verdict.outcome, isAudited: verdict.isAudited)
         var entry = StoppedWrite()
         (entry.at, entry.user, entry.namespace) = (
-            now.withoutFraction, String(write.review.user.prefix(253)), write.namespace
+            write.arrivedAt.withoutFraction, String(write.review.user.prefix(253)), write.namespace
         )
         (entry.summary, entry.reason) = (
             String(verdict.headline(of: write).prefix(300)), String(verdict.reason.prefix(300))
@@ -23,6 +23,11 @@ extension WriteJudge {
         (entry.outcome, entry.isAudited) = (verdict.outcome, verdict.isAudited)
         let action = verdict.routine.count == 1 ? verdict.routine[0].rawValue : write.write.verb.rawValue
         if let policy { log.add(entry, action: action, to: policy) }
+        if verdict.isCounted, !write.namespace.isEmpty {
+            context.verdicts?.add(
+                group(of: verdict, on: write, countedAs: action),
+                counts: WriteStatistics(of: entry, action: action).counts, in: write.namespace)
+        }
 
         guard let journal = context.journal else { return }
         var acts = ObjectActs(write.target.kind, write.target.metadata, now: now)
@@ -40,5 +45,36 @@ extension WriteJudge {
         journal.add(acts.entries)
         // No later event is deduplicated against these, so free their IDs.
         journal.forget(acts.object.uid)
+    }
+
+    private func group(of verdict: WriteVerdict, on write: AgentWrite, countedAs action: String) -> VerdictGroup {
+        var occurrence = VerdictOccurrence()
+        // A write that passes is recorded when its outcome is known, which can be after a later refusal.
+        occurrence.at = write.arrivedAt
+        occurrence.name = write.write.target.name
+        occurrence.task = verdict.task
+        occurrence.command = verdict.command
+        var group = VerdictGroup()
+        group.summary = verdict.headline(of: write)
+        group.operation = action
+        group.outcome = verdict.outcome
+        group.isAudited = verdict.isAudited
+        group.reason = verdict.reason
+        group.rules = verdict.rules
+        group.grant = verdict.grant
+        group.occurrences = [occurrence]
+        var replay: VerdictGroup.Replay = .wanted
+        if verdict.grant != nil {
+            replay = .impossible(because: "it was made under a grant, whose state at that time is not recorded")
+        } else if verdict.request == nil {
+            // The refusal before an approved write stands for it.
+            replay =
+                verdict.isAudited ? .impossible(because: "it had no plan: \(verdict.reason.prefix(200))") : .needless
+        }
+        let policies: PolicySet = context.cluster.policySetNow
+        group.describe(
+            verdict.request ?? write.request, replay: replay,
+            under: verdict.isAudited ? policies.enforcingAll : policies)
+        return group
     }
 }

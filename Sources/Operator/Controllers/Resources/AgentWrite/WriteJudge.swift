@@ -67,7 +67,7 @@ struct WriteJudge: Sendable {
         }
         let answer = verdict.answer(to: write)
         if let command = write.command {
-            context.recentRequests.prolong(command, byWriteAt: arrival, until: context.now())
+            verdict.command = context.recentRequests.prolong(command, byWriteAt: arrival, until: context.now())
         }
         if !review.isDryRun {
             let policy = verdict.isCounted ? policies.counting(write.request.changes[0], of: write.request) : nil
@@ -200,7 +200,7 @@ struct WriteJudge: Sendable {
         // More users can read the journal, which gets the summary, than the targets.
         switch pipeline.judge(request, isStored: true, at: context.now()) {
         case .success: return WriteVerdict(.allowed)
-        case .failure(.refused(let result)): return WriteVerdict(result, of: write)
+        case .failure(.refused(let result)): return WriteVerdict(result, on: write.request, of: write)
         case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
         }
     }
@@ -234,10 +234,10 @@ struct WriteJudge: Sendable {
             : try await pipeline.hold(request, at: context.now())
         switch outcome {
         case .success(let (result, hold)):
-            var verdict = result.map { WriteVerdict($0, of: write) } ?? WriteVerdict(.allowed)
+            var verdict = result.map { WriteVerdict($0, on: change, of: write) } ?? WriteVerdict(.allowed)
             verdict.hold = hold
             return verdict
-        case .failure(.refused(let result)): return WriteVerdict(result, of: write)
+        case .failure(.refused(let result)): return WriteVerdict(result, on: change, of: write)
         case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
         }
     }
@@ -258,7 +258,7 @@ struct WriteJudge: Sendable {
         var result = GateResult(
             request, in: gate, evidence: evidence(of: write), stored: (nil, nil, nil), hidesValues: true)
         result.explain(request, in: gate)
-        return WriteVerdict(result, of: write)
+        return WriteVerdict(result, on: request, of: write)
     }
 
     private func alternatives(to request: ChangeRequest, outcome: WriteOutcome) -> [String] {

@@ -15,6 +15,12 @@ struct WriteVerdict: Sendable {
     /// Nil if the write was stopped before it had a plan.
     var summary: PlanSummary?
     var routine: [RoutineOperation] = []
+    /// What the gate evaluated; nil if the write was stopped before, or used an approval.
+    var request: ChangeRequest?
+    /// Those of policies in Warn or Audit, too.
+    var rules: [RuleVerdict] = []
+    /// Equal for the writes of one command.
+    var command: String?
     /// What would pass, and what to do: one sentence each.
     var advice: [String] = []
     /// How many replicas fit, if the workload outgrows its pools. The headline has it, too.
@@ -39,7 +45,7 @@ struct WriteVerdict: Sendable {
     }
 
     /// - Parameter result: a result that includes its explanation.
-    init(_ result: GateResult, of write: AgentWrite) {
+    init(_ result: GateResult, on request: ChangeRequest, of write: AgentWrite) {
         let (plan, verdict) = (result.assessment.plan, result.assessment.verdict)
         let summary = PlanSummary(
             PlanSummary.Source(
@@ -65,6 +71,8 @@ struct WriteVerdict: Sendable {
         exceedsGrant = verdict.rules.contains { $0.code == Finding.grantCeilingCode }
         advice += Self.advice(onEndOf: plan, summary, of: write, passes: outcome == .allowed)
         self.summary = summary
+        self.request = request
+        rules = verdict.rules + result.assessment.advisories
         shortages = result.assessment.shortages
         routine = plan.changes.first?.routine ?? []
     }

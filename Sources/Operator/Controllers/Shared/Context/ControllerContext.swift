@@ -20,6 +20,8 @@ struct ControllerContext: Sendable {
     let recentEvictions: RecentEvictions = RecentEvictions()
     /// Nil without a journal.
     var journal: JournalQueue?
+    /// Nil if verdicts are not recorded, as in a preview.
+    var verdicts: VerdictQueue?
     /// Nil in a preview, which watches no machines.
     var fleets: (any FleetSource)?
     /// The part of each object's work that this process does. A single leader does all of it.

@@ -21,6 +21,8 @@ final class RecentRequests: Sendable {
     }
 
     private let entries: Mutex<[Command: (task: AgentTask, at: Timestamp)]> = Mutex([:])
+    /// The first and the last write of each running command, whatever their verdicts.
+    private let runs: Mutex<[Command: (start: Timestamp, end: Timestamp)]> = Mutex([:])
     private let turns: Mutex<[Command: Task<Void, Never>]> = Mutex([:])
 
     private let stops: Mutex<[[String]: (targets: [ChangeTarget], reason: String, at: Timestamp)]> = Mutex([:])
@@ -77,10 +79,18 @@ final class RecentRequests: Sendable {
     }
 
     /// A write that passes between two refusals is part of the same command.
-    func prolong(_ command: Command, byWriteAt arrival: Timestamp, until now: Timestamp) {
+    /// - Returns: a name for this run of the command.
+    @discardableResult
+    func prolong(_ command: Command, byWriteAt arrival: Timestamp, until now: Timestamp) -> String {
         entries.withLock { entries in
             guard let last = entries[command]?.at, arrival - last <= Self.longestPause else { return }
             entries[command]?.at = max(last, now)
+        }
+        return runs.withLock { runs in
+            runs = runs.filter { arrival - $0.value.end <= Self.longestPause }
+            let start: Timestamp = runs[command]?.start ?? arrival
+            runs[command] = (start, now)
+            return String(start.microseconds, radix: 36)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
@@ -6,14 +7,18 @@ import Text
 
 /// What agents have written directly in the last week, and what an audit would have stopped.
 struct WritesPage {
+    private static let maximumRows: Int = 50
+
     let overview: WriteOverview
     let scope: String
     let now: Timestamp
+    /// Its query selects the listed writes by `user` or `action`.
+    var address: PageAddress = PageAddress(ConsoleSection.writes.rawValue)
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let overview = try await visit.session.writeOverview(
             days: 7, namespaces: visit.namespaces == .all ? nil : Array(visit.namespaces.names), now: visit.now)
-        return WritesPage(overview: overview, scope: visit.scope, now: visit.now).page
+        return WritesPage(overview: overview, scope: visit.scope, now: visit.now, address: visit.address).page
     }
 
     var page: ConsolePage {
@@ -23,19 +28,31 @@ struct WritesPage {
         )
         return ConsolePage(
             title: "Writes", section: .writes, below: "Direct writes that agents made with their own tools \(scope).",
-            content: overview.all.total == 0 ? [empty] : content)
+            content: overview.notes.map { ConsoleParts.notice(.wait, HTML($0)) }
+                + (overview.all.total == 0 ? [empty] : content))
     }
 
     private var content: [HTML] {
+        if let name = address["user"] ?? address["action"] {
+            let entries: [RecordedVerdicts.Entry] = overview.entries.filter {
+                name == (address["user"] == nil ? $0.group.operation : $0.group.user)
+            }
+            let back: HTML = ConsoleParts.link("All writes", to: address.with("user", nil).with("action", nil).text)
+            return [
+                ConsoleParts.card(
+                    name, aside: back,
+                    [entries.isEmpty ? ConsoleParts.quiet("The record has no details of these writes.") : list(entries)]
+                )
+            ]
+        }
         let all = overview.all
         let advice = overview.advice.map { " \($0)" }
-        let note = overview.isIncomplete ? " " + WriteOverview.incompleteNote : ""
         func tile(_ label: String, _ outcome: WriteOutcome, isAudited: Bool, tone: Tone) -> Tile? {
             let count = all.count(outcome, isAudited: isAudited)
             let isShown = count > 0 || all.counts.contains { $0.isAudited == isAudited }
             return isShown ? Tile(label: label, value: count.groupedText, tone: count > 0 ? tone : .plain) : nil
         }
-        let (waiting, denied) = (Self.tone(of: .approvalNeeded), Self.tone(of: .denied))
+        let (waiting, denied) = (VerdictPage.tone(of: .approvalNeeded), VerdictPage.tone(of: .denied))
         let tiles = [
             Tile(label: "Changes made", value: overview.made.groupedText),
             tile("Would have required approval", .approvalNeeded, isAudited: true, tone: waiting),
@@ -44,38 +61,49 @@ struct WritesPage {
             tile("Denied", .denied, isAudited: false, tone: denied),
         ]
         return [
-            ConsoleParts.notice(.plain, HTML(overview.sentence + note + advice.joined())),
+            ConsoleParts.notice(.plain, HTML(overview.sentence + advice.joined())),
             Tile.row(tiles.compactMap(\.self)),
-            overview.recent.isEmpty ? "" : ConsoleParts.card("Recent non-routine writes", [recent]),
-            ConsoleParts.card("By operation", [table("Operation", overview.byAction)]),
-            ConsoleParts.card("By user", [table("User", overview.byUser)]),
+            overview.recent.isEmpty
+                ? "" : ConsoleParts.card("Writes that the policies do not allow", [list(overview.recent)]),
+            ConsoleParts.card("By operation", [table("Operation", overview.byAction, selectedBy: "action")]),
+            ConsoleParts.card("By user", [table("User", overview.byUser, selectedBy: "user")]),
         ]
     }
 
-    private var recent: HTML {
-        ConsoleTable(
-            caption: "Recent non-routine writes",
-            columns: [.title("Change"), .short("Verdict"), .text("User"), .short("When")],
-            rows: overview.recent.prefix(40).map { write in
-                [
-                    ConsoleParts.lines(HTML("strong", [:], HTML(write.summary)), HTML(write.reason)),
-                    ConsoleParts.badge(write.result, Self.tone(of: write.outcome)),
-                    ConsoleParts.lines(HTML(write.user), HTML(write.namespace)),
-                    write.at.map { ConsoleParts.time($0, now: now) } ?? ConsoleParts.unknown,
+    private func list(_ entries: [RecordedVerdicts.Entry]) -> HTML {
+        let table = ConsoleTable(
+            caption: "Recent writes",
+            columns: [.title("Change"), .short("Verdict"), .short("Agent"), .number("Times"), .short("Last")],
+            rows: entries.prefix(Self.maximumRows).map { entry in
+                let write: VerdictGroup = entry.group
+                return [
+                    ConsoleParts.link(write.summary, to: VerdictPage.address(of: entry)), VerdictPage.badge(write),
+                    ConsoleParts.lines(HTML(write.agent ?? Self.short(write.user ?? "")), HTML(entry.namespace)),
+                    HTML(write.count.groupedText), ConsoleParts.time(write.lastAt, now: now),
                 ]
+            })
+        let rest: Int = entries.count - Self.maximumRows
+        return HTML(
+            "div", [:],
+            [
+                table.html,
+                rest > 0
+                    ? ConsoleParts.quiet(
+                        "\(rest) more are older. Select a namespace, an operation or a user to see them.") : "",
+            ])
+    }
+
+    private func table(_ title: String, _ groups: [WriteOverview.Group], selectedBy parameter: String) -> HTML {
+        ConsoleTable(
+            caption: "Writes by \(title.lowercased())",
+            columns: [.title(title)] + WriteOverview.columns.map { .number($0) },
+            rows: groups.map { group in
+                [ConsoleParts.link(Self.short(group.name), to: address.with(parameter, group.name).text)]
+                    + group.figures.map { HTML($0) }
             }
         ).html
     }
 
-    private func table(_ title: String, _ groups: [WriteOverview.Group]) -> HTML {
-        ConsoleTable(
-            caption: "Writes by \(title.lowercased())",
-            columns: [.title(title)] + WriteOverview.columns.map { .number($0) },
-            rows: groups.map { group in ([group.name] + group.figures).map { HTML($0) } }
-        ).html
-    }
-
-    private static func tone(of outcome: WriteOutcome) -> Tone {
-        ConsoleParts.tone(ofState: (outcome == .denied ? TaskPhase.denied : .awaitingApproval).rawValue)
-    }
+    /// The prefix is the same for all service accounts, and would wrap in every row.
+    private static func short(_ user: String) -> String { String(user.trimmingPrefix("system:serviceaccount:")) }
 }

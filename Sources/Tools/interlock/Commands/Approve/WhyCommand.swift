@@ -1,20 +1,24 @@
 import ArgumentParser
 import Evidence
+import Gate
 import InterlockAPI
 import InterlockClient
 import InterlockReports
+import JSON
 import KubeCore
+import KubeRuntime
 
 struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Explain the state of a task, pool or agent.",
+        abstract: "Explain the state of a task, pool or agent, or the verdicts on a workload.",
         discussion: """
             Shows the next step, the requester, the plan, the rules, and every approval with its proof of identity. \
             If an approval does not count, the output explains why. For a pool or an agent, it also shows the task \
-            that changed it.
+            that changed it. For a workload or a deleted task, it shows the recorded verdicts.
 
-              interlock why pool/checkout-prod/h100-inference
+              interlock why deployment/web -n shop
+                interlock why pool/checkout-prod/h100-inference
               interlock why restore-checkout-latency -A                    # in any namespace
               interlock why restore-checkout-latency --journal ./journal   # even after it was deleted
 
@@ -22,7 +26,10 @@ struct WhyCommand: AsyncParsableCommand {
             damaged, or 0.
             """)
 
-    @OptionGroup var target: ObjectArguments
+    @Argument(
+        help: ArgumentHelp("\(ObjectArguments.forms) of a task, pool, agent or workload.", valueName: "object"),
+        completion: .custom { _, _, _ in ObjectNames.found })
+    var object: [String]
 
     @Option(
         help: ArgumentHelp(
@@ -37,21 +44,71 @@ struct WhyCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
     @OptionGroup var output: OutputOptions
 
+    func validate() throws { if WorkloadAddress(object) == nil { _ = try ObjectAddress(arguments: object) } }
+
     func run() async throws {
+        if let workload = WorkloadAddress(object) { return try await showVerdicts(on: workload) }
+        let typed = try ObjectAddress(arguments: object)
         // A pool must not stand in for a deleted task of its name.
-        let address = try journal == nil ? target.address() : target.address().withoutGuessing
+        let address = journal == nil ? typed : typed.withoutGuessing
         let place = try address.namespace(besides: connection.namespace)
         try await connection.withSession { session in
             let found: LocatedObject
             do {
                 found = try await allNamespaces ? session.locateEverywhere(address) : session.locate(address)
             } catch let error as ClientError {
-                guard error.kind == .notFound, let journal else { throw error }
+                guard error.kind == .notFound else { throw error }
                 let namespace = allNamespaces ? address.namespace : place ?? session.namespace
+                guard let journal else {
+                    if address.kinds.contains(.task), output.output == .text {
+                        try await showVerdicts(onDeletedTask: address.name, in: namespace, session)
+                    }
+                    throw error
+                }
                 return try showActs(of: address.reference, in: namespace, JournalFolder(reading: journal))
             }
             try await show(found.reference, found.session, output.terminal)
         }
+    }
+
+    private func showVerdicts(on workload: WorkloadAddress) async throws {
+        if let named = workload.namespace, let option = connection.namespace, named != option {
+            throw CommandExit.error("the object's name and -n specify different namespaces; remove one")
+        }
+        try await connection.withSession { session in
+            let namespace: String = workload.namespace ?? (allNamespaces ? "" : session.namespace)
+            let verdicts: RecordedVerdicts = try await session.verdicts(in: [namespace], since: Timestamp(seconds: 0))
+            let entries: [RecordedVerdicts.Entry] = workload.entries(in: verdicts)
+            guard let latest = entries.first?.group else {
+                // The first word may be a mistyped kind or a namespace, for which this has the better advice.
+                if !workload.isBuiltIn, !workload.kind.contains(".") { _ = try ObjectAddress(arguments: object) }
+                if let gap = verdicts.unreadable.first {
+                    throw CommandExit.error("cannot read the record of verdicts: \(gap.reason)")
+                }
+                let place: String = namespace.isEmpty ? "any namespace" : "namespace \(namespace)"
+                throw CommandExit.error(
+                    printable(
+                        "no verdict on \(workload.kind) \(workload.name) is recorded in \(place); the record has the changes that agents and tasks requested, a few seconds after each"
+                    ))
+            }
+            if output.output == .text {
+                output.terminal.lines(VerdictsReport.lines(of: entries, at: .systemNow(), on: output.terminal))
+            } else {
+                output.write(["verdicts": .array(entries.map(\.json))] as JSONValue)
+            }
+            guard !latest.hasPassed, latest.outcome != .undecided else { return }
+            throw CommandExit(code: latest.outcome == .denied ? .denied : .approvalNeeded, message: nil)
+        }
+    }
+
+    /// The command still fails, because programs tell by that whether a task exists.
+    private func showVerdicts(onDeletedTask name: String, in namespace: String?, _ session: ClusterSession) async throws
+    {
+        let entries: [RecordedVerdicts.Entry] = try await session.verdicts(ofTask: name, in: namespace ?? "")
+        guard !entries.isEmpty else { return }
+        output.terminal.lines(
+            ["AgentTask \(printable(name)) was deleted. The record has these verdicts on it:", ""]
+                + VerdictsReport.lines(of: entries, at: .systemNow(), on: output.terminal) + [""])
     }
 
     /// What the journal knows about an object that is gone.

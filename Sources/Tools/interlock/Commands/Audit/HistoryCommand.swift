@@ -15,9 +15,8 @@ struct HistoryCommand: AsyncParsableCommand {
               interlock history -A --since 30d --by alice
               interlock history -n shop -o wide             # one line per decision, with the plan digest
 
-            The command reads the status of existing objects, so it omits deleted tasks, decisions that expired or whose \
-            plan changed before admission, and all but each user's latest decision on an object. For the complete \
-            record, use interlock journal show.
+            The command reads existing objects, and the record of verdicts for the last 31 days. It omits decisions that \
+            expired or whose plan changed before admission. For the complete history, use interlock journal show.
             """)
 
     @Option(

@@ -10,7 +10,7 @@ import KubeRuntime
 struct PlanCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
-        abstract: "Show what a manifest would change and cost, and who must approve it.",
+        abstract: "Show what a policy would stop, or what a manifest would change and cost.",
         discussion: """
             The API server computes the result in a dry run, and the verdict is the same as the controller's. The \
             command changes nothing.
@@ -24,7 +24,7 @@ struct PlanCommand: AsyncParsableCommand {
             Agents cannot write pools, but they can use interlock check --kubeconfig.
 
             If the files contain GuardPolicies but no tasks, pools or agents, the command shows the effect of these \
-            policies with enforcement: Enforce: the pools and agents that are out of bounds, the pending and recent \
+            policies with enforcement: Enforce: the pools and agents that are out of bounds, the pending and recorded \
             changes that they would stop, and the actions that Interlock would take automatically. This requires all \
             three roles cluster-wide.
 

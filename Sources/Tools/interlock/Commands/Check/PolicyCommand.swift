@@ -3,6 +3,6 @@ import ArgumentParser
 struct PolicyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
-        abstract: "Test and explain policies.",
-        subcommands: [PolicyTestCommand.self, PolicyExplainCommand.self])
+        abstract: "Draft, test and explain policies.",
+        subcommands: [PolicySuggestCommand.self, PolicyTestCommand.self, PolicyExplainCommand.self])
 }

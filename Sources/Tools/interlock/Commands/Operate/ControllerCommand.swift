@@ -183,6 +183,7 @@ struct ControllerCommand: AsyncParsableCommand {
         }
         controllerConfiguration.clusterName = clusterName
         controllerConfiguration.probesWebhooks = true
+        controllerConfiguration.recordsVerdicts = true
         controllerConfiguration.seenRestore = ConnectionOptions.environment[SeenRestore.variable].flatMap(
             SeenRestore.init)
         controllerConfiguration.escalations = escalation.configuration(namespace: namespace)

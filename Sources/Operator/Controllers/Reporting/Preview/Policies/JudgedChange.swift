@@ -14,16 +14,14 @@ struct JudgedChange: Sendable {
     var outcome: Outcome
     /// Whether the change is pending today, and would not be under the proposed policies.
     var isReleased: Bool = false
-    var at: Timestamp?
 
     /// Nil if the policy makes no difference to it.
     func change(by policy: CompiledPolicy) -> PolicyPreview.Change? {
         let decision: Decision = outcome == .approvalNeeded ? .requireApproval : .deny
         let rules = assessment.verdict.rules.filter { $0.policy == policy.name && $0.decision == decision }
         guard !rules.isEmpty || (isReleased && policy.mayBeAbout(request)) else { return nil }
-        let effects = assessment.plan.changes.map { change in change.target + (change.effect.map { ": \($0)" } ?? "") }
         return PolicyPreview.Change(
-            kind: kind, key: key, effect: effects.joined(separator: "; "), outcome: outcome, rules: rules, at: at)
+            kind: kind, key: key, effect: assessment.plan.effectsText, outcome: outcome, rules: rules)
     }
 }
 

@@ -1,72 +1,88 @@
 import Gate
 import InterlockAPI
-import JSON
 import KubeCore
 import KubeRuntime
 import Previews
 
 extension PlanPreviewer {
-    /// Re-evaluates admitted tasks as of their admission.
+    /// Drafts of `spec.allow` for the recorded changes.
     ///
-    /// Their targets are taken from their recorded plans, and everything else is as it is today. No status records the
-    /// spend at that time, so daily and monthly spend start at zero.
-    func pastChanges(under proposal: ProposedPolicies, since: Timestamp) -> JudgedChanges {
-        let cluster = context.cluster
-        var changes = JudgedChanges()
-        for object in cluster.tasks.store.objects.sorted(by: { $0.key.description < $1.key.description }) {
-            guard let task = object.value, let at = task.status.admission?.at, at >= since else { continue }
-            let recorded: RecordedTask
-            do throws(RecordedTask.Incomplete) {
-                recorded = try RecordedTask(task, at: at, in: cluster)
-            } catch {
-                changes.gaps.append(PolicyPreview.Gap(kind: AgentTask.kind.kind, key: task.key, reason: error.reason))
-                continue
-            }
-            var request = admission.request(of: task, for: recorded.changes)
-            request.agent = recorded.agent
-            let then = GateContext(
-                policies: proposal.all, prices: cluster.prices(at: context.now()),
-                commitments: recorded.commitments(from: cluster.commitments(without: task.metadata.uid), for: request),
-                spend: .nothingSpent, signers: cluster.signerFilesNow, now: at)
-            let assessment = Gate.assess(request, in: then)
-            let outcome: JudgedChange.Outcome =
-                switch assessment.verdict.decision {
-                case .allow, .warn: .admitted
-                case .requireApproval: .approvalNeeded
-                case .deny: TemporaryDenial(assessment, of: request, in: then) == nil ? .denied : .held
-                }
-            changes.judged.append(
-                JudgedChange(
-                    kind: AgentTask.kind.kind, key: task.key, request: request, assessment: assessment,
-                    outcome: outcome, at: at))
-        }
-        return changes
+    /// - Parameter policy: nil for every policy that applies to one of them.
+    package func suggestions(
+        for policy: GuardPolicy?, from records: [VerdictRecord], maximumHourly: Money, progress: (Int, Int) -> Void
+    ) -> [PolicySuggestion] {
+        let suggester = PolicySuggester(
+            of: records, replay(of: records), in: admission.lock.assumed.gateContext(for: "", at: context.now()),
+            maximumHourly: maximumHourly)
+        return policy.map { [suggester.suggestion(for: $0, progress: progress)] }
+            ?? suggester.suggestions(progress: progress)
     }
 
-    /// What the installed policy let pass in Warn or Audit, of changes that cannot be judged again: edits, deleted
-    /// tasks, and tasks on other kinds.
-    func recordedChanges(of policy: String, since: Timestamp, besides judged: [JudgedChange]) -> [PolicyPreview.Change]
-    {
-        let known = Set(judged.map { "\($0.kind) \($0.key)" })
-        let denials = context.cluster.policies.store[ObjectKey(name: policy)]?.value?.status.denials ?? []
-        let passed = denials.filter { denial in
-            denial.enforcement != .enforce && denial.decision >= .requireApproval && denial.at ?? since >= since
-        }
-        let byPlan = Dictionary(grouping: passed) { [$0.kind, $0.namespace, $0.name, $0.plan ?? ""] }
-        return byPlan.values.compactMap { denials in
-            guard let strictest = denials.max(by: { $0.decision < $1.decision }) else { return nil }
-            let key = ObjectKey(namespace: strictest.namespace, name: strictest.name)
-            guard !known.contains("\(strictest.kind) \(key)") else { return nil }
-            let rules = denials.filter { $0.decision == strictest.decision }.map { denial in
-                var rule = RuleVerdict()
-                (rule.policy, rule.rule) = (policy, denial.rule)
-                (rule.decision, rule.message) = (denial.decision, denial.message)
-                return rule
+    func replay(of records: [VerdictRecord]) -> RecordReplay {
+        RecordReplay(of: records) { [cluster = context.cluster] name, namespace in cluster.agent(name, in: namespace) }
+    }
+
+    /// Adds what the policy would have done to the recorded changes, and those of which that is not known.
+    func addPast(
+        _ changes: [ReplayedChange], of policy: CompiledPolicy, in gate: GateContext, to preview: inout PolicyPreview
+    ) {
+        // What the installed version allows can be stopped by leaving it out of the new one.
+        let versions: [CompiledPolicy] = [policy, context.cluster.compiledPolicy(policy.name)].compactMap(\.self)
+        var places: [[String]: Int] = [:]
+        for change in changes.reversed() {
+            let (group, count) = (change.group, change.occurrence.count)
+            let request: ChangeRequest = change.outline(in: gate)
+            guard versions.contains(where: { $0.mayBeAbout(request) }) else { continue }
+            let name: String = change.occurrence.name ?? group.occurrences.last?.name ?? ""
+            let key = ObjectKey(namespace: change.namespace, name: name)
+            // Each task keeps an entry of its own, because programs look for it by name.
+            let place: [String] = [change.namespace, group.id, group.source == .task ? name : "", "\(change.outcome)"]
+            if case .unknown(let reason) = change.outcome {
+                if places[place] == nil {
+                    places[place] = preview.gaps.count
+                    preview.gaps.append(PolicyPreview.Gap(kind: group.kindName, key: key, reason: reason))
+                }
+                preview.unjudgedRecent += count
+                continue
             }
-            return PolicyPreview.Change(
-                kind: strictest.kind, key: key, effect: "",
-                outcome: strictest.decision == .deny ? .denied : .approvalNeeded, rules: rules, at: strictest.at,
-                isRecorded: true)
+            preview.judgedRecent += count
+            if group.source == .write { preview.judgedWrites += count }
+            let answersForBaseline: Bool =
+                group.outcome == .allowed
+                || (versions.contains(where: \.hasAllowList) && request.changes.contains { !$0.kind.isOwn })
+            let rules: [RuleVerdict] = change.rules.filter {
+                $0.policy == policy.name || (answersForBaseline && $0.policy == RuleName.baseline)
+            }
+            guard !rules.isEmpty else { continue }
+            if let index = places[place] {
+                preview.recent[index].count += count
+                continue
+            }
+            var entry = PolicyPreview.Change(
+                kind: group.kindName, key: key, effect: group.source == .write ? group.summary : change.effect,
+                outcome: change.outcome == .denied ? .denied : change.outcome == .held ? .held : .approvalNeeded,
+                rules: rules, at: change.occurrence.at, isRecorded: change.isRecorded)
+            entry.count = count
+            places[place] = preview.recent.count
+            preview.recent.append(entry)
+        }
+    }
+
+    /// The admitted tasks that no record has, such as those from before an upgrade.
+    func unrecordedTasks(since: Timestamp, besides records: [VerdictRecord]) -> [PolicyPreview.Gap] {
+        let known = Set(
+            records.flatMap { record in
+                record.status.groups.filter { $0.source == .task && $0.hasPassed }.flatMap(\.occurrences).map {
+                    ObjectKey(namespace: record.metadata.namespace, name: $0.name ?? "")
+                }
+            })
+        return context.cluster.tasks.store.objects.filter { object in
+            guard !known.contains(object.key), let task = object.value else { return false }
+            return !task.spec.isAppliedByRequester && task.status.admission?.at.map { $0 >= since } == true
+        }.map(\.key).sorted().map {
+            PolicyPreview.Gap(
+                kind: AgentTask.kind.kind, key: $0,
+                reason: "the record of verdicts does not name it; with a journal, use interlock replay")
         }
     }
 }

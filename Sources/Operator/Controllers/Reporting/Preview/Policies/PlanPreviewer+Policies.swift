@@ -10,15 +10,18 @@ extension PlanPreviewer {
     ///
     /// - Parameters:
     ///   - since: changes that were admitted earlier are left out.
-    ///   - progress: is called with the number of waiting changes that are planned, and of all.
+    ///   - missing: why a namespace has changes that `records` lack. The empty namespace stands for any.
+    ///   - progress: is called with the number of changes that are evaluated, and of all.
     package func previews(
-        of policies: [GuardPolicy], since: Timestamp, progress: (Int, Int) -> Void = { _, _ in }
+        of policies: [GuardPolicy], since: Timestamp, records: [VerdictRecord],
+        missing: [(namespace: String, reason: String)], progress: (Int, Int) -> Void = { _, _ in }
     ) async throws -> [PolicyPreview] {
         let now = context.now()
         let proposal = ProposedPolicies(policies, in: context, at: now)
         let gateContext = proposal.applied(to: admission.lock.assumed.gateContext(for: "", at: now))
         let waiting = try await waitingChanges(under: proposal, at: now, progress: progress)
-        let past = pastChanges(under: proposal, since: since)
+        let past: [ReplayedChange] = replay(of: records).changes(in: gateContext, progress: progress)
+        let unrecorded: [PolicyPreview.Gap] = unrecordedTasks(since: since, besides: records)
         return zip(policies, proposal.proposed).map { given, policy in
             var preview = PolicyPreview(
                 name: policy.name, enforcement: given.spec.enforcement,
@@ -28,16 +31,14 @@ extension PlanPreviewer {
                 PolicyActions(policy: policy, proposal: proposal, cluster: context.cluster, context: gateContext).all
             preview.judgedWaiting = waiting.judged.count
             preview.waiting = waiting.judged.compactMap { $0.change(by: policy) }
-            preview.judgedRecent = past.judged.count
-            let recorded = recordedChanges(of: policy.name, since: since, besides: waiting.judged + past.judged)
-            preview.recent = (past.judged.compactMap { $0.change(by: policy) } + recorded).sorted {
-                ($1.at ?? now, $0.key.description) < ($0.at ?? now, $1.key.description)
+            func covers(_ namespace: String) -> Bool {
+                namespace.isEmpty
+                    || policy.covers(namespace: namespace, labels: context.cluster.labels(ofNamespace: namespace))
             }
-            preview.gaps = (waiting.gaps + past.gaps).filter { gap in
-                let namespace = gap.key.namespace
-                return policy.covers(namespace: namespace, labels: context.cluster.labels(ofNamespace: namespace))
-                    && !recorded.contains { $0.kind == gap.kind && $0.key == gap.key }
-            }
+            preview.gaps = (waiting.gaps + unrecorded).filter { covers($0.key.namespace) }
+            preview.unjudgedRecent = unrecorded.count { covers($0.key.namespace) }
+            preview.missing = missing.filter { covers($0.namespace) }.map(\.reason)
+            addPast(past, of: policy, in: gateContext, to: &preview)
             return preview
         }
     }

@@ -110,7 +110,8 @@ struct ClusterTargets: TargetSource {
         try descriptions.answer(to: change.name) { [access, policies] in
             var change = try await access.workloads.described(change, isForApproval: isForApproval)
             if change.through == nil, policies.mayBeUndo(change) {
-                change.state.isUndo = try await access.workloads.isUndo(change)
+                change.state.restoresRevision = try await access.workloads.isUndo(change)
+                change.state.isUndo = change.state.restoresRevision && policies.allowsUndo(of: change.kind)
             }
             return try await access.workloads.withNeighbors(change, under: policies)
         }

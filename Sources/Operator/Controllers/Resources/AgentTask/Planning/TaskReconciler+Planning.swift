@@ -47,6 +47,7 @@ extension TaskReconciler {
             return Update(status: status)
         case .denied(let verdict):
             status.plan = nil
+            context.recordDenial(verdict, of: task, by: evidence.provenance.requester, at: now)
             status.verdict = verdict
             status.resetSteps(to: task.spec.allChanges.map(\.name))
             status.enter(.denied, message: verdict.denialMessage, generation: generation, at: now)

@@ -61,6 +61,9 @@ struct OnboardCommand: AsyncParsableCommand {
     @Flag(help: "Enforce the policy from the start, instead of auditing.")
     var enforce: Bool = false
 
+    @Flag(help: "Start without allowed actions, to draft them from an audit with interlock policy suggest.")
+    var allowNothing: Bool = false
+
     @Flag(help: "Allow the agent to use Helm. It can then read the Secrets in the namespace.")
     var helm: Bool = false
 
@@ -95,6 +98,7 @@ struct OnboardCommand: AsyncParsableCommand {
         let labels = Dictionary(selector.map { ($0.key, $0.value) }) { _, last in last }
         var agent = AgentOnboarding(name: name, namespaces: try await namespaces(labelled: labels))
         agent.selector = labels
+        agent.allowsNothing = allowNothing
         (agent.user, agent.accountNamespace, agent.controllerNamespace) = (user, accountNamespace, controllerNamespace)
         (agent.enforces, agent.usesHelm, agent.cordons, agent.maxGPUs) = (enforce, helm, cordon, maxGPUs)
         print(try agent.manifests(), terminator: "")

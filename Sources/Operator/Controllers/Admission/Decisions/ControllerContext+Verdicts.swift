@@ -1,0 +1,75 @@
+import Gate
+import InterlockAPI
+import KubeCore
+import Summaries
+
+/// Puts the verdicts on tasks and edits into the record. `WriteJudge` records a direct write when its outcome is known.
+extension ControllerContext {
+    func recordVerdict(_ result: GateResult, on request: AdmissionRequest, at now: Timestamp) {
+        guard let verdicts, request.subject != .write, let stored = request.newPlan?.stored else { return }
+        let assessment: Assessment = result.assessment
+        let task: AgentTask? = request.newPlan?.task
+        var occurrence = VerdictOccurrence()
+        occurrence.at = now
+        occurrence.name = request.metadata.name
+        occurrence.plan = assessment.plan.digest
+        occurrence.answers = result.approvals.given.filter { $0.counts && ($0.answer != .deny) == result.isAdmitted }
+            .prefix(16).map(RecordedAnswer.init)
+        // A write is in the record already, so its task adds only what people decided.
+        let isRequestOnly: Bool = task?.spec.isAppliedByRequester == true
+        if occurrence.answers.isEmpty {
+            let isKnown: Bool =
+                stored.plan?.digest == assessment.plan.digest && stored.verdict?.decision == assessment.verdict.decision
+            if isRequestOnly || (isKnown && !result.isAdmitted) { return }
+        }
+        var plan: PlanStatus = assessment.plan
+        plan.explanation = plan.explanation ?? stored.plan?.explanation
+        let summary = PlanSummary(
+            PlanSummary.Source(
+                namespace: request.change.namespace, plan: plan, verdict: assessment.verdict, approvals: nil,
+                task: task?.spec, wasAdmitted: result.isAdmitted))
+        var group = VerdictGroup()
+        group.source = request.subject == .task ? .task : .edit
+        group.summary = summary.headline
+        group.rules = assessment.verdict.rules + assessment.advisories
+        group.occurrences = [occurrence]
+        switch result.admission {
+        case .waiting: group.outcome = .approvalNeeded
+        case .denied:
+            group.outcome = .denied
+            group.reason = result.denialMessage
+        case .admitted where !occurrence.answers.isEmpty: group.outcome = .approved
+        case .admitted:
+            let strictest: Decision = assessment.advisories.map(\.decision).max() ?? .allow
+            group.outcome = strictest == .deny ? .denied : strictest == .requireApproval ? .approvalNeeded : .allowed
+            group.isAudited = group.isStopped
+        }
+        let isChange: Bool = !isRequestOnly && !request.change.changes.contains { $0.kind == .grant }
+        group.describe(
+            request.change, replay: result.isAdmitted && isChange ? .wanted : .needless, under: cluster.policySetNow)
+        verdicts.add(group, in: request.change.namespace)
+    }
+
+    /// For a task that is denied before it has a plan.
+    func recordDenial(_ verdict: VerdictStatus, of task: AgentTask, by user: String?, at now: Timestamp) {
+        guard let verdicts, !task.spec.isAppliedByRequester else { return }
+        var occurrence = VerdictOccurrence()
+        occurrence.at = now
+        occurrence.name = task.metadata.name
+        var group = VerdictGroup()
+        group.source = .task
+        group.summary = "Change " + task.spec.changes.map(\.target.title).inWords
+        group.outcome = .denied
+        group.reason = verdict.denialMessage
+        group.rules = verdict.rules
+        group.occurrences = [occurrence]
+        let changes: [TargetChange] = task.spec.changes.map {
+            TargetChange(name: $0.name, kind: $0.target.kind, target: $0.target.name, before: nil, after: nil)
+        }
+        let request: ChangeRequest = cluster.planner(in: task.metadata.namespace).request(
+            for: .object(uid: ""), by: Planner.Requester(user: user), changes: changes)
+        group.describe(request, replay: .needless, under: cluster.policySetNow)
+        for index in group.changes.indices { group.changes[index].actions = [] }
+        verdicts.add(group, in: task.metadata.namespace)
+    }
+}

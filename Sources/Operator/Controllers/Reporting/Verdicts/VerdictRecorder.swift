@@ -1,0 +1,102 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Logging
+import Providers
+
+/// Adds the queued verdicts to the VerdictRecord of each namespace. No decision waits for it or depends on it.
+///
+/// It needs no leadership, because each write names the version that it extends. A leader can therefore store its last
+/// verdicts after its term.
+actor VerdictRecorder {
+    /// etcd keeps each version of an object until its next compaction, so the rate of all records together is limited.
+    static let bytesPerSecond: Int = 131_072
+
+    private let queue: VerdictQueue
+    private let client: any ClusterClient
+    private let now: @Sendable () -> Timestamp
+    private let logger: Logger
+    /// Additions whose write failed, or whose answer was lost.
+    private var unconfirmed: [String: VerdictRecordStatus] = [:]
+
+    init(_ queue: VerdictQueue, client: any ClusterClient, now: @escaping @Sendable () -> Timestamp, logger: Logger) {
+        self.queue = queue
+        self.client = client
+        self.now = now
+        self.logger = logger
+    }
+
+    /// Runs until the task is cancelled.
+    func run() async throws {
+        for await _ in queue.additions {
+            var pause: Duration = .seconds(1)
+            repeat {
+                for namespace in namespaces {
+                    try await Task.sleep(for: .seconds(await store(in: namespace)) / Self.bytesPerSecond)
+                }
+                try await Task.sleep(for: pause)
+                pause = min(pause * 2, .seconds(30))
+            } while !unconfirmed.isEmpty
+        }
+    }
+
+    /// Tries to store all that is queued, without pauses.
+    func flush() async {
+        for namespace in namespaces { _ = await store(in: namespace) }
+    }
+
+    private var namespaces: [String] { Array(unconfirmed.keys) + queue.namespaces }
+
+    /// Returns the number of bytes written.
+    private func store(in namespace: String) async -> Int {
+        guard var addition = unconfirmed[namespace] ?? queue.take(of: namespace) else { return 0 }
+        addition.batch = addition.batch ?? String(UInt64.random(in: 0 ... .max), radix: 36)
+        unconfirmed[namespace] = addition
+        do {
+            let size: Int = try await write(addition, in: namespace)
+            unconfirmed[namespace] = nil
+            return size
+        } catch let status as Status where status.hasCode(.conflict) {
+            return 0
+        } catch {
+            guard !Task.isCancelled else { return 0 }
+            if await isGone(namespace) {
+                unconfirmed[namespace] = nil
+                return 0
+            }
+            logger.warning(
+                "cannot add to the record of verdicts; if this persists, run interlock doctor",
+                metadata: ["namespace": "\(namespace)", "error": "\(error)"])
+            return 0
+        }
+    }
+
+    private func write(_ addition: VerdictRecordStatus, in namespace: String) async throws -> Int {
+        let empty = VerdictRecord(metadata: ObjectMeta(name: VerdictRecord.name, namespace: namespace))
+        let reference = ResourceReference(kind: VerdictRecord.kind, key: empty.key)
+        var stored: JSONValue? = try await client.get(reference)
+        if stored == nil { stored = try await client.create(VerdictRecord.kind, in: namespace, empty.json) }
+        let record = try VerdictRecord(json: stored ?? [:])
+        guard record.status.batch != addition.batch else { return 0 }
+        var status: VerdictRecordStatus = record.status.since(now() + .seconds(-86_400 * WriteStatistics.daysKept))
+        status.add(addition)
+        status.batch = addition.batch
+        status.updatedAt = now().withoutFraction
+        let size: Int = status.fit()
+        let patch: JSONValue = [
+            "metadata": ["resourceVersion": .string(record.metadata.resourceVersion)],
+            "status": JSONMergePatch.difference(from: record.status.json, to: status.json) ?? status.json,
+        ]
+        _ = try await client.mergeStatus(reference, patch)
+        return size
+    }
+
+    /// False if that cannot be found out, so that the verdicts are kept.
+    private func isGone(_ namespace: String) async -> Bool {
+        do {
+            let object = try await client.get(ResourceReference(kind: .namespace, key: ObjectKey(name: namespace)))
+            return object == nil || object?[path: "metadata", "deletionTimestamp"] != nil
+        } catch { return false }
+    }
+}

@@ -1,0 +1,36 @@
+import Gate
+import InterlockAPI
+import InterlockClient
+import KubeCore
+import Text
+
+/// What `why` prints from the record of verdicts.
+package enum VerdictsReport {
+    private static let maximumEntries: Int = 8
+
+    package static func lines(of entries: [RecordedVerdicts.Entry], at now: Timestamp, on terminal: Terminal)
+        -> [String]
+    {
+        let rest: Int = entries.count - maximumEntries
+        return
+            (entries.prefix(maximumEntries).map { lines(of: $0, at: now, on: terminal) }
+            + [rest > 0 ? ["-o json lists \(NumberText.count(rest, "earlier verdict"))."] : []]).paragraphs
+    }
+
+    private static func lines(of entry: RecordedVerdicts.Entry, at now: Timestamp, on terminal: Terminal) -> [String] {
+        let group: VerdictGroup = entry.group
+        let facts = Facts(terminal: terminal)
+        let age: String = "\(Age.text(max(.zero, now - group.lastAt))) ago"
+        let answers: [RecordedAnswer] = group.occurrences.last?.answers ?? []
+        var lines: [String] = terminal.paragraph("\(group.result): \(group.summary)", style: .bold)
+        lines += facts.lines("When", group.count == 1 ? age : "\(group.count.groupedText) times, last \(age)")
+        lines += facts.lines("By", "\(group.user ?? "an unknown user") in \(entry.namespace)")
+        lines += facts.lines("Reason", group.cause)
+        lines += facts.lines("Policy", group.policy)
+        lines += facts.lines("Actions", group.changes.flatMap(\.actions).map(\.rawValue).joined(separator: ", "))
+        lines += facts.lines("Fields", Array(group.changes.flatMap(\.paths).prefix(VerdictGroup.maximumPaths)))
+        lines += facts.lines("Decided", answers.isEmpty ? nil : "by \(answers.map(\.by).inWords)")
+        guard let task = group.occurrences.last.flatMap(group.task) else { return lines }
+        return lines + facts.lines("Task", task)
+    }
+}

@@ -1,0 +1,104 @@
+import ArgumentParser
+import Controllers
+import Gate
+import InterlockAPI
+import InterlockClient
+import InterlockReports
+import JSON
+import KubeCore
+
+struct PolicySuggestCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "suggest",
+        abstract: "Draft an allow list from what agents have done.",
+        discussion: """
+            Reads the record of verdicts, and prints entries for spec.allow with the number of approvals that each \
+            would have saved. It suggests no entry for a change that loses data or work, or that gains access, and \
+            lists those for you to decide. The command changes nothing, and covers all namespaces unless you specify one.
+
+                interlock policy suggest -n shop
+                interlock policy suggest --policy shop-sre-bot --enforce > policy.yaml
+                interlock plan -f policy.yaml
+
+            You need the ClusterRole interlock-viewer in those namespaces, and interlock-reader for the cluster.
+            """)
+
+    @Option(help: ArgumentHelp("Print this whole GuardPolicy with the draft added.", valueName: "name"))
+    var policy: String?
+
+    @Flag(help: "Print whole policies, with enforcement: Enforce.")
+    var enforce: Bool = false
+
+    @Option(help: ArgumentHelp("Use the changes since this time or duration ago.", valueName: "time"))
+    var since: SinceArgument = SinceArgument(ago: .hours(31 * 24), written: "31d")
+
+    @Option(help: ArgumentHelp("Highest added cost per hour that the draft may allow.", valueName: "amount"))
+    var maxHourly: String = AllowanceDraft.defaultHourly.description
+
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Include all namespaces, even with -n.")
+    var allNamespaces: Bool = false
+
+    @OptionGroup var connection: ConnectionOptions
+    @OptionGroup var output: OutputOptions
+
+    func run() async throws {
+        guard let ceiling = Money(parsing: maxHourly), ceiling >= .zero else {
+            throw CommandExit.error("--max-hourly must be \(Money.form), and not negative")
+        }
+        let name: String? = try policy.map(ObjectAddress.policyName)
+        let namespace: String? = allNamespaces ? nil : connection.namespace
+        let errors = Terminal.standardError(environment: ConnectionOptions.environment)
+        try await connection.withSession { session in
+            defer { errors.clearProgress() }
+            errors.progress("Reading the record of verdicts…")
+            let verdicts: RecordedVerdicts = try await session.verdicts(in: [namespace ?? ""], since: since.time)
+            if let gap = verdicts.unreadable.first {
+                let advice: String = namespace == nil ? "; if you have a role in one namespace, specify it with -n" : ""
+                throw CommandExit.error("cannot read the record of verdicts: \(gap.reason)\(advice)")
+            }
+            let named: GuardPolicy? = try name.map { try Self.policy(named: $0, among: verdicts.policies) }
+            var suggestions: [PolicySuggestion] = try await PlanPreviewer.run(
+                client: session.client, requester: .caller(try await session.caller().user),
+                namespace: try await session.namespaceOfController(), within: namespace
+            ) { previewer in
+                if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
+                return previewer.suggestions(for: named, from: verdicts.records, maximumHourly: ceiling) {
+                    errors.progress("Evaluating change \($0 + 1) of \($1)…")
+                }
+            }
+            for (index, draft) in suggestions.enumerated() {
+                let stored: GuardPolicy? = verdicts.policies.first { $0.key == draft.policy.key }
+                suggestions[index].policy.metadata = stored?.metadata ?? draft.policy.metadata
+            }
+            errors.clearProgress()
+            show(suggestions, gaps: verdicts.gaps.map(\.reason))
+        }
+    }
+
+    private static func policy(named name: String, among policies: [GuardPolicy]) throws -> GuardPolicy {
+        if let policy = policies.first(where: { $0.metadata.name == name }) { return policy }
+        let similar: String? = Spelling.closest(to: name, among: policies.map(\.metadata.name))
+        throw CommandExit.error(
+            "GuardPolicy \(printable(name)) was not found; "
+                + (similar.map { "did you mean \($0)?" } ?? "omit --policy to get a draft for each agent"))
+    }
+
+    private func show(_ suggestions: [PolicySuggestion], gaps: [String]) {
+        let reports: [SuggestionReport] = suggestions.map { SuggestionReport($0, enforces: enforce) }
+        guard output.output == .text else {
+            return output.write(
+                [
+                    "since": since.time.withoutFraction.json, "policies": .array(reports.map(\.json)),
+                    "missing": gaps.json,
+                ] as JSONValue)
+        }
+        for gap in gaps { Terminal.writeError("interlock: warning: \(gap)") }
+        if suggestions.allSatisfy({ $0.changes == 0 }) {
+            Terminal.writeError(
+                "No matching changes by agents to workloads were recorded since \(since.time.withoutFraction). "
+                    + "\(Invocation.command("doctor")) shows whether Interlock sees the writes of agents.")
+        }
+        let documents: [[String]] = reports.map { policy != nil || enforce ? $0.policyLines : $0.draftLines }
+        for line in documents.joined(separator: ["---"]) { print(line) }
+    }
+}

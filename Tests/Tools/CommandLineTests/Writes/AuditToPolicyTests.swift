@@ -1,0 +1,60 @@
+import Gate
+import InterlockAPI
+import InterlockTestKit
+import JSON
+import KubeClient
+import KubeCore
+import Testing
+import YAML
+
+@testable import InterlockClient
+
+extension DirectWriteTests {
+    private func expectRecord(of count: Int, in shop: GuardedShop) async throws {
+        try await shop.cluster.expect(VerdictRecord.self, shop.key(VerdictRecord.name), to: "have \(count) verdicts") {
+            $0.status.groups.filter { $0.source != .edit }.map(\.count).reduce(0, +) == count
+        }
+    }
+
+    @Test("an audit outlives its policy, and becomes a draft whose preview evaluates the writes")
+    func auditToPolicy() async throws {
+        try await GuardedShop.run(policy: ["enforcement": "Audit", "allow": []]) { shop, _ in
+            #expect(try await shop.refusal(of: ["metadata": ["labels": ["tier": "front"]]], to: "web") == nil)
+            #expect(try await shop.scale("chat", to: 4) == nil)
+            try await expectRecord(of: 2, in: shop)
+            _ = try await shop.admin.client.delete(GuardPolicy.kind, namespace: "", name: GuardedShop.policy.name)
+
+            #expect(
+                try await shop.interlock("agent", "writes", "-o", "json", as: "admin").output.contains("labels/tier"))
+            #expect(try await shop.interlock("why", "deploy/web", as: "alice").output.contains("labels/tier"))
+            let draft = try await shop.interlock("policy", "suggest", "--enforce", as: "admin").output
+            let plan = try JSONValue(
+                parsing: try await shop.interlock("plan", "-f", "-", "-o", "json", as: "admin", input: draft).output)
+            #expect(plan[0]?["judged"]?["writes"] == 2)
+            #expect(
+                plan[0]?["recent"]?.arrayValue?.map { [$0["name"], $0["answer"]] } == [["chat", "ApprovalNeeded"]])
+
+            let policy = try GuardPolicy(
+                json: try #require(try YAMLParser.documents(in: draft, source: "draft").first).value)
+            #expect(policy.spec.enforcement == .enforce && policy.spec.allow?.flatMap(\.actions) == [.label])
+        }
+    }
+
+    @Test("history shows a decision once, also after its task is deleted")
+    func recordedDecision() async throws {
+        try await GuardedShop.run { shop, _ in
+            #expect(try await shop.scale("chat", to: 4) != nil)
+            let task = try #require(try await shop.tasks().first)
+            try await shop.answer("deny", task)
+            try await expectRecord(of: 2, in: shop)
+            func decisions() async throws -> [JSONValue?]? {
+                try JSONValue(parsing: try await shop.interlock("history", "-o", "json", as: "alice").output)["items"]?
+                    .arrayValue?.flatMap { [$0["by"], $0["decision"]] }
+            }
+            #expect(try await decisions() == ["alice", "Denied"])
+            _ = try await shop.admin.client.delete(AgentTask.kind, namespace: "shop", name: task.metadata.name)
+            #expect(try await decisions() == ["alice", "Denied"])
+            #expect(try await shop.interlock("why", "deployment", "chat", as: "alice").code == 3)
+        }
+    }
+}
