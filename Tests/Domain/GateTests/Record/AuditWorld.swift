@@ -22,7 +22,7 @@ struct AuditWorld {
         occurrence.name = write.target.name
         occurrence.task = task
         var group = VerdictGroup()
-        group.summary = "\(write.verb) \(write.target.title)"
+        group.summary = "\(write.verb) \(write.target.kind.name)"
         group.rules = world.assess(write).verdict.rules
         group.outcome = [.allow: .allowed, .requireApproval: .approvalNeeded][world.make(write)] ?? .denied
         group.isAudited = task == nil
