@@ -13,6 +13,7 @@ import time
 
 from dockerfile import DOCKERFILE, settings
 
+LEVEL = int(os.environ.get("IMAGE_GZIP_LEVEL") or 9)
 MEDIA = "application/vnd.oci.image"
 
 
@@ -31,7 +32,7 @@ def write(folder, version, architecture, layers):
     created = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(int(os.environ["SOURCE_DATE_EPOCH"])))
     contents = [pathlib.Path(layer).read_bytes() for layer in layers]
     stored = [
-        {"mediaType": f"{MEDIA}.layer.v1.tar+gzip", **blob(folder, gzip.compress(content, 9, mtime=0))}
+        {"mediaType": f"{MEDIA}.layer.v1.tar+gzip", **blob(folder, gzip.compress(content, LEVEL, mtime=0))}
         for content in contents]
     config = blob(folder, encoded({
         "created": created, "architecture": architecture, "os": "linux",

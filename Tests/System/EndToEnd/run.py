@@ -1,4 +1,7 @@
-"""The checks of an installation on a node, in their order. Scripts/suites/e2e calls this: run.py FOLDER ON_NODE"""
+"""The checks of an installation on a node, in their order.
+
+Scripts/suites/e2e calls this: run.py FOLDER ON_NODE [--upgrade]
+"""
 
 import subprocess
 import sys
@@ -12,6 +15,7 @@ import operation
 import recovery
 import story
 from cluster import Cluster, Failure
+from upgrade import Upgrade
 
 # All later checks need these.
 if operation.EARLIER:
@@ -21,7 +25,8 @@ if operation.EARLIER:
     ]
 else:
     INSTALLING = [("helm install, with journal, console and MCP", operation.install)]
-FOUNDATIONS = [("the node has the image, a volume and a key", operation.prepare), *INSTALLING]
+PREPARING = ("the node has the image, a volume and a key", operation.prepare)
+FOUNDATIONS = [PREPARING, *INSTALLING]
 
 # In each group, a check needs the ones before it.
 GROUPS = [
@@ -114,16 +119,23 @@ def run_group(cluster, checks):
     return len(checks)
 
 
-def main(work, on_node):
+def main(work, on_node, *options):
     cluster = Cluster(work, on_node)
+    if "--upgrade" in options:
+        checks = [PREPARING, *Upgrade(operation.EARLIER).checks()]
+        return report(run_group(cluster, checks), len(checks))
     if not cluster.has_snapshots:
         print("skipped: the etcd restore needs E2E_NODE=node")
     groups = [*GROUPS, RECOVERY + ([SNAPSHOT] if cluster.has_snapshots else [])]
     passed = run_group(cluster, FOUNDATIONS)
     if passed == len(FOUNDATIONS):
         passed += sum(run_group(cluster, checks) for checks in groups)
+    return report(passed, len(FOUNDATIONS) + sum(map(len, groups)))
+
+
+def report(passed: int, total: int) -> int:
     # A check that could not run has not passed.
-    failed = len(FOUNDATIONS) + sum(map(len, groups)) - passed
+    failed = total - passed
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
