@@ -28,6 +28,9 @@ fi
 # SwiftPM cannot link tests without an index, but it needs none of the system's modules.
 BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" -Xswiftc -index-ignore-system-modules --disable-default-traits)
 
+# The compiler is faster with its heap in huge pages. Only builds get this setting, so that tests run Interlock as users do.
+COMPILER_TUNING=GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1}
+
 # The folder with the programs that were built: the link that a build leaves, because SwiftPM takes a second to say it.
 PROGRAMS_FOLDER=$BUILD_FOLDER/debug
 programs() { echo "$PROGRAMS_FOLDER"; }
@@ -64,7 +67,7 @@ build_tests() {
 # shellcheck disable=SC2034 # for the scripts that call build_release
 RELEASE_PROGRAM=$BUILD_FOLDER/release/interlock
 build_release() {
-    env -u INTERLOCK_TESTS swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
+    env -u INTERLOCK_TESTS "$COMPILER_TUNING" swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
         --static-swift-stdlib -debug-info-format none --product interlock 2>&1 </dev/null |
         show_build "building Interlock for release (the first build takes a quarter of an hour on 2 cores)" "$BUILD_FOLDER/release" interlock
 }
@@ -87,5 +90,5 @@ build() {
     shift
     # Further arguments could select another configuration or directory.
     if [ $# -eq 2 ] && [ "$1" = --product ]; then product=$2; fi
-    swift build "${BUILD_FLAGS[@]}" "$@" 2>&1 </dev/null | show_build "$title" "$PROGRAMS_FOLDER" "$product"
+    env "$COMPILER_TUNING" swift build "${BUILD_FLAGS[@]}" "$@" 2>&1 </dev/null | show_build "$title" "$PROGRAMS_FOLDER" "$product"
 }

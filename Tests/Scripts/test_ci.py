@@ -14,7 +14,9 @@ class Stages(ProjectTest):
         self.stand_in("make", 'echo "make $*" >>calls')
         for path in STAGES:
             name = path.split("/")[-1]
-            self.stand_in(f"Scripts/{path}", f'echo "{name} ${{KUBERNETES_VERSION:-}}${{KUBE_TEST_API:-}}" >>calls')
+            record = f'echo "{name} ${{KUBERNETES_VERSION:-}}${{KUBE_TEST_API:-}}"'
+            self.stand_in(f"Scripts/{path}", f'[ "$1" = --install ] && {record} >>early || {record} >>calls')
+        self.stand_in("Scripts/kubernetes/build", 'echo "servers $KUBERNETES_VERSION" >>early')
         for name in "build", "up":
             self.stand_in(f"newest/{name}", "")
         self.environment |= {"INTERLOCK_BUILD_CACHE": "", "KUBE_TEST_API": "newest"}
@@ -39,6 +41,18 @@ class Stages(ProjectTest):
         for part in parts:
             self.assertEqual(self.shell(f".ci/run {part}")[0], 0)
         self.assertEqual(sorted(call for call in self.calls() if call != "bootstrap "), whole)
+
+    def test_tools_are_installed_before_the_tests_and_a_failure_there_is_left_to_their_stage(self) -> None:
+        self.stand_in("make", "[ $1 != test ] || cp early before-tests")
+        self.stand_in("Scripts/suites/browser", '[ "$1" != --install ]')
+        self.assertEqual(self.shell(".ci/run")[0], 0)
+        self.assertEqual((self.project / "before-tests").read_text(), "servers 1.34.3\ne2e 1.30.3\n")
+
+    def test_no_test_runs_after_a_failed_linter(self) -> None:
+        self.stand_in("make", 'echo "make $*" >>calls; [ $1 != verify ]')
+        status, lines = self.shell(".ci/run")
+        self.assertEqual((status, lines[-3]), (1, "failed: make verify"))
+        self.assertNotIn("make test", self.calls())
 
     def test_an_unknown_part_is_an_error(self):
         status, lines = self.shell(".ci/run tests")
