@@ -5,7 +5,7 @@ import KubeCore
 /// The cost that is already committed: every pool as admitted, plus the changes that admitted tasks have yet to apply.
 ///
 /// Copying the value and updating one pool are both cheap. It maintains the totals of the policies that it was prepared
-/// for, so a pool is priced once when it is added instead of forevery request.
+/// for, so a pool is priced once when it is added instead of for every request.
 public struct Commitments: Sendable {
     // A persistent tree shares unchanged entries, which matters because every decision copies the commitments to change
     // one pool.

@@ -88,7 +88,7 @@ final class CommittedPools: Sendable {
     func recount(task key: ObjectKey) {
         update { state in
             let object = tasks.store[key]
-            // Each admission calls this forevery task with a reservation.
+            // Each admission calls this for every task with a reservation.
             if let object, !object.resourceVersion.isEmpty, state.counted[key] == object.resourceVersion {
                 return false
             }

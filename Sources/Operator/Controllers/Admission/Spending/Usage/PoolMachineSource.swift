@@ -10,7 +10,7 @@ enum PoolMachines: Sendable, Hashable {
     case unknown(String)
 }
 
-/// The machines of pools, foreverything that computes their cost.
+/// The machines of pools, for everything that computes their cost.
 protocol PoolMachineSource: Sendable {
     func usage(of pool: ObjectKey) -> PoolMachines
 

@@ -7,7 +7,7 @@ import Summaries
 
 /// A message to people: the body of a webhook, as docs/reference/notifications.md describes it.
 struct EscalationMessage: Sendable, Hashable {
-    /// The same forevery attempt and every process, so that receivers can ignore repetitions.
+    /// The same for every attempt and every process, so that receivers can ignore repetitions.
     var id = ""
     var reason: EscalationReason
     /// When the reason began.
