@@ -32,7 +32,8 @@ package struct CompanyDemo {
             at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         terminal.line(terminal.styled("Interlock demo", .bold) + "  \(InterlockVersion.text)")
         terminal.line("The company, its cluster, its metrics and its users are simulated. The controller is real.")
-        terminal.line("It first replays the company's last month, which takes a few seconds.")
+        terminal.line(
+            "It first replays the company's last month in \(script.entries.count) steps, which can take a few minutes.")
         terminal.progress("installing Interlock")
         let log = folder.appending(path: "controller.log").path
         let stage = try await CompanyStage(script, folder: folder, port: port, logger: try Self.logger(to: log))

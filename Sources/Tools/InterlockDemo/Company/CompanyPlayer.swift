@@ -82,6 +82,8 @@ struct CompanyPlayer {
             for stride in 1...(Self.strides * 4) {
                 if try await stage.holds(within: .milliseconds(20 * stride), hasReached) { return }
                 try await stage.travel(to: stage.time.now + time / Self.strides)
+                // A rollback is held while its ledger is out of date.
+                try await stage.countSpend()
                 stage.controller.reconcile(subject.kind, subject.key)
             }
         }
