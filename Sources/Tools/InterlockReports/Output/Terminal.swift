@@ -1,7 +1,7 @@
 import Glibc
 import Text
 
-/// An output for users. It has colours and progress only on a terminal.
+/// An output for users. It has colours, progress and wrapped lines only on a terminal.
 ///
 /// It escapes every line itself, so a user's text cannot add a line or control the terminal even if a caller forgets
 /// `printable`.
@@ -38,11 +38,19 @@ package struct Terminal: Sendable {
     private init(_ descriptor: Int32, _ environment: [String: String]) {
         let isInteractive = isatty(descriptor) == 1
         let isPlain = environment["NO_COLOR"].map { !$0.isEmpty } ?? false || environment["TERM"] == "dumb"
-        var size = winsize()
-        let width = ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+        let width: Int? = Self.width(of: descriptor)
         self.init(isColoured: isInteractive && !isPlain, isInteractive: isInteractive, width: width) { text in
             Terminal.write(text, to: descriptor)
         }
+    }
+
+    private static func width(of descriptor: Int32) -> Int? {
+        var size = winsize()
+        return ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+    }
+
+    private static func text(of lines: [String], width: Int?) -> String {
+        (width.map { lines.flatMap(LineWrap(width: $0).lines) } ?? lines).joined(separator: "\n") + "\n"
     }
 
     /// Removes `--no-color`, and sets NO_COLOR instead: every command then has the flag, and so have programs that it starts.
@@ -54,11 +62,11 @@ package struct Terminal: Sendable {
     }
 
     package func line(_ text: String = "") {
-        sink(escaped(text) + "\n")
+        lines([text])
     }
 
     package func lines(_ lines: [String]) {
-        if !lines.isEmpty { sink(lines.map(escaped).joined(separator: "\n") + "\n") }
+        if !lines.isEmpty { sink(Self.text(of: lines.map(escaped), width: width)) }
     }
 
     /// Writes the JSON or YAML of `DocumentText`, which has the escapes of its own format.
@@ -110,7 +118,7 @@ package struct Terminal: Sendable {
 
     /// Writes an error message. Parts of it may come from other users, so it is made safe for the terminal.
     package static func writeError(_ text: String) {
-        write(TerminalText.lines(text, limit: 20_000).joined(separator: "\n") + "\n", to: 2)
+        write(Self.text(of: TerminalText.lines(text, limit: 20_000), width: width(of: 2)), to: 2)
     }
 
     private static func write(_ text: String, to descriptor: Int32) {
