@@ -78,6 +78,14 @@ struct PendingTests {
                 == "3 changes are pending approval; 1 without a price; the others add up to 900.00 USD per hour")
     }
 
+    @Test("a change without GPUs costs nothing, which differs from an unknown cost")
+    func withoutGPUs() throws {
+        let free: PendingItem = try item("free", delta: nil) { $0.status.plan?.changes[0].kind = .configMap }
+        let items: [PendingItem] = [free, try item("priced"), try item("unpriced", delta: nil)]
+        #expect(PendingOrder.cost.sorted(items).map(\.cost) == ["unknown", "+393.28", "none"])
+        #expect(PendingTable.summary([free]) == "1 change is pending approval")
+    }
+
     @Test(
         "objects that do not wait for approval are not listed",
         arguments: [TaskPhase.planning, .denied, .applying, .succeeded])

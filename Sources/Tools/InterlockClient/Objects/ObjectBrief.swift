@@ -44,7 +44,7 @@ package final class ObjectBrief: Sendable {
         attention = object.attention
         attentionText = object.attentionText(with: summary)
         text = Self.text(of: object, summary)
-        rank = PendingRank(of: object)
+        rank = PendingRank(of: object, summary)
         capacity = object.capacity
         rolloutPhase = object.rollout?.phase
         grant = object.grant

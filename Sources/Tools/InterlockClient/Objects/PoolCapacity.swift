@@ -15,5 +15,8 @@ package struct PoolCapacity: Sendable {
         (hourlyCost, currency) = (status.hourlyCost, status.currency)
     }
 
+    /// Whether the cost is that of the admitted size, because the pool has no provider.
+    package var isPricedAsAdmitted: Bool { nodes == nil && hourlyCost ?? .zero > .zero }
+
     package var isUnpriced: Bool { size != nil && hourlyCost == nil }
 }

@@ -9,6 +9,8 @@ package final class PendingItem: Sendable {
     /// As short as a user can type it.
     package let name: String
     package let digest: String
+    /// Per hour: an amount, `none` or `unknown`.
+    package let cost: String
     package let currency: String?
     package let needs: String
     package let asker: String
@@ -28,13 +30,16 @@ package final class PendingItem: Sendable {
         _ object: GuardedObject, policies: [String: GuardPolicySpec]?, eligibility: ApproverEligibility? = nil,
         as form: ListForm = .document
     ) {
-        guard let rank = PendingRank(of: object), let plan = object.plan, let summary = object.summary else {
+        guard object.isWaiting, let plan = object.plan, let summary = object.summary,
+            let rank = PendingRank(of: object, summary)
+        else {
             return nil
         }
         self.rank = rank
         self.eligibility = eligibility
         name = object.shortName
         digest = plan.digest
+        cost = summary.cost?.hourlyDelta.signedText ?? (summary.unknownCost == nil ? "none" : "unknown")
         currency = plan.cost?.currency
         needs = object.approvals?.shortNeeds ?? ""
         asker = object.asker
@@ -45,8 +50,6 @@ package final class PendingItem: Sendable {
         document = PackedJSON(
             form == .document ? Self.json(of: object, plan, summary, eligibility, expires: expires) : .null)
     }
-
-    package var cost: String { rank.hourlyDelta?.signedText ?? "?" }
 
     package var isForCaller: Bool { eligibility?.mayCount ?? false }
 

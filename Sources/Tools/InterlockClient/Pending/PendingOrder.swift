@@ -1,22 +1,23 @@
 import InterlockAPI
 import KubeCore
+import Summaries
 
 /// What decides the place of a waiting object in a list.
 package struct PendingRank: Sendable {
     package let kind: String
     package let key: ObjectKey
     package let impact: Impact
-    /// Nil without a price.
+    /// Zero for a change without GPUs, and nil if the cost is unknown.
     package let hourlyDelta: Money?
     package let since: Timestamp?
 
     /// Nil if the object does not wait for approval.
-    package init?(of object: GuardedObject) {
+    init?(of object: GuardedObject, _ summary: PlanSummary?) {
         guard object.isWaiting, let impact = object.plan?.impact else { return nil }
         self.impact = impact
         kind = object.kind.kind
         key = object.metadata.key
-        hourlyDelta = object.plan?.cost?.hourlyDelta
+        hourlyDelta = summary.flatMap { $0.cost?.hourlyDelta ?? ($0.unknownCost == nil ? Money.zero : nil) }
         since = object.since
     }
 }

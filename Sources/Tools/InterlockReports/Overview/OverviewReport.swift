@@ -121,8 +121,11 @@ package struct OverviewReport {
         guard !pools.isEmpty else { return facts.lines("pools", "none") }
         let nodes = pools.compactMap { $0.capacity?.nodes }
         var parts = [Self.count(pools.count, "pool")]
-        if !nodes.isEmpty { parts.append(Self.count(nodes.reduce(0, &+), "node")) }
+        // A count of nodes would leave out pools that the cost includes.
+        let assumed: Int = pools.count { $0.capacity?.isPricedAsAdmitted == true }
+        if !nodes.isEmpty, assumed == 0 { parts.append(Self.count(nodes.reduce(0, &+), "node")) }
         parts += overview.hourlyCosts.map { "\($0.amount.text) \($0.currency) per hour" }
+        if assumed > 0 { parts.append("\(assumed) without a provider and priced at the admitted size") }
         if overview.unpricedPools > 0 { parts.append("\(overview.unpricedPools) without a price") }
         let unready = pools.filter { $0.state != ConditionReason.ready && $0.attention == nil }
         return facts.lines("pools", parts.joined(separator: ", ")) + listed(unready, all: "list pools") { $0.state }
