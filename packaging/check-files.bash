@@ -25,7 +25,7 @@ man_page() {
     local command
     gzip -dc "$work/tarball/share/man/man1/interlock.1.gz" >"$work/interlock.1"
     same warnings "" "$(LC_ALL=C.UTF-8 man --warnings --local-file "$work/interlock.1" 2>&1 >"$work/interlock.txt")"
-    for command in $("$work/tarball/bin/interlock" --help | sed -nE 's/^  ([a-z][a-z-]+)  .*/\1/p'); do
+    for command in $("$work/tarball/bin/interlock" help --all | sed -nE 's/^  ([a-z][a-z-]+)  .*/\1/p'); do
         if [ "$command" != help ]; then grep -qE "^ +interlock $command\$" "$work/interlock.txt" || { echo "missing: $command"; return 1; }; fi
     done
 }

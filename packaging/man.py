@@ -24,10 +24,17 @@ def paragraphs(text):
             yield ".PP\n" + escaped(part)
 
 
-def option(argument):
+def flag(argument):
+    return argument.get("preferredName", {}).get("name", "")
+
+
+def option(argument, others):
     names = [("--" if name["kind"] == "long" else "-") + name["name"] for name in argument.get("names", [])]
     value = "" if argument["kind"] == "flag" else f" \\fI{escaped(argument['valueName'])}\\fR"
     title = ", ".join(f"\\fB{escaped(name)}\\fR" for name in names) + value
+    # The dump gives --no-NAME the description of --NAME.
+    if flag(argument) in [f"no-{flag(other)}" for other in others]:
+        return f".TP\n{title}\n" + escaped(f"The opposite of --{flag(argument).removeprefix('no-')}.")
     texts = [argument.get("abstract"), argument.get("discussion")]
     if argument.get("allValues"):
         texts.append(f"Values: {', '.join(argument['allValues'])}.")
@@ -41,7 +48,7 @@ def command(node, name):
     shown = [argument for argument in node.get("arguments", []) if argument.get("shouldDisplay", True)]
     yield f'.SS "{escaped(name)}"\n' + escaped(node.get("abstract", ""))
     yield from paragraphs(node.get("discussion"))
-    yield from map(option, shown)
+    yield from (option(argument, shown) for argument in shown)
     for child in node.get("subcommands", []):
         if child.get("shouldDisplay", True) and child["commandName"] != "help":
             yield from command(child, f"{name} {child['commandName']}")

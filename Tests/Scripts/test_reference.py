@@ -92,6 +92,17 @@ class Reference(unittest.TestCase):
         with self.assertRaisesRegex(pages.SourceError, "A.swift reads SECRET_SWITCH"):
             commands.check_variables()
 
+    def test_an_inverted_flag_does_not_get_the_description_of_its_opposite(self):
+        def flag(name, abstract):
+            long = {"kind": "long", "name": name}
+            return {"kind": "flag", "names": [long], "preferredName": long, "abstract": abstract}
+
+        rows = commands.options([flag("open", "Open."), flag("no-open", "Open."), flag("no-wait", "Do not wait.")])
+        self.assertEqual(
+            rows.splitlines()[2:],
+            ["| `--open` | Open. |", "| `--no-open` | The opposite of `--open`. |", "| `--no-wait` | Do not wait. |"],
+        )
+
     def test_descriptions_stay_text_in_a_table(self):
         row = pages.table(["a"], [[pages.prose("* or <name> | `a | <b>`, --dry-run, max_nodes, $HOME")]])
         self.assertEqual(row.splitlines()[2], r"| \* or \<name> \| `a \| <b>`, `--dry-run`, max_nodes, `$HOME` |")

@@ -29,12 +29,13 @@ def pages(program: str) -> Pages:
     root = json.loads(output(program, "--experimental-dump-help"))["command"]
     commands = {command["commandName"]: command for command in children(root)}
     # The dump does not have the groups.
+    listing = output(program, "help", "--all")
     groups = {
         title.capitalize(): [commands[name] for name in re.findall(r"^  (\S+) ", lines, re.M) if name in commands]
-        for title, lines in re.findall(r"^([A-Z ]+) SUBCOMMANDS:\n((?:.+\n)+)", output(program, "--help"), re.M)
+        for title, lines in re.findall(r"^([A-Z ]+) SUBCOMMANDS:\n((?:.+\n)+)", listing, re.M)
     }
     if sum(map(len, groups.values())) != len(commands):
-        raise SourceError("interlock --help does not show each command in a group; correct Scripts/lib/reference")
+        raise SourceError("interlock help --all does not show each command in a group; correct Scripts/lib/reference")
     shared = [argument for argument in commands["status"]["arguments"] if name_of(argument) in SHARED]
     overview = [
         [title if command is group[0] else "", command_link(command), prose(command["abstract"])]
@@ -52,9 +53,9 @@ def pages(program: str) -> Pages:
     return filled(PAGE, parts)
 
 
-def output(program: str, argument: str) -> str:
+def output(program: str, *arguments: str) -> str:
     try:
-        return subprocess.run([program, argument], capture_output=True, text=True, check=True, env={}).stdout
+        return subprocess.run([program, *arguments], capture_output=True, text=True, check=True, env={}).stdout
     except (OSError, subprocess.CalledProcessError) as error:
         raise SourceError(f"{program} does not run; run make build: {error}") from error
 
@@ -142,7 +143,16 @@ def form(argument: Node) -> str:
 
 
 def options(arguments: list[Node]) -> str:
-    return table(["option", "meaning"], ([code(form(one)), meaning(one)] for one in arguments))
+    rows = ([code(form(one)), inverse(one, arguments) or meaning(one)] for one in arguments)
+    return table(["option", "meaning"], rows)
+
+
+def inverse(argument: Node, others: list[Node]) -> str | None:
+    """The dump gives --no-NAME the description of --NAME."""
+    for other in others:
+        if name_of(argument) == f"no-{name_of(other)}":
+            return f"The opposite of {code(form(other))}."
+    return None
 
 
 def meaning(argument: Node) -> str:

@@ -8,7 +8,7 @@ import JSON
 struct Interlock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "interlock",
-        abstract: "Check changes by AI agents against policies before they reach your infrastructure.",
+        abstract: "Check changes by AI agents against policies before they reach your cluster.",
         discussion: """
             Agents request changes with AgentTasks, and cluster admins define rules in GuardPolicies. Interlock plans \
             and prices each change, checks it against the policies, waits for any required approvals, and then \
@@ -16,6 +16,8 @@ struct Interlock: AsyncParsableCommand {
 
             To get started, run `interlock demo`, which needs no cluster, or `interlock scan`, which reports on your \
             cluster's GPUs without installing anything.
+
+            \(RootHelp.path)
 
             Specify an object as NAME, KIND/NAME or KIND/NAMESPACE/NAME, where KIND is task, pool or agent. Every \
             command accepts --no-color. Exit codes: 0 success, 1 error, 2 approval needed, 3 denied.
@@ -62,6 +64,10 @@ struct Interlock: AsyncParsableCommand {
         if PluginCompletion.isRequested(startedAs: CommandLine.arguments.first ?? "") { return await complete() }
         let arguments = LeadingOptions.moved(
             in: Terminal.withoutColourFlag(Array(CommandLine.arguments.dropFirst())), of: self)
+        if let help = RootHelp(arguments: arguments) {
+            Terminal.standardOutput(environment: ConnectionOptions.environment).lines(help.lines)
+            ProcessEnd.exit(ExitCode.success.rawValue)
+        }
         do {
             if let message = unknownCommand(in: arguments[...]) { throw CommandExit.error(message) }
             if arguments.first == ObjectNames.request {
@@ -118,8 +124,9 @@ struct Interlock: AsyncParsableCommand {
             return "\(Invocation.command("history")) shows who approved what, and "
                 + "\(Invocation.command("journal show")) prints the audit journal"
         }
+        let topic: String = path.isEmpty ? "--all" : path.joined(separator: " ")
         return Spelling.closest(to: name, among: names).map { "did you mean \($0)?" }
-            ?? "\(Invocation.command((["help"] + path).joined(separator: " "))) lists all commands"
+            ?? "\(Invocation.command("help \(topic)")) lists all commands"
     }
 
     private static func complete() async {

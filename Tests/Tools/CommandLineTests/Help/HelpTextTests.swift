@@ -33,7 +33,7 @@ struct HelpTextTests {
         #expect(long == [])
     }
 
-    @Test("the help starts with the ten everyday commands")
+    @Test("the full help starts with the ten everyday commands")
     func everyday() {
         #expect(
             Interlock.configuration.groupedSubcommands.first?.subcommands.map { $0._commandName } == [
@@ -58,7 +58,7 @@ struct HelpTextTests {
         arguments: [
             (["aprove", "x", "-n", "y"], "unknown command \"aprove\"; did you mean approve?"),
             (["pendng"], "unknown command \"pendng\"; did you mean pending?"),
-            (["apply", "-f", "x"], "unknown command \"apply\"; interlock help lists all commands"),
+            (["apply", "-f", "x"], "unknown command \"apply\"; interlock help --all lists all commands"),
             (["agent", "rolback", "x", "-n", "y"], "unknown command \"agent rolback\"; did you mean rollback?"),
             (["agent", "rollback", "x", "-n", "y"], nil), (["prices", "pool.yaml"], nil),
             (["approve", "x"], nil), (["help"], nil), (["--version"], nil), ([], nil),

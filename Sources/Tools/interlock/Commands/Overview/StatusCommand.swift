@@ -7,7 +7,7 @@ import KubeRuntime
 struct StatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show an overview of health, pending approvals, running tasks and cost.",
+        abstract: "Show health, pending approvals, running tasks and cost.",
         discussion: """
             Covers all namespaces that you can read, or the namespace in -n. Anything that you lack permission to \
             read is shown as unknown.
