@@ -23,6 +23,16 @@ enum ConsoleParts {
             second.markup.isEmpty ? "" : HTML("div", [:], second))
     }
 
+    /// One text below the other.
+    static func rows(_ texts: [String]) -> HTML { list(texts, style: "rows") }
+
+    /// Short texts side by side, each in a box.
+    static func values(_ texts: [String]) -> HTML { list(texts, style: "values") }
+
+    private static func list(_ texts: [String], style: String) -> HTML {
+        texts.isEmpty ? "" : HTML("ul", ["class": style], texts.map { HTML("li", [:], HTML($0)) })
+    }
+
     static func quiet(_ text: String) -> HTML { HTML("p", ["class": "quiet small"], HTML(text)) }
 
     /// The beginning of a text, for a list whose rows lead to the whole. It keeps the page small, whatever an agent wrote.

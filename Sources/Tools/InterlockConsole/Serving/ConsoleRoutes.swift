@@ -24,7 +24,7 @@ enum ConsoleRoutes {
         case .pools?: try await PoolsPage.read(visit)
         case .money?: try await MoneyPage.read(visit)
         case .agents?: try await AgentsPage.read(visit)
-        case .policies?: try await PoliciesPage.read(visit)
+        case .policies?: try await PoliciesPage(visit).page
         case .writes?: try await WritesPage.read(visit)
         case .schedules?: try await SchedulesPage.read(visit)
         case .activity?: try await ActivityPage.read(visit)
@@ -35,9 +35,12 @@ enum ConsoleRoutes {
 
     private static var missing: ConsolePage { .error(404, "This page does not exist.") }
 
-    /// `/KIND/NAMESPACE/NAME`.
+    /// `/KIND/NAMESPACE/NAME` or `/policies/NAME`.
     private static func object(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let parts = visit.address.path.split(separator: "/").map(String.init)
+        if parts.count == 2, "/" + parts[0] == ConsoleSection.policies.path {
+            return try await PolicyPage.read(parts[1], visit)
+        }
         guard parts.count == 3, NamespaceName.isValid(parts[1]),
             let kind = PendingList.kinds.first(where: { $0.kind.lowercased() == parts[0] })
         else { return missing }

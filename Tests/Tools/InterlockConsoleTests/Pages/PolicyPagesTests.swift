@@ -23,8 +23,12 @@ struct PolicyPagesTests {
             """)
     }
 
+    /// The list, followed by the policy's own page.
     private func page(_ policy: GuardPolicy) -> ConsolePage {
-        PoliciesPage(policies: [policy], ledgers: [], now: PageText.now).page
+        let list = PoliciesPage(policies: [policy], ledgers: [], now: PageText.now)
+        var page: ConsolePage = list.page
+        page.content += list.facts.flatMap { PolicyPage(facts: $0).page.content }
+        return page
     }
 
     @Test("a policy that only audits says so, and claims to have stopped nothing")

@@ -46,7 +46,7 @@ enum SearchPage {
             content.append(links(title, found))
         }
         let policies = (visit.policies ?? [:]).keys.sorted().filter { words.match([$0]) }
-        content.append(links("Policies", policies.map { ($0, "\(ConsoleSection.policies.path)#policy-\($0)") }))
+        content.append(links("Policies", policies.map { ($0, PolicyFacts.address(of: $0)) }))
         let tasks = TaskEntry.newestFirst(
             try await visit.list(AgentTask.kind) { TaskEntry($0, searchedFor: words) }.filter(\.hasWords))
         if !tasks.isEmpty {
