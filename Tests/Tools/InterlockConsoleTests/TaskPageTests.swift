@@ -47,6 +47,26 @@ struct TaskPageTests {
         #expect(text(task).contains(">Task one</h1>"))
     }
 
+    @Test("the effects of all changes and the diff precede the decision, and no link skips them")
+    func order() throws {
+        var task = WaitingPlan.task("one", pool: "h100")
+        var second = PlannedChange()
+        (second.name, second.kind, second.target) = ("second", .configMap, "db")
+        second.effects = [
+            PlannedEffect(.accessGained, "uses Secret <b>"), PlannedEffect(.dataLost, "deletes a volume"),
+        ]
+        task.status.plan?.changes.append(second)
+        let page: String = text(task)
+        let marks: [String] = [
+            "Data lost", "ConfigMap db: deletes a volume", "Access gained", "ConfigMap db: uses Secret &lt;b&gt;",
+            #"data-fact="Cost""#, #"id="change-0""#, Self.approve, #"id="request""#, #"id="background""#,
+            #"class="progress""#,
+        ]
+        let places: [String.Index] = try marks.map { try #require(page.firstRange(of: $0), "\($0)").lowerBound }
+        #expect(places == places.sorted())
+        #expect(!page.contains("#decision"))
+    }
+
     @Test("a deletion asks for its name")
     func deletion() {
         let text = text(WaitingPlan.task("one", pool: "ranker", impact: .destructive))

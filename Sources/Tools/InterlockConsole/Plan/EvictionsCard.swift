@@ -36,7 +36,8 @@ struct EvictionsCard {
                 caption: "Evicted pods",
                 columns: [.title("Pod"), .text("Namespace"), .text("Node"), .number("GPUs"), .short("Time")],
                 rows: pods.map { row($0) })
-            content.append(table.html)
+            // The table of owners already says what stops, and a long list of pods would push the diff out of view.
+            content.append(work.isEmpty ? table.html : ConsoleParts.more("Evicted pods", [table.html]))
         }
         if summary.omittedPods > 0, let more = summary.evictedPodLines(at: now).last {
             content.append(ConsoleParts.quiet(more))

@@ -121,7 +121,7 @@ struct PlanParts {
             tone, title: rule.name, state: word,
             [
                 HTML("p", [:], HTML(rule.text)),
-                facts.isEmpty ? "" : HTML("ul", ["class": "values"], facts.map { HTML("li", [:], HTML($0)) }),
+                ConsoleParts.values(facts),
                 rule.expression.map { ConsoleParts.more("Condition", [HTML("pre", [:], HTML($0))]) } ?? "",
             ])
     }

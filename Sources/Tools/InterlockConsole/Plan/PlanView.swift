@@ -6,7 +6,7 @@ import KubeCore
 import Summaries
 import Text
 
-/// The plan of a task, a pool or an agent, with the decision beside it.
+/// The plan of a task, a pool or an agent, and the decision on it.
 struct PlanView {
     let object: GuardedObject
     /// Nil before the first plan.
@@ -66,6 +66,8 @@ struct PlanView {
         ]
     }
 
+    /// The effects and the diff come first, and the decision directly after them. A wide screen shows it beside them.
+    ///
     /// - Parameters:
     ///   - above: stands before the changes.
     ///   - below: stands after the rules.
@@ -73,11 +75,12 @@ struct PlanView {
     func layout(above: [HTML], below: [HTML], side: [HTML]) -> HTML {
         let parts = summary.map { PlanParts(summary: $0, now: now) }
         let changes = zip(summary?.changes ?? [], differences).enumerated().map { change($1.0, $1.1, number: $0) }
-        var main: [HTML] = [parts?.tiles ?? ""]
+        let effects: EffectNotices = EffectNotices(
+            changes: object.plan?.changes ?? [], sentence: summary?.sentence ?? "")
+        var main: [HTML] = [effects.html, parts?.tiles ?? ""]
         if let summary { main.append(EvictionsCard(summary: summary, now: object.isWaiting ? now : nil).html) }
         main += above + changes
-        main += [parts?.budgets ?? "", parts?.rules ?? ""]
-        main += below
+        let background: [HTML] = [parts?.budgets ?? "", parts?.rules ?? ""] + below
         let decision = summary.map {
             DecisionPanel(
                 object: object, summary: $0, reader: reader, user: user,
@@ -85,8 +88,9 @@ struct PlanView {
             ).html
         }
         return HTML(
-            "div", ["class": "plan", "id": "plan"], HTML("div", ["class": "stack"], main),
-            HTML("div", ["class": "stack side"], [decision ?? ""] + side))
+            "div", ["class": "plan", "id": "plan"], HTML("div", ["class": "stack", "id": "review"], main),
+            HTML("div", ["class": "stack side"], [decision ?? ""] + side),
+            HTML("div", ["class": "stack", "id": "background"], background))
     }
 
     private func change(_ change: PlanSummary.Change, _ difference: ChangeDifference, number: Int) -> HTML {

@@ -43,13 +43,11 @@ struct AgentPage {
             title: agent.metadata.name, section: .agents,
             above: parts.above("Agent") + (spec.enabled ? [] : [ConsoleParts.badge("Disabled", .danger)]),
             below: "Owned by team \(spec.owner.team)\(spec.owner.onCall.map { ", on call: \($0)" } ?? "")",
-            tools: rollout?.phase == .paused && mayCommand
-                ? [HTML("a", ["class": "button to-decision", "href": "#commands"], "Go to the decision")] : [],
             content: parts.notices(
                 agent.status.conditions, without: isAboutRollout ? plan.object.message : rollout?.message) + [
                     parts.edit, Tile.row(tiles),
                     parts.layout(
-                        main: release + [endpoints],
+                        main: [endpoints] + release,
                         side: [panel?.html ?? "", configuration]),
                     parts.tasks(tasks, title: "Tasks", all: all), timeline,
                 ], binding: plan.binding + " " + (rollout?.place ?? ""))
@@ -87,10 +85,7 @@ struct AgentPage {
     }
 
     private var configuration: HTML {
-        func list(_ names: [String]) -> HTML? {
-            names.isEmpty
-                ? nil : HTML("ul", ["class": "values"], names.map { HTML("li", [:], HTML($0)) })
-        }
+        func list(_ names: [String]) -> HTML? { names.isEmpty ? nil : ConsoleParts.values(names) }
         let flags = spec.flags.map { "\($0.name) \($0.percentage) %" + ($0.isDangerous ? ", dangerous" : "") }
         let facts = ConsoleParts.facts([
             ("Model", spec.model.isEmpty ? nil : HTML(spec.model)), ("Acts as", list(spec.users)),

@@ -30,12 +30,12 @@ struct TaskPage {
         let progress = TaskProgress(task: task, approvals: plan.summary?.approvals)
         let tone = ConsoleParts.tone(ofState: object.state)
         let result = object.isWaiting ? nil : object.message.map { ConsoleParts.notice(tone, HTML($0)) }
+        // An approver reads the plan first. Afterwards, the first question is how far the task is.
+        let (early, late): (HTML, HTML) = plan.isOpen ? ("", progress.stages) : (progress.stages, "")
+        let grant: HTML? = task.status.grant.map { GrantCard(grant: $0, object: object, now: plan.now).html }
+        let graph: HTML = grant == nil ? ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card : ""
         let layout = plan.layout(
-            above: [
-                task.status.grant.map { GrantCard(grant: $0, object: object, now: plan.now).html }
-                    ?? ChangeGraph(changes: task.spec.changes, steps: task.status.steps).card
-            ],
-            below: [progress.steps, progress.checks], side: [undo, request])
+            above: [grant ?? ""], below: [graph, progress.steps, progress.checks], side: [undo, request])
         return ConsolePage(
             title: plan.summary?.sentence ?? "Task \(metadata.name)",
             section: plan.isOpen ? .approvals : .tasks,
@@ -43,9 +43,7 @@ struct TaskPage {
                 ConsoleParts.state(object.state), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
             ],
             below: task.spec.statedObjective.map { ConsoleParts.quotation($0, as: "Objective", by: author) } ?? "",
-            tools: plan.isOpen
-                ? [HTML("a", ["class": "button to-decision", "href": "#decision"], "Go to the decision")] : [],
-            content: plan.notices + [progress.stages, result ?? "", layout, timeline], binding: plan.binding,
+            content: plan.notices + [early, result ?? "", layout, late, timeline], binding: plan.binding,
             impact: plan.summary?.impact)
     }
 
